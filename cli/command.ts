@@ -122,20 +122,20 @@ export function parseCommand(argv: readonly string[]): Command {
     case 'version':
       return { does: 'Version' };
     default:
-      return readerOf(word)(rest);
+      return parserOf(word)(rest);
   }
 }
 
-const readers: ReadonlyMap<string, (argv: readonly string[]) => Command> = new Map([
-  ['run', runCommand],
-  ['check', checkCommand],
-  ['from-celery', fromCeleryCommand],
+const parsers: ReadonlyMap<string, (argv: readonly string[]) => Command> = new Map([
+  ['run', parseRunCommand],
+  ['check', parseCheckCommand],
+  ['from-celery', parseFromCeleryCommand],
 ]);
 
-function readerOf(word: string): (argv: readonly string[]) => Command {
-  const reader = readers.get(word);
-  if (reader === undefined) throw new Unusable(unknownCommand(word));
-  return reader;
+function parserOf(word: string): (argv: readonly string[]) => Command {
+  const parser = parsers.get(word);
+  if (parser === undefined) throw new Unusable(unknownCommand(word));
+  return parser;
 }
 
 function unknownCommand(word: string): string {
@@ -144,8 +144,8 @@ function unknownCommand(word: string): string {
   return `there is no command ${word}; ${near === undefined ? `there are ${commands.join(', ')}` : `did you mean ${near}?`}`;
 }
 
-function runCommand(argv: readonly string[]): Command {
-  const { values, positionals } = parsed('run', argv, runOptions);
+function parseRunCommand(argv: readonly string[]): Command {
+  const { values, positionals } = parseOptions('run', argv, runOptions);
   if (values.help === true) return { does: 'Help', about: 'run' };
   const files = [...(values.from === undefined ? [] : [values.from]), ...positionals];
   const [file, ...others] = files;
@@ -168,8 +168,8 @@ function runCommand(argv: readonly string[]): Command {
   };
 }
 
-function checkCommand(argv: readonly string[]): Command {
-  const { values, positionals } = parsed('check', argv, checkOptions);
+function parseCheckCommand(argv: readonly string[]): Command {
+  const { values, positionals } = parseOptions('check', argv, checkOptions);
   if (values.help === true) return { does: 'Help', about: 'check' };
   if (positionals.length === 0) throw new Unusable('arpeggio check needs at least one FILE, or - for stdin');
   return {
@@ -182,8 +182,8 @@ function checkCommand(argv: readonly string[]): Command {
   };
 }
 
-function fromCeleryCommand(argv: readonly string[]): Command {
-  const { values, positionals } = parsed('from-celery', argv, fromCeleryOptions);
+function parseFromCeleryCommand(argv: readonly string[]): Command {
+  const { values, positionals } = parseOptions('from-celery', argv, fromCeleryOptions);
   if (values.help === true) return { does: 'Help', about: 'from-celery' };
   const [file, ...others] = positionals;
   if (file === undefined) throw new Unusable('arpeggio from-celery needs a FILE, or - for stdin');
@@ -198,7 +198,7 @@ function fromCeleryCommand(argv: readonly string[]): Command {
   return { does: 'FromCelery', file, name, ...(isForRabbit && { isForRabbit }), ...(beat && { isForBeat: beat }) };
 }
 
-function parsed<O extends NonNullable<ParseArgsConfig['options']>>(
+function parseOptions<O extends NonNullable<ParseArgsConfig['options']>>(
   command: string,
   argv: readonly string[],
   options: O,
@@ -210,8 +210,8 @@ function parsed<O extends NonNullable<ParseArgsConfig['options']>>(
     const word = /^Unknown option '(-+)([^']*)'/.exec(message);
     const near = word?.[1] === '--' ? nearestWord(word[2] ?? '', Object.keys(options)) : undefined;
     const first = message.split(/\. (?:To specify|Did you)/)[0] ?? message;
-    const wayOut = near === undefined ? `arpeggio ${command} --help lists the options` : `did you mean --${near}?`;
-    throw new Unusable(`${first}; ${wayOut}`);
+    const advice = near === undefined ? `arpeggio ${command} --help lists the options` : `did you mean --${near}?`;
+    throw new Unusable(`${first}; ${advice}`);
   }
 }
 

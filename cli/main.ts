@@ -4,6 +4,6 @@ import { keepStdoutForResult } from './own-stdout.ts';
 
 const argv = process.argv.slice(2);
 keepStdoutForResult(argv);
-const { performCommand } = await import('./perform-command.ts');
+const { dispatchCommand: performCommand } = await import('./perform-command.ts');
 // `process.exit` could cut off output that a pipe has not read yet.
 process.exitCode = await performCommand(argv);

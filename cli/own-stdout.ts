@@ -10,25 +10,25 @@ import { url as debuggerUrl } from 'node:inspector';
  */
 const resultDescriptor = 3;
 const shell = '/bin/sh';
-const exchange = `exec "$0" "$@" ${resultDescriptor}>&1 1>&2`;
+const redirectScript = `exec "$0" "$@" ${resultDescriptor}>&1 1>&2`;
 /**
  * The environment variable that marks the re-executed process. It carries the variables that some shells would drop.
  */
-const mark = 'ARPEGGIO_RUN_ENVIRONMENT';
+const reexecVariable = 'ARPEGGIO_RUN_ENVIRONMENT';
 
 /** Re-executes the process if necessary, and then does not return. Call it before any large module is loaded. */
 export function keepStdoutForResult(argv: readonly string[]): void {
   // Re-executing closes all descriptors above stderr, including those of the shell's process substitution, `<(…)`.
   const readsDescriptor = argv.some((word) => /^\/(?:dev|proc\/self)\/fd\//.test(word));
   // An attached debugger would lose its connection.
-  const isWatched = debuggerUrl() !== undefined;
-  const isNeeded = argv[0] === 'run' && process.env[mark] === undefined && !readsDescriptor && !isWatched;
+  const isDebugged = debuggerUrl() !== undefined;
+  const isNeeded = argv[0] === 'run' && process.env[reexecVariable] === undefined && !readsDescriptor && !isDebugged;
   if (!isNeeded || process.execve === undefined || process.platform === 'win32' || !existsSync(shell)) return;
   const dropped = Object.entries(process.env).filter(([name]) => !/^[a-z_]\w*$/i.test(name));
   const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
-  process.execve(shell, ['sh', '-c', exchange, ...command], {
+  process.execve(shell, ['sh', '-c', redirectScript, ...command], {
     ...process.env,
-    [mark]: JSON.stringify(Object.fromEntries(dropped)),
+    [reexecVariable]: JSON.stringify(Object.fromEntries(dropped)),
   });
 }
 
@@ -37,25 +37,25 @@ export function keepStdoutForResult(argv: readonly string[]): void {
  * once.
  */
 export function resultWriter(): ((text: string) => void) | undefined {
-  const environment = process.env[mark];
+  const environment = process.env[reexecVariable];
   if (environment === undefined) return undefined;
-  Reflect.deleteProperty(process.env, mark);
+  Reflect.deleteProperty(process.env, reexecVariable);
   Object.assign(process.env, JSON.parse(environment));
-  return (text) => writeWhole(Buffer.from(text));
+  return (text) => writeAll(Buffer.from(text));
 }
 
-const patienceMs = 5;
+const retryDelayMs = 5;
 
 /**
  * Writes all bytes. Waits for a slow reader, and gives up silently if the reader has closed the pipe, as `head` does.
  */
-function writeWhole(bytes: Buffer): void {
+function writeAll(bytes: Buffer): void {
   for (let at = 0; at < bytes.length;) {
     try {
       at += writeSync(resultDescriptor, bytes, at);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') return;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, patienceMs);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryDelayMs);
     }
   }
 }

@@ -1,16 +1,16 @@
 // Dispatches an `arpeggio` command line to the code of its command, and turns a usage error into a message and an exit
 // code.
 import { plainText } from '#core/base/plain-text.ts';
-import { performCheck } from './check/check-command.ts';
+import { runCheckCommand } from './check/check-command.ts';
 import { commandOptions, parseCommand, type Command } from './command.ts';
 import { exitCodes, Unusable, type ExitCode } from './exit-code.ts';
-import { performFromCelery } from './from-celery/from-celery-command.ts';
-import { performRun } from './local/run-command.ts';
+import { runFromCeleryCommand } from './from-celery/from-celery-command.ts';
+import { executeRunCommand } from './local/run-command.ts';
 import { openTerminal, type Terminal } from './show/terminal.ts';
 import { usageOf } from './usage.ts';
 import { version } from './version.ts';
 
-async function perform(command: Command, terminal: Terminal): Promise<ExitCode> {
+async function dispatch(command: Command, terminal: Terminal): Promise<ExitCode> {
   switch (command.does) {
     case 'Help': {
       const text = usageOf(command.about);
@@ -25,20 +25,20 @@ async function perform(command: Command, terminal: Terminal): Promise<ExitCode> 
       terminal.out(`${version()}\n`);
       return exitCodes.Succeeded;
     case 'Run':
-      return performRun(command, terminal);
+      return executeRunCommand(command, terminal);
     case 'Check':
-      return performCheck(command, terminal);
+      return runCheckCommand(command, terminal);
     case 'FromCelery':
-      return performFromCelery(command, terminal);
+      return runFromCeleryCommand(command, terminal);
   }
 }
 
 /** Parses the arguments, runs the command, and returns its exit code. */
-export async function performCommand(argv: readonly string[]): Promise<ExitCode> {
-  const mayColour = !argv.includes('--no-color');
-  const terminal = openTerminal(mayColour);
+export async function dispatchCommand(argv: readonly string[]): Promise<ExitCode> {
+  const allowsColour = !argv.includes('--no-color');
+  const terminal = openTerminal(allowsColour);
   try {
-    return await perform(parseCommand(argv), terminal);
+    return await dispatch(parseCommand(argv), terminal);
   } catch (error) {
     if (!(error instanceof Unusable)) throw error;
     terminal.err(`arpeggio: ${plainText(error.message)}\n`);

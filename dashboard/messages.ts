@@ -2,7 +2,7 @@
 // flat and small, because the page may hold 10,000 of them. The page reads single objects, logs and dead letters from
 // the Kubernetes API instead, through the server and with the user's own token.
 
-import type { PoolSeen, QueueSeen } from '#core/why/why.ts';
+import type { ObservedPool, ObservedQueue } from '#core/why/why.ts';
 
 /** The signed-in user, and what they may see and change. */
 export interface Session {
@@ -74,7 +74,7 @@ export interface QueueRow extends Row {
   /** Whether canvases that are sent to this queue may run as CanvasRuns, without a Workflow. */
   readonly hasCanvasRuns?: boolean;
   /** The observed state from which the page diagnoses problems, together with the rows of the pools. */
-  readonly seen: QueueSeen;
+  readonly seen: ObservedQueue;
   readonly waiting?: number;
   readonly held?: number;
   readonly inFlight?: number;
@@ -93,7 +93,7 @@ export interface PoolRow extends Row {
   readonly isReady: boolean;
   readonly isPaused: boolean;
   /** The observed state from which the page diagnoses problems, together with the rows of the queues. */
-  readonly seen: PoolSeen;
+  readonly seen: ObservedPool;
   readonly queues: readonly string[];
   readonly desired?: number;
   readonly ready?: number;

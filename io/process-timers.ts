@@ -16,8 +16,8 @@ export const processTimers: Timers = {
     const wait = (waitMs: number): void => {
       timer = setTimeout(
         () => {
-          const leftMs = endMs - performance.now();
-          if (leftMs > 0) wait(leftMs);
+          const remainingMs = endMs - performance.now();
+          if (remainingMs > 0) wait(remainingMs);
           else call();
         },
         Math.min(Math.ceil(waitMs), maxTimerDelayMs),
@@ -32,15 +32,15 @@ export const processTimers: Timers = {
 /** Resolves after `delayMs`. If the signal aborts before that, rejects with its reason. */
 export function abortableSleep(timers: Timers, delayMs: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
-    const end = (): void => {
+    const onAbort = (): void => {
       stop();
       reject(signal.reason as Error);
     };
     const stop = timers.after(delayMs, () => {
-      signal.removeEventListener('abort', end);
+      signal.removeEventListener('abort', onAbort);
       resolve();
     });
-    if (signal.aborted) end();
-    else signal.addEventListener('abort', end, { once: true });
+    if (signal.aborted) onAbort();
+    else signal.addEventListener('abort', onAbort, { once: true });
   });
 }

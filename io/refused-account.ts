@@ -2,12 +2,12 @@
 // Secret again.
 import { firstErrorText } from './server-failure.ts';
 
-const refusals = /WRONGPASS|NOAUTH|invalid (username-)?password|refuses the user name|ACCESS[-_]REFUSED|certificate/i;
+const authErrorPattern = /WRONGPASS|NOAUTH|invalid (username-)?password|refuses the user name|ACCESS[-_]REFUSED|certificate/i;
 
 /** Whether a connection failed because of its password or the server's certificate. A newer Secret may fix both. */
-export function isAccountRefused(error: unknown): boolean {
-  return refusals.test(firstErrorText(error));
+export function isCredentialError(error: unknown): boolean {
+  return authErrorPattern.test(firstErrorText(error));
 }
 
 /** Reloads the credentials and the CA. Returns undefined if they cannot be read, or are now for another server. */
-export type ReadAgain<Address> = () => { readonly address: Address; readonly ca: string | undefined } | undefined;
+export type ReloadCredentials<Address> = () => { readonly address: Address; readonly ca: string | undefined } | undefined;

@@ -16,46 +16,46 @@ export interface ServerFailure {
 }
 
 /** Maps the errors that match a pattern to a reason and a message for users. */
-export interface FailureRow<Address> {
-  readonly fits: RegExp;
+export interface FailureRule<Address> {
+  readonly pattern: RegExp;
   readonly reason: ServerFailure['reason'];
   /** The second argument is the error text of the server or the system. */
-  readonly says: (address: Address, said: string) => string;
+  readonly formatMessage: (address: Address, errorMessage: string) => string;
 }
 
 /** The rules that apply to every kind of server. `at` names the server in a sentence. */
-export function connectFailures<Address extends { readonly host: string }>(
-  at: (address: Address) => string,
-): readonly FailureRow<Address>[] {
+export function connectionFailureRules<Address extends { readonly host: string }>(
+  describeServer: (address: Address) => string,
+): readonly FailureRule<Address>[] {
   return [
     {
-      fits: /ECONNREFUSED/,
+      pattern: /ECONNREFUSED/,
       reason: 'Unreachable',
-      says: (address) => `${at(address)} refuses connections: is the server running, and is the port right?`,
+      formatMessage: (address) => `${describeServer(address)} refuses connections: is the server running, and is the port right?`,
     },
     {
-      fits: /EADDRNOTALLOWED/,
+      pattern: /EADDRNOTALLOWED/,
       reason: 'HostNotAllowed',
-      says: (_address, said) =>
-        `the host name ${said}, which is no place for a connection: an administrator may name the host in connections.allowedHosts of the Helm chart`,
+      formatMessage: (_address, errorMessage) =>
+        `the host name ${errorMessage}, which is no place for a connection: an administrator may name the host in connections.allowedHosts of the Helm chart`,
     },
     {
-      fits: /ENOTFOUND|EAI_AGAIN/,
+      pattern: /ENOTFOUND|EAI_AGAIN/,
       reason: 'Unreachable',
-      says: ({ host }) => `the host name ${host} is not known: check its spelling, and that the Service exists`,
+      formatMessage: ({ host }) => `the host name ${host} is not known: check its spelling, and that the Service exists`,
     },
     {
-      fits: /ALTNAME|does not match certificate's altnames/,
+      pattern: /ALTNAME|does not match certificate's altnames/,
       reason: 'Unreachable',
-      says: (address, said) =>
-        `the certificate of ${at(address)} is for another host (${said.replace(/^.*?altnames: /, '')}): use a name of the certificate, in the connection and in what Sentinels announce, or give the server a certificate for that host`,
+      formatMessage: (address, errorMessage) =>
+        `the certificate of ${describeServer(address)} is for another host (${errorMessage.replace(/^.*?altnames: /, '')}): use a name of the certificate, in the connection and in what Sentinels announce, or give the server a certificate for that host`,
     },
     {
-      fits: /CERT|SELF_SIGNED|certificate/,
+      pattern: /CERT|SELF_SIGNED|certificate/,
       reason: 'Unreachable',
-      says: (address, said) =>
+      formatMessage: (address, errorMessage) =>
         // Removes Node's advice to use one of its options, which cannot be set here.
-        `the certificate of ${at(address)} is not trusted (${said.replace(/; if .*/, '')}): put its authority into the key ca.crt`,
+        `the certificate of ${describeServer(address)} is not trusted (${errorMessage.replace(/; if .*/, '')}): put its authority into the key ca.crt`,
     },
   ];
 }
@@ -64,12 +64,12 @@ export function connectFailures<Address extends { readonly host: string }>(
 export function describeConnectFailure<Address extends { readonly host: string }>(
   address: Address,
   error: unknown,
-  at: (address: Address) => string,
+  describeServer: (address: Address) => string,
 ): string {
-  const said = firstErrorText(error);
+  const errorMessage = firstErrorText(error);
   const { code = '', name = '' } = error as { readonly code?: string; readonly name?: string };
-  const row = connectFailures(at).find(({ fits }) => fits.test(`${code} ${name} ${said}`));
-  return row?.says(address, said) ?? `${at(address)} does not answer: ${said}`;
+  const row = connectionFailureRules(describeServer).find(({ pattern: fits }) => fits.test(`${code} ${name} ${errorMessage}`));
+  return row?.formatMessage(address, errorMessage) ?? `${describeServer(address)} does not answer: ${errorMessage}`;
 }
 
 /** The text of an error. If a name has several addresses, Node joins the errors of all attempts into one without a message. */

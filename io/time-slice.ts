@@ -3,7 +3,7 @@
 /** Limits how long a series of jobs occupies the thread. */
 export interface TimeSlice {
   /** Whether another job may start now. If not, `resume` is called after pending I/O and timers have run. */
-  mayGoOn(resume: () => void): boolean;
+  mayContinue(resume: () => void): boolean;
 }
 
 /** A request to another process needs several iterations of the event loop, and each may have to wait this long. */
@@ -22,7 +22,7 @@ export function eventLoopSlice(nowMs: () => number = () => performance.now()): T
     resume?.();
   };
   return {
-    mayGoOn: (resume) => {
+    mayContinue: (resume) => {
       if (endMs === undefined) {
         endMs = nowMs() + sliceMs;
         setImmediate(next);

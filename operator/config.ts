@@ -1,13 +1,13 @@
 // Parses and validates the operator's configuration from the `ARPEGGIO_*` environment variables that the Helm chart
 // sets.
-import { keptLimits } from '#core/attempts/fold/kept-limits.ts';
+import { attemptRetention } from '#core/attempts/fold/kept-limits.ts';
 import { defined } from '#core/base/defined.ts';
 import { validateIdentityLocation } from '#core/connection/identity-places.ts';
 import { identitySourceOf, type IdentitySource } from '#core/connection/pod-identity.ts';
 import { traceRatioOf } from '#core/telemetry/trace.ts';
 import { defaultPayloadLimits, type PayloadLimits } from '#core/base/payload-limits.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
-import { defaultCacheBounds, type CacheBounds } from '#core/cache/cache-entry.ts';
+import { defaultCacheLimits, type CacheLimits } from '#core/cache/cache-entry.ts';
 import {
   ConfigError,
   type Environment,
@@ -30,7 +30,7 @@ export interface Config {
    * Whether the operator replicas partition the namespaces among themselves. If false, one replica leads in all
    * namespaces. Default: true.
    */
-  readonly dividesWork?: boolean;
+  readonly partitionsNamespaces?: boolean;
   /** Namespaces that get an operator of their own. Default: none. */
   readonly busyNamespaces?: readonly string[];
   /** The namespaces to watch. Empty means all. */
@@ -48,7 +48,7 @@ export interface Config {
   /** The maximum size of a result, and of a list of results, for Workflows in all namespaces. */
   readonly payloadLimits: PayloadLimits;
   /** Size limits of each namespace's result cache. Default: `defaultCacheBounds`. */
-  readonly cacheBounds?: CacheBounds;
+  readonly cacheBounds?: CacheLimits;
   /** The memory that the operator's container may use. */
   readonly memoryBytes: number;
   /** The image for worker pools that name none. */
@@ -87,7 +87,7 @@ export function parseConfig(env: Environment): Config {
     namespace: parseName(env, 'ARPEGGIO_NAMESPACE', undefined),
     podName: parseName(env, 'ARPEGGIO_POD_NAME', undefined),
     leaseName: parseName(env, 'ARPEGGIO_LEASE_NAME', 'arpeggio-operator'),
-    dividesWork: parseBoolean(env, 'ARPEGGIO_DIVIDE_WORK', true),
+    partitionsNamespaces: parseBoolean(env, 'ARPEGGIO_DIVIDE_WORK', true),
     busyNamespaces: parseNames(env, 'ARPEGGIO_BUSY_NAMESPACES'),
     watchNamespaces: parseNames(env, 'ARPEGGIO_WATCH_NAMESPACES'),
     allowedHosts: parseList(env['ARPEGGIO_ALLOWED_HOSTS'] ?? '*', ','),
@@ -128,20 +128,20 @@ function parseTaskNames(env: Environment): number | undefined {
   const name = 'ARPEGGIO_METRICS_TASK_NAMES';
   const text = env[name];
   if (text === undefined) return undefined;
-  if (/^\d+$/.test(text) && Number(text) <= keptLimits.names) return Number(text);
-  throw new ConfigError(`${name} is "${text}"; it is a whole number, 0 to ${keptLimits.names}`);
+  if (/^\d+$/.test(text) && Number(text) <= attemptRetention.names) return Number(text);
+  throw new ConfigError(`${name} is "${text}"; it is a whole number, 0 to ${attemptRetention.names}`);
 }
 
-function parseCacheBounds(env: Environment): CacheBounds {
-  const bound = (name: string, fallback: number): number => {
+function parseCacheBounds(env: Environment): CacheLimits {
+  const parseLimit = (name: string, fallback: number): number => {
     const text = env[name] ?? String(fallback);
     if (/^\d{1,15}$/.test(text)) return Number(text);
     throw new ConfigError(`${name} is "${text}"; it is a whole number, 0 or more`);
   };
   return {
-    maxEntries: bound('ARPEGGIO_CACHE_MAX_ENTRIES', defaultCacheBounds.maxEntries),
-    maxBytes: bound('ARPEGGIO_CACHE_MAX_BYTES', defaultCacheBounds.maxBytes),
-    maxLargeBytes: bound('ARPEGGIO_CACHE_MAX_LARGE_BYTES', defaultCacheBounds.maxLargeBytes),
+    maxEntries: parseLimit('ARPEGGIO_CACHE_MAX_ENTRIES', defaultCacheLimits.maxEntries),
+    maxBytes: parseLimit('ARPEGGIO_CACHE_MAX_BYTES', defaultCacheLimits.maxBytes),
+    maxLargeBytes: parseLimit('ARPEGGIO_CACHE_MAX_LARGE_BYTES', defaultCacheLimits.maxLargeBytes),
   };
 }
 
@@ -168,8 +168,8 @@ function parseAge(env: Environment, name: string): number | undefined {
 export function parseHistoryUrl(env: Environment): string | undefined {
   const url = (env['ARPEGGIO_HISTORY_POSTGRES'] ?? '').trim();
   // A Secret is configured, but it may be missing or have no URL.
-  const isWanted = (env['ARPEGGIO_HISTORY_SECRET'] ?? '') !== '';
-  return url === '' && !isWanted ? undefined : url;
+  const isConfigured = (env['ARPEGGIO_HISTORY_SECRET'] ?? '') !== '';
+  return url === '' && !isConfigured ? undefined : url;
 }
 
 function parseImage(env: Environment, name: string): string {

@@ -1,10 +1,10 @@
 // Everything that the operator runs while it is the leader. `runTerm` creates the connections, engines, controllers and
 // background jobs when leadership is won, and shuts all of them down when it is lost.
-import { shedGarbage } from '#io/process/garbage.ts';
+import { forceGc } from '#io/process/garbage.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { SmallRunCounts } from '#core/telemetry/cluster-gauges.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
-import { ConnectionBoard } from './connections/connection-board.ts';
+import { ConnectionFindings } from './connections/connection-board.ts';
 import { mayShareIn } from './connections/connection-claims.ts';
 import { ConnectionRegistry } from './connections/connection-registry.ts';
 import { runController, type ControllerLoop } from './control/controller.ts';
@@ -21,8 +21,8 @@ import { RememberedQueues } from './maintenance/remembered-queues.ts';
 import { runJobs } from './maintenance/run-jobs.ts';
 import { CanvasRunRegistry } from './objectless/objectless-runs.ts';
 import { QueueImages } from './observed/queue-images.ts';
-import { AskedPools } from './observed/asked-pools.ts';
-import { CanvasHolds } from './observed/canvas-holds.ts';
+import { ProbedPools } from './observed/asked-pools.ts';
+import { CanvasQueueLimits } from './observed/canvas-holds.ts';
 import { DeletedNamespaces } from './observed/deleted-namespaces.ts';
 import { aheadGroup } from './observed/object-groups.ts';
 import { queuesOf } from './observed/routed-queue.ts';
@@ -65,7 +65,7 @@ export async function runTerm(
   setups: readonly ((deps: ControllerDeps) => ControllerSetup)[],
 ): Promise<void> {
   const { log, reflectors, term, telemetry, share, timers, onTerm } = options;
-  const deps = openParts(options);
+  const deps = createTermDeps(options);
   const { connections, engines, objectless, redisMemory } = deps;
   runJobs(jobs, deps);
   const controllers = setups.map((make) => {
@@ -89,7 +89,7 @@ export async function runTerm(
 }
 
 /** Creates the dependencies that the controllers and jobs of one term share. */
-function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptions): JobDeps {
+function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptions): JobDeps {
   const { client, config, log, reflectors, term, share, timers, ports } = shared;
   const mayShare = mayShareIn(config.sharedConnections);
   const connections = new ConnectionRegistry(
@@ -101,7 +101,7 @@ function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptio
   const capacity = new LiveCapacity({ reflectors, readingOf: (ref) => depths.get(ref), nowMs: () => timers.nowMs() });
   const engines = new EngineRegistry({
     ...{ ...shared, isLeading, tracing, cacheConfig: config, engineOn: ports.engineOn },
-    ...{ payloadLimits: payloadsWithin(config.payloadLimits, memoryBudgets), memory: new RunsMemory(memoryBudgets, shedGarbage) },
+    ...{ payloadLimits: payloadsWithin(config.payloadLimits, memoryBudgets), memory: new RunsMemory(memoryBudgets, forceGc) },
     capacityOf: ({ ref }, queue) => capacity.capacityOf(ref, queue),
     imagesIn: (namespace) => new QueueImages(namespace, reflectors),
     connectionOf: (ref) => {
@@ -127,15 +127,15 @@ function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptio
     ...{ ...shared, connections, depths, engines, objectless, history },
     ...openCosts({ ...shared, objectless, depths }, term),
     stuckPools: new StuckPools(),
-    askedPools: new AskedPools(),
-    canvasHolds: new CanvasHolds(),
+    probedPools: new ProbedPools(),
+    canvasQueueLimits: new CanvasQueueLimits(),
     stalled: new StalledQueues(() => timers.nowMs()),
-    silent: new ConnectionBoard(),
+    silent: new ConnectionFindings(),
     deletedNamespaces: new DeletedNamespaces(),
-    brokerFacts: new ConnectionBoard(),
-    valueStoreTroubles: new ConnectionBoard(),
-    redisMemory: new ConnectionBoard(),
-    redisMemoryVerdicts: new ConnectionBoard(),
+    brokerFacts: new ConnectionFindings(),
+    valueStoreProblems: new ConnectionFindings(),
+    redisMemory: new ConnectionFindings(),
+    redisMemoryVerdicts: new ConnectionFindings(),
     remembered: new RememberedQueues(),
   };
 }

@@ -7,13 +7,13 @@ import { mayPatchLease, type LeaseLocation } from '#io/kube/lease-object.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { processTimers, abortableSleep } from '#io/process-timers.ts';
 import type { Config } from './config.ts';
-import { leaseTimes, runLeaderGate } from './control/leader-gate.ts';
+import { leaseTimes, runLeaderElection } from './control/leader-gate.ts';
 import type { Reflectors } from './observed/reflectors.ts';
-import { divideWork, type DividingOptions } from './shares/divide-work.ts';
-import { LocalPartition, type Copy } from './shares/own-share.ts';
+import { runPartitioned, type PartitioningOptions } from './shares/divide-work.ts';
+import { LocalPartition, type WatchCache } from './shares/own-share.ts';
 import { allNamespaces, type Partition } from './shares/share.ts';
 
-export interface LeadingOptions extends Pick<DividingOptions, 'connected'> {
+export interface LeadingOptions extends Pick<PartitioningOptions, 'connected'> {
   readonly client: KubeClient;
   readonly config: Config;
   readonly log: Log;
@@ -26,18 +26,18 @@ export interface LeadingOptions extends Pick<DividingOptions, 'connected'> {
 export async function runLeading(options: LeadingOptions, signal: AbortSignal): Promise<void> {
   const { client, config, log, reflectors, connected, lead } = options;
   const leaseLocation = { client, name: { namespace: config.namespace, name: config.leaseName } };
-  if (config.dividesWork !== false && (await mayDivide(leaseLocation, log, signal))) {
-    const share = new LocalPartition(Object.values(reflectors) as readonly Copy[], processTimers);
+  if (config.partitionsNamespaces !== false && (await mayPartition(leaseLocation, log, signal))) {
+    const share = new LocalPartition(Object.values(reflectors) as readonly WatchCache[], processTimers);
     const lease = { ...leaseLocation, pod: config.podName, unique: randomBytes(6).toString('hex') };
     const shared = { lease, share, config, log, connected, timers: processTimers };
-    return divideWork({ ...shared, lead: (term, isCertain) => lead(term, isCertain, share) }, signal);
+    return runPartitioned({ ...shared, lead: (term, isCertain) => lead(term, isCertain, share) }, signal);
   }
   const { durationSeconds } = leaseTimes;
   const lease = new Lease({ ...leaseLocation, identity: `${config.podName}_${randomUUID()}`, durationSeconds });
-  return runLeaderGate({ lease, log, lead: (term, isCertain) => lead(term, isCertain, allNamespaces) }, signal);
+  return runLeaderElection({ lease, log, lead: (term, isCertain) => lead(term, isCertain, allNamespaces) }, signal);
 }
 
-async function mayDivide(leaseLocation: LeaseLocation, log: Log, signal: AbortSignal): Promise<boolean> {
+async function mayPartition(leaseLocation: LeaseLocation, log: Log, signal: AbortSignal): Promise<boolean> {
   while (!signal.aborted) {
     try {
       const mayPatch = await mayPatchLease(leaseLocation);

@@ -2,9 +2,9 @@
 // all controllers, and stops it on a termination signal.
 import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
-import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';
-import { shedStartUpGarbage } from '#io/process/garbage.ts';
-import { keepNewestTimeZones } from '#io/process/time-zone-edition.ts';
+import { configOrExit, logUnhandledErrors, stopOnSignal } from '#io/process/setup.ts';
+import { scheduleStartupGc } from '#io/process/garbage.ts';
+import { useNewestTimeZoneData } from '#io/process/time-zone-edition.ts';
 import { exitIfAskedForVersion, version } from '#io/process/version.ts';
 import { parseConfig } from './config.ts';
 import { controllerSetups } from './controllers/controller-setups.ts';
@@ -13,8 +13,8 @@ import { startOperator } from './operator.ts';
 exitIfAskedForVersion();
 const config = configOrExit(parseConfig);
 const log = openLog(config);
-logFailures(log);
-keepNewestTimeZones((text) => log.warn({}, text));
+logUnhandledErrors(log);
+useNewestTimeZoneData((text) => log.warn({}, text));
 
 const kubeConfig = configOrExit(programCredentials);
 const operator = await startOperator({ kubeConfig, config, log, setups: controllerSetups });
@@ -22,7 +22,7 @@ log.info({ version: process.env['ARPEGGIO_VERSION'] ?? version, healthPort: oper
 operator.ready.then(
   () => {
     log.info({}, 'the cluster is known');
-    shedStartUpGarbage();
+    scheduleStartupGc();
   },
   (error: unknown) => log.error({ err: error }, 'the cluster could not be read'),
 );

@@ -1,7 +1,7 @@
 // The operator's Prometheus endpoint. Gauges are computed from the watched objects at each scrape, and the series of
 // deleted objects are removed afterwards.
 import { setClusterGauges, type SetGauge } from '#core/telemetry/cluster-gauges.ts';
-import { beginSeries, type BeginSeries } from '#core/telemetry/foreseen-series.ts';
+import { initSeries, type InitSeries } from '#core/telemetry/foreseen-series.ts';
 import { setRedisGauges } from '#core/telemetry/redis-gauges.ts';
 import { setScheduleGauges } from '#core/telemetry/schedule-gauges.ts';
 import { setTroubleGauges } from '#core/telemetry/trouble-gauges.ts';
@@ -38,14 +38,14 @@ export function openMetricsServer({ port, metrics, ...facts }: MetricsServerOpti
       .then((text) => {
         response.writeHead(200, { 'content-type': metrics.contentType }).end(text);
         // Series are removed only after the response, so that Prometheus sees the last counts of a deleted object.
-        return facts.term() === undefined ? undefined : metrics.forget(isGoneFrom(facts.reflectors));
+        return facts.term() === undefined ? undefined : metrics.forget(isDeletedFrom(facts.reflectors));
       })
       .catch(() => response.headersSent || response.writeHead(500).end());
   });
 }
 
 /** Returns a predicate for series whose queue or pool has been deleted, or whose namespace has no objects left. */
-function isGoneFrom(reflectors: MetricsServerOptions['reflectors']): (labels: SeriesLabels) => boolean {
+function isDeletedFrom(reflectors: MetricsServerOptions['reflectors']): (labels: SeriesLabels) => boolean {
   const { taskQueues, workerPools, workflows } = reflectors;
   const lists = [taskQueues.list(), workerPools.list(), workflows.list()];
   const namespaces = new Set<unknown>(lists.flatMap((list) => list.map(({ metadata }) => metadata.namespace)));
@@ -60,7 +60,7 @@ function isGoneFrom(reflectors: MetricsServerOptions['reflectors']): (labels: Se
 function setGauges(
   { reflectors, term, nowMs }: Omit<MetricsServerOptions, 'port' | 'metrics'>,
   set: SetGauge,
-  begin: BeginSeries,
+  begin: InitSeries,
 ): void {
   const running = term();
   set('arpeggio_leader', {}, running === undefined ? 0 : 1);
@@ -70,19 +70,19 @@ function setGauges(
     set('arpeggio_workqueue_depth', { controller, state: 'waiting' }, size.waiting);
     set('arpeggio_workqueue_depth', { controller, state: 'working' }, size.working);
   }
-  const own = <T extends KubeObject>(objects: readonly T[]): T[] =>
+  const inPartition = <T extends KubeObject>(objects: readonly T[]): T[] =>
     objects.filter(({ metadata }) => running.share.has(metadata.namespace ?? ''));
   const objects = {
-    taskQueues: own(reflectors.taskQueues.list()),
-    workerPools: own(reflectors.workerPools.list()),
-    workflows: own(running.workflows()),
+    taskQueues: inPartition(reflectors.taskQueues.list()),
+    workerPools: inPartition(reflectors.workerPools.list()),
+    workflows: inPartition(running.workflows()),
   };
-  const schedules = own(reflectors.cronWorkflows.list());
+  const schedules = inPartition(reflectors.cronWorkflows.list());
   const namespaces = [...Object.values(objects), schedules].flat().map(({ metadata }) => metadata.namespace);
   for (const namespace of new Set(namespaces)) set('arpeggio_operator_namespace', { namespace }, 1);
-  beginSeries(objects, begin);
+  initSeries(objects, begin);
   setClusterGauges({ ...objects, smallRuns: running.smallRuns() }, nowMs(), set);
   setRedisGauges(objects.taskQueues, (ref) => running.redisMemory.get(ref), set);
   setScheduleGauges(schedules, nowMs(), set);
-  setTroubleGauges({ schedules, templates: own(reflectors.workflowTemplates.list()), pools: objects.workerPools }, set);
+  setTroubleGauges({ schedules, templates: inPartition(reflectors.workflowTemplates.list()), pools: objects.workerPools }, set);
 }

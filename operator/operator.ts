@@ -43,7 +43,7 @@ export interface RunningOperator {
 export async function startOperator({ kubeConfig, config, log, setups }: OperatorOptions): Promise<RunningOperator> {
   const metrics = config.metricsPort === undefined ? undefined : new PrometheusMetrics(config.metricsTaskNames);
   const tracing = await openTraces('arpeggio-operator', {
-    ...{ ratio: config.traceRatio, hasStableNames: config.hasStableSpanNames, about: aboutOf(config), log },
+    ...{ ratio: config.traceRatio, hasStableNames: config.hasStableSpanNames, about: traceAttributesOf(config), log },
   });
   const client = new KubeClient(kubeConfig, metrics);
   const stopping = new AbortController();
@@ -59,7 +59,7 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
   });
   let facts: TermFacts | undefined;
   const { nowMs } = systemClock;
-  const scraped =
+  const metricsServer =
     metrics === undefined || config.metricsPort === undefined
       ? undefined
       : await openMetricsServer({ port: config.metricsPort, metrics, reflectors, term: () => facts, nowMs });
@@ -80,18 +80,18 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
   );
   return {
     healthPort: health.port,
-    ...(scraped === undefined ? {} : { metricsPort: scraped.port }),
+    ...(metricsServer === undefined ? {} : { metricsPort: metricsServer.port }),
     ready,
     stop: async () => {
       stopping.abort(new Error('the operator is stopping'));
       if (isReady) await leading;
       await running;
-      await Promise.all([client.close(), health.close(), scraped?.close(), tracing?.close()]);
+      await Promise.all([client.close(), health.close(), metricsServer?.close(), tracing?.close()]);
     },
   };
 }
 
 /** The OpenTelemetry resource attributes that identify this operator in traces. */
-function aboutOf({ podName, namespace }: Config): Readonly<Record<string, string>> {
+function traceAttributesOf({ podName, namespace }: Config): Readonly<Record<string, string>> {
   return { 'k8s.pod.name': podName, 'k8s.namespace.name': namespace };
 }

@@ -12,13 +12,13 @@ import { engineOnRedis } from './engines/engine-on-redis.ts';
 import { resultsOnRedis } from './engines/results-on-redis.ts';
 import { retentionOnRedis } from './engines/retention-on-redis.ts';
 import type { RunHistoryOptions } from './history/run-history.ts';
-import { storeOnRedis } from './objectless/store-on-redis.ts';
+import { canvasRunStoreOnRedis } from './objectless/store-on-redis.ts';
 
 /** The IO dependencies of one leadership term. */
 export interface TermPorts {
   readonly open: typeof openConnection;
   readonly engineOn: typeof engineOnRedis;
-  readonly canvasRunStoreOn: typeof storeOnRedis;
+  readonly canvasRunStoreOn: typeof canvasRunStoreOnRedis;
   /** Where the states of canvases are stored for their clients. */
   readonly resultsOn: (connection: OpenConnection) => ResultStore;
   /** Absent if the stores keep ended runs forever. */
@@ -38,7 +38,7 @@ export interface TermPorts {
 export const realPorts: TermPorts = {
   open: openConnection,
   engineOn: engineOnRedis,
-  canvasRunStoreOn: storeOnRedis,
+  canvasRunStoreOn: canvasRunStoreOnRedis,
   resultsOn: resultsOnRedis,
   retentionOn: retentionOnRedis,
   renewKeys,

@@ -9,6 +9,6 @@ const target = resolve(ROOT, process.argv[2] ?? 'dist');
 
 const started = performance.now();
 const { packages } = await bundleAll(target, installedNodeLicense(ROOT));
-for (const [folder, inside] of Object.entries(packages))
-  console.log(`  ${relative(ROOT, target)}/${folder}  with ${inside.length} packages`);
+for (const [folder, bundled] of Object.entries(packages))
+  console.log(`  ${relative(ROOT, target)}/${folder}  with ${bundled.length} packages`);
 console.log(`bundled in ${durationText(performance.now() - started)}`);

@@ -22,7 +22,7 @@ export const cliEntries = {
 };
 
 /** The plain JavaScript files that a shell starts, and the file that they import. */
-const launchers = ['arpeggio.mjs', 'kubectl-arpeggio.mjs', 'start.mjs'];
+const startScripts = ['arpeggio.mjs', 'kubectl-arpeggio.mjs', 'start.mjs'];
 
 /**
  * Writes the bundle and its start scripts to `outdir`. It includes all dependencies, so the package has none to
@@ -46,9 +46,9 @@ export async function bundleCli(outdir: string): Promise<Metafile> {
     metafile: true,
     logLevel: 'warning',
   });
-  for (const launcher of launchers) {
-    copyFileSync(join(ROOT, 'cli', launcher), join(outdir, launcher));
-    chmodSync(join(outdir, launcher), 0o755);
+  for (const script of startScripts) {
+    copyFileSync(join(ROOT, 'cli', script), join(outdir, script));
+    chmodSync(join(outdir, script), 0o755);
   }
   return metafile;
 }

@@ -32,7 +32,7 @@ export function runQuietly(command: Command): Promise<Outcome> {
 }
 
 /** Runs a command with closed stdin and shows its output while it runs. */
-export function runAloud(command: Command): Promise<Outcome> {
+export function runWithOutput(command: Command): Promise<Outcome> {
   return run(command, 'inherit');
 }
 
@@ -53,8 +53,8 @@ function run(
     env: { ...process.env, ...(process.stdout.isTTY ? {} : { NO_COLOR: '1' }), ...env },
     stdio: ['ignore', output, output],
   });
-  const end = (): void => void child.kill('SIGTERM');
-  process.once('exit', end);
+  const kill = (): void => void child.kill('SIGTERM');
+  process.once('exit', kill);
   const chunks: Buffer[] = [];
   for (const input of [child.stdout, child.stderr].filter((stream) => stream !== null)) {
     if (show === undefined) input.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -67,14 +67,14 @@ function run(
     };
     child.once('error', (error) => finish(127, `${program} could not be started: ${error.message}\n`));
     child.once('close', (code) => {
-      process.removeListener('exit', end);
+      process.removeListener('exit', kill);
       finish(code ?? 1);
     });
   });
 }
 
 /** Exits this process on a signal, which also terminates the commands that it runs. */
-export function endOnSignals(): void {
+export function exitOnSignals(): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(130));
 }
 
@@ -82,6 +82,6 @@ export function endOnSignals(): void {
 export function durationText(ms: number): string {
   const seconds = ms / 1000;
   if (seconds < 60) return `${seconds.toFixed(1)} s`;
-  const whole = Math.round(seconds);
-  return `${Math.floor(whole / 60)} min ${String(whole % 60).padStart(2, '0')} s`;
+  const rounded = Math.round(seconds);
+  return `${Math.floor(rounded / 60)} min ${String(rounded % 60).padStart(2, '0')} s`;
 }

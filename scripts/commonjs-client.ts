@@ -10,7 +10,7 @@ const entryPoints = {
 };
 
 /** Keeps the Kubernetes client in a separate file. esbuild's own code splitting works only for ES modules. */
-const kubernetesApart: Plugin = {
+const separateKubernetesClient: Plugin = {
   name: 'kubernetes-apart',
   setup: (bundler) =>
     bundler.onResolve({ filter: /\/kubernetes-transport\.ts$/ }, ({ kind }) =>
@@ -21,7 +21,7 @@ const kubernetesApart: Plugin = {
 /** Writes the `.cjs` files to `outdir`. */
 export async function bundleCommonJsClient(outdir: string): Promise<void> {
   await build({
-    ...{ absWorkingDir: ROOT, entryPoints, outdir, bundle: true, plugins: [kubernetesApart] },
+    ...{ absWorkingDir: ROOT, entryPoints, outdir, bundle: true, plugins: [separateKubernetesClient] },
     ...{ platform: 'node', target: 'node22.18', format: 'cjs', outExtension: { '.js': '.cjs' } },
     supported: { 'dynamic-import': false },
     legalComments: 'none',

@@ -14,7 +14,7 @@ const aliases: Readonly<Record<string, string>> = {
   '#cli/': 'cli/',
 };
 
-const importing = /(from |import\()(['"])([^'"]+)\2/g;
+const importPattern = /(from |import\()(['"])([^'"]+)\2/g;
 
 /**
  * Returns the type declarations by path: those of the entry points and of everything that they import. Throws if one of
@@ -22,23 +22,23 @@ const importing = /(from |import\()(['"])([^'"]+)\2/g;
  */
 export function declarationsOf(entries: readonly string[]): ReadonlyMap<string, string> {
   const options = readCompilerOptions();
-  const wanted = new Map<string, string>();
+  const declarations = new Map<string, string>();
   const visit = (path: string): void => {
-    if (wanted.has(path)) return;
+    if (declarations.has(path)) return;
     const text = declarationOf(path, options);
     const targets: string[] = [];
-    const rewritten = text.replaceAll(importing, (_all, before: string, quote: string, name: string) => {
+    const rewritten = text.replaceAll(importPattern, (_all, before: string, quote: string, name: string) => {
       const source = sourceOf(name, path);
       if (source === undefined) return `${before}${quote}${name}${quote}`;
       targets.push(source.replace(/\.ts$/, '.d.ts'));
-      const way = relative(dirname(path), source).replace(/\.ts$/, '.js');
-      return `${before}${quote}${way.startsWith('.') ? way : `./${way}`}${quote}`;
+      const relativePath = relative(dirname(path), source).replace(/\.ts$/, '.js');
+      return `${before}${quote}${relativePath.startsWith('.') ? relativePath : `./${relativePath}`}${quote}`;
     });
-    wanted.set(path, rewritten);
+    declarations.set(path, rewritten);
     targets.forEach(visit);
   };
   for (const entry of entries) visit(entry.replace(/\.ts$/, '.d.ts'));
-  return wanted;
+  return declarations;
 }
 
 /** The source file that an import names, or undefined for a built-in module of Node. */

@@ -23,12 +23,12 @@ function isStale(path: string, text: string): boolean {
 if (!argv.includes('--check')) await writeFile(join(root, luaScriptsPath), buildLuaScripts());
 const { buildGeneratedFiles } = await import('./generated/files.ts');
 const { releasedNames } = await import('./generated/released-names.ts');
-const { buildReleasedNamesPage, releasedNamesPath, vanishedNames } = await import('./generated/released-names-page.ts');
+const { buildReleasedNamesPage, releasedNamesPath, missingReleasedNames: vanishedNames } = await import('./generated/released-names-page.ts');
 
 const names = releasedNames();
 const files = new Map([...buildGeneratedFiles(), [releasedNamesPath, buildReleasedNamesPage(names)]]);
-const vanished = vanishedNames(names);
-for (const name of vanished) {
+const missing = vanishedNames(names);
+for (const name of missing) {
   console.error(
     `${name} is gone, and users hold that name: bring it back; if it has to go, delete its line in ${releasedNamesPath} and say in CHANGELOG.md what to use instead`,
   );
@@ -37,7 +37,7 @@ for (const name of vanished) {
 const stale = [...files].filter(([path, text]) => isStale(path, text));
 if (argv.includes('--check')) {
   for (const [path] of stale) console.error(`${path} is stale: run npm run generate, and commit what it wrote`);
-  exit(stale.length + vanished.length === 0 ? 0 : 1);
+  exit(stale.length + missing.length === 0 ? 0 : 1);
 }
 for (const [path, text] of stale) {
   await mkdir(dirname(join(root, path)), { recursive: true });
@@ -45,4 +45,4 @@ for (const [path, text] of stale) {
   console.log(`wrote ${path}`);
 }
 if (stale.length === 0) console.log('everything that is generated is fresh');
-if (vanished.length > 0) exit(1);
+if (missing.length > 0) exit(1);

@@ -42,8 +42,8 @@ function manifest(): object {
 }
 
 function pack(): string {
-  const said = execFileSync('npm', ['pack', '--json', '--pack-destination', target], { cwd: folder, encoding: 'utf8' });
-  const packed = JSON.parse(said) as readonly { readonly filename: string }[] | Record<string, { filename: string }>;
+  const output = execFileSync('npm', ['pack', '--json', '--pack-destination', target], { cwd: folder, encoding: 'utf8' });
+  const packed = JSON.parse(output) as readonly { readonly filename: string }[] | Record<string, { filename: string }>;
   return join(target, Object.values(packed)[0]?.filename ?? '');
 }
 

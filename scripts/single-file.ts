@@ -16,10 +16,10 @@ import { nodeForSingleFile, SEA_FUSE } from './single-file-node.ts';
  * must have the same version as this machine's.
  */
 export async function makeSingleFile(target: string, version: string, platform?: NodePlatform): Promise<string> {
-  const isForHere = platform === undefined || platform === `${process.platform}-${process.arch}`;
-  const isForMac = isForHere && process.platform === 'darwin';
+  const isForHost = platform === undefined || platform === `${process.platform}-${process.arch}`;
+  const isForMac = isForHost && process.platform === 'darwin';
   const hostNode = await nodeForSingleFile();
-  const node = isForHere ? hostNode : await nodeFor(platform);
+  const node = isForHost ? hostNode : await nodeFor(platform);
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-single-'));
   try {
     const [script, blob, settings] = ['main.cjs', 'main.blob', 'sea.json'].map((name) => join(folder, name)) as [
@@ -29,7 +29,7 @@ export async function makeSingleFile(target: string, version: string, platform?:
     ];
     const packages = await bundle(script, version);
     // The code cache halves the startup time, but works only on this processor architecture.
-    const sea = { main: script, output: blob, disableExperimentalSEAWarning: true, useCodeCache: isForHere };
+    const sea = { main: script, output: blob, disableExperimentalSEAWarning: true, useCodeCache: isForHost };
     writeFileSync(settings, JSON.stringify(sea));
     // The blob and its code cache must come from the same Node that will read them.
     execFileSync(hostNode.program, ['--experimental-sea-config', settings], { stdio: 'pipe' });
@@ -42,8 +42,8 @@ export async function makeSingleFile(target: string, version: string, platform?:
     if (isForMac) execFileSync('codesign', ['--remove-signature', file]);
     const postject = join(ROOT, 'node_modules/postject/dist/cli.js');
     const segment = isForMac ? ['--macho-segment-name', 'NODE_SEA'] : [];
-    const words = [postject, file, 'NODE_SEA_BLOB', blob, '--sentinel-fuse', SEA_FUSE, ...segment];
-    await promisify(execFile)(process.execPath, words);
+    const postjectArgs = [postject, file, 'NODE_SEA_BLOB', blob, '--sentinel-fuse', SEA_FUSE, ...segment];
+    await promisify(execFile)(process.execPath, postjectArgs);
     if (isForMac) execFileSync('codesign', ['--sign', '-', '--force', file]);
     return file;
   } finally {

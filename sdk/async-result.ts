@@ -1,12 +1,12 @@
 // The TypeScript client's equivalent of Celery's `AsyncResult`: a handle for reading the state of a sent task or
 // canvas, waiting for its result, and revoking it.
 import { readyStatuses } from '#core/celery/result-meta.ts';
-import { shownValue } from '#worker/tasks/option-values.ts';
+import { formatValue } from '#worker/tasks/option-values.ts';
 import { decodeValue } from '#worker/tasks/typed-value.ts';
 import { unknownOption } from './call-options.ts';
 import { ResultUnavailable, TaskFailed, TimeoutError } from './result-errors.ts';
-import type { Reading, Results } from './transport.ts';
-import { waitForEnd } from './wait-for-end.ts';
+import type { ResultSnapshot, Results } from './transport.ts';
+import { waitForResult } from './wait-for-end.ts';
 
 /** A consistent snapshot of `state` and `info`. */
 export interface Progress {
@@ -85,9 +85,9 @@ export class AsyncResult<Value = unknown> {
    * `ResultUnavailable`.
    */
   async get(options: GetOptions = {}): Promise<Value> {
-    demandUsable(options);
+    validateGetOptions(options);
     if (this.#isIgnored) throw new ResultUnavailable(this.id, 'it was sent with ignoreResult');
-    const { state, valueText, failure, unavailable } = await this.#end(options);
+    const { state, valueText, failure, unavailable } = await this.#waitForOutcome(options);
     if (unavailable !== undefined) throw new ResultUnavailable(this.id, unavailable);
     if (state === 'SUCCESS' && valueText !== undefined) return decodeValue(valueText) as Value;
     throw new TaskFailed(this.id, failure ?? { type: state, message: '', traceback: undefined });
@@ -115,33 +115,33 @@ export class AsyncResult<Value = unknown> {
     await (await this.#results()).forget(this.id);
   }
 
-  async #read(): Promise<Reading> {
+  async #read(): Promise<ResultSnapshot> {
     return (await this.#results()).read(this.id);
   }
 
-  #progressOf({ state, valueText, failure, unavailable }: Reading): Progress {
+  #progressOf({ state, valueText, failure, unavailable }: ResultSnapshot): Progress {
     if (failure !== undefined) return { state, info: new TaskFailed(this.id, failure) };
     if (unavailable !== undefined) return { state, info: new ResultUnavailable(this.id, unavailable) };
     return { state, info: valueText === undefined ? null : decodeValue(valueText) };
   }
 
-  async #end({ timeout = Infinity, signal, onProgress }: GetOptions): Promise<Reading> {
-    const late = new AbortController();
-    let last: Reading | undefined;
-    let trouble: unknown;
-    const giveUp = (): void => {
-      const how = trouble instanceof Error ? trouble.message : `it is ${last?.state ?? 'not known yet'}`;
-      late.abort(new TimeoutError(`${this.id} has not ended within ${timeout} s: ${how}`, { cause: trouble }));
+  async #waitForOutcome({ timeout = Infinity, signal, onProgress }: GetOptions): Promise<ResultSnapshot> {
+    const timeoutController = new AbortController();
+    let last: ResultSnapshot | undefined;
+    let lastError: unknown;
+    const onTimeout = (): void => {
+      const detail = lastError instanceof Error ? lastError.message : `it is ${last?.state ?? 'not known yet'}`;
+      timeoutController.abort(new TimeoutError(`${this.id} has not ended within ${timeout} s: ${detail}`, { cause: lastError }));
     };
-    const timer = timeout * 1_000 > maxTimerMs ? undefined : setTimeout(giveUp, timeout * 1_000);
+    const timer = timeout * 1_000 > maxTimerMs ? undefined : setTimeout(onTimeout, timeout * 1_000);
     try {
-      return await waitForEnd(this.id, {
+      return await waitForResult(this.id, {
         results: this.#results,
-        signal: signal === undefined ? late.signal : AbortSignal.any([signal, late.signal]),
-        onError: (error) => (trouble = error),
+        signal: signal === undefined ? timeoutController.signal : AbortSignal.any([signal, timeoutController.signal]),
+        onError: (error) => (lastError = error),
         onReading: (reading) => {
           const isNew = reading.state !== last?.state || reading.valueText !== last.valueText;
-          [last, trouble] = [reading, undefined];
+          [last, lastError] = [reading, undefined];
           if (isNew) onProgress?.(this.#progressOf(reading));
         },
       });
@@ -151,12 +151,12 @@ export class AsyncResult<Value = unknown> {
   }
 }
 
-function demandUsable(options: unknown): void {
+function validateGetOptions(options: unknown): void {
   if (typeof options !== 'object' || options === null)
-    throw new TypeError(`the options of get are ${shownValue(options)}; give an object such as { timeout: 10 }`);
+    throw new TypeError(`the options of get are ${formatValue(options)}; give an object such as { timeout: 10 }`);
   const unknown = Object.keys(options).find((name) => !getOptions.includes(name));
   if (unknown !== undefined) throw unknownOption(unknown, getOptions);
   const { timeout = Infinity } = options as { readonly timeout?: unknown };
   if (typeof timeout !== 'number' || !(timeout > 0))
-    throw new TypeError(`the option timeout is ${shownValue(timeout)}; give seconds, more than 0`);
+    throw new TypeError(`the option timeout is ${formatValue(timeout)}; give seconds, more than 0`);
 }

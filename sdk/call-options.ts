@@ -5,7 +5,7 @@ import { isClientHeader } from '#core/celery/client-headers.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { isMapFailures, isMaxFailures } from '#core/resources/max-failures.ts';
 import { readRetry } from '#core/from-celery/retry-option.ts';
-import { shownValue } from '#worker/tasks/option-values.ts';
+import { formatValue } from '#worker/tasks/option-values.ts';
 import type { RunOutcome, Step } from './canvas-types.ts';
 
 /** How a task is sent. The options do the same as in Celery's `apply_async`. Times are in seconds. */
@@ -94,32 +94,32 @@ export interface SendOptions extends CallOptions, RunOptions, FinallyOptions {}
 /** Returns advice if the value is invalid. */
 type Check = (value: unknown) => string | undefined;
 
-const wanting =
-  (what: string, holds: (value: unknown) => boolean): Check =>
+const expecting =
+  (what: string, isValid: (value: unknown) => boolean): Check =>
   (value) =>
-    holds(value) ? undefined : `give ${what}`;
+    isValid(value) ? undefined : `give ${what}`;
 
 /** Python's `datetime` ends with the year 9999. */
 const maxSeconds = 1e11;
 const isSeconds = (value: unknown): value is number => typeof value === 'number' && Math.abs(value) < maxSeconds;
 const isPositive = (value: unknown): boolean => isSeconds(value) && value > 0;
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
-const isMoment = (value: unknown): boolean =>
+const isValidDate = (value: unknown): boolean =>
   value instanceof Date && value.getUTCFullYear() >= 1 && value.getUTCFullYear() <= 9999;
 
-const text = wanting('text that is not empty', isText);
-const flag = wanting('true or false', (value) => typeof value === 'boolean');
-const limit = wanting('seconds, more than 0', isPositive);
-const span = wanting("seconds, or text such as '1h'", (value) => isPositive(value) || isText(value));
+const text = expecting('text that is not empty', isText);
+const flag = expecting('true or false', (value) => typeof value === 'boolean');
+const limit = expecting('seconds, more than 0', isPositive);
+const duration = expecting("seconds, or text such as '1h'", (value) => isPositive(value) || isText(value));
 
-const count = wanting('a whole number, at least 1', (value) => Number.isInteger(value) && isPositive(value));
+const count = expecting('a whole number, at least 1', (value) => Number.isInteger(value) && isPositive(value));
 
 const callChecks: Readonly<Record<keyof CallOptions, Check>> = {
   queue: text,
-  priority: wanting('a whole number from 0 to 9', (value) => typeof value === 'number' && /^\d$/.test(String(value))),
-  countdown: wanting('seconds', isSeconds),
-  eta: wanting('a valid Date', isMoment),
-  expires: wanting('seconds, or a valid Date', (value) => isSeconds(value) || isMoment(value)),
+  priority: expecting('a whole number from 0 to 9', (value) => typeof value === 'number' && /^\d$/.test(String(value))),
+  countdown: expecting('seconds', isSeconds),
+  eta: expecting('a valid Date', isValidDate),
+  expires: expecting('seconds, or a valid Date', (value) => isSeconds(value) || isValidDate(value)),
   timeLimit: limit,
   softTimeLimit: limit,
   headers(value) {
@@ -129,10 +129,10 @@ const callChecks: Readonly<Record<keyof CallOptions, Check>> = {
   },
   taskId: text,
   ignoreResult: flag,
-  cache: wanting("an object such as { ttl: '24h', version: '3' }", (value) => {
+  cache: expecting("an object such as { ttl: '24h', version: '3' }", (value) => {
     const { ttl, version = '', sameImage = false, ...others } = (value ?? {}) as Readonly<Record<string, unknown>>;
-    const lasts = isPositive(typeof ttl === 'string' ? parseDurationMs(ttl) : ttl);
-    return lasts && typeof version === 'string' && typeof sameImage === 'boolean' && Object.keys(others).length === 0;
+    const hasValidTtl = isPositive(typeof ttl === 'string' ? parseDurationMs(ttl) : ttl);
+    return hasValidTtl && typeof version === 'string' && typeof sameImage === 'boolean' && Object.keys(others).length === 0;
   }),
   retry(value) {
     const read = readRetry(value);
@@ -141,8 +141,8 @@ const callChecks: Readonly<Record<keyof CallOptions, Check>> = {
 };
 
 const runChecks: Readonly<Record<keyof RunOptions, Check>> = {
-  deadline: span,
-  ttlAfterFinished: wanting("seconds, or text such as '1h'", (value) => value === 0 || span(value) === undefined),
+  deadline: duration,
+  ttlAfterFinished: expecting("seconds, or text such as '1h'", (value) => value === 0 || duration(value) === undefined),
   maxParallel: count,
   defaultQueue: text,
   showResult: flag,
@@ -150,11 +150,11 @@ const runChecks: Readonly<Record<keyof RunOptions, Check>> = {
 };
 
 const finallyChecks: Readonly<Record<keyof FinallyOptions, Check>> = {
-  finally: wanting('a list of signatures, such as [cleanUp.s()]', Array.isArray),
+  finally: expecting('a list of signatures, such as [cleanUp.s()]', Array.isArray),
 };
 
 const groupChecks: Readonly<Record<keyof GroupOptions, Check>> = {
-  maxFailures: wanting("a whole number, or a share such as '2%'", isMaxFailures),
+  maxFailures: expecting("a whole number, or a share such as '2%'", isMaxFailures),
 };
 
 /** Validates the options of a group or chord. Throws `TypeError`. */
@@ -164,7 +164,7 @@ export function checkedGroup(options: unknown): GroupOptions {
 
 /** Validates the options of a map. Throws `TypeError`. */
 export function checkedMap(options: unknown): MapOptions {
-  const maxFailures = wanting("a whole number, a share such as '2%', or items: '100 items'", isMapFailures);
+  const maxFailures = expecting("a whole number, a share such as '2%', or items: '100 items'", isMapFailures);
   return checked(options, { maxFailures, maxParallel: count, batch: count });
 }
 
@@ -192,19 +192,19 @@ export function splitOptions(options: SendOptions): { readonly call: CallOptions
 
 function checked(options: unknown, checks: Readonly<Record<string, Check>>): object {
   if (typeof options !== 'object' || options === null || Array.isArray(options))
-    throw new TypeError(`the options are ${shownValue(options)}; give an object such as { countdown: 10 }`);
+    throw new TypeError(`the options are ${formatValue(options)}; give an object such as { countdown: 10 }`);
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
   for (const [name, value] of given) {
     if (!Object.hasOwn(checks, name)) throw unknownOption(name, Object.keys(checks));
-    const wayOut = checks[name]?.(value);
-    if (wayOut !== undefined) throw new TypeError(`the option ${name} is ${shownValue(value)}; ${wayOut}`);
+    const advice = checks[name]?.(value);
+    if (advice !== undefined) throw new TypeError(`the option ${name} is ${formatValue(value)}; ${advice}`);
   }
   return Object.fromEntries(given);
 }
 
 export function unknownOption(name: string, known: readonly string[]): TypeError {
-  const near = nearestWord(name, known);
+  const suggestion = nearestWord(name, known);
   return new TypeError(
-    `there is no option ${name}; ${near === undefined ? `there are ${known.join(', ')}` : `write ${near}`}`,
+    `there is no option ${name}; ${suggestion === undefined ? `there are ${known.join(', ')}` : `write ${suggestion}`}`,
   );
 }

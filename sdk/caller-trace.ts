@@ -17,12 +17,12 @@ const shared = globalThis as { [key]?: { context?: ContextManager; propagation?:
  * Returns the trace headers of a call. They come from its own headers, or else from the caller's active span, or else
  * from the task that makes the call.
  */
-export function callerTrace(given: Headers = {}): Headers {
+export function traceHeadersForCall(given: Headers = {}): Headers {
   if (traceparentHeader in given) return traceHeadersOf((name) => given[name]);
   const active = activeHeaders();
   if (traceparentHeader in active) return active;
-  const ofTask = runningTaskHeaders();
-  return ofTask === undefined ? active : { ...traceHeadersOf((name) => ofTask[name]), ...active };
+  const taskHeaders = runningTaskHeaders();
+  return taskHeaders === undefined ? active : { ...traceHeadersOf((name) => taskHeaders[name]), ...active };
 }
 
 function activeHeaders(): Headers {

@@ -2,7 +2,7 @@
 import { arrayOf, objectOf } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
-import { mapBounds } from '#core/from-celery/map-task.ts';
+import { mapLimitNames } from '#core/from-celery/map-task.ts';
 import { stepTask } from '#core/from-celery/step-task.ts';
 import { cacheOption } from '#core/from-celery/cache-option.ts';
 import { retryOption } from '#core/from-celery/retry-option.ts';
@@ -56,11 +56,11 @@ export function isSingleTask({ parts, link, linkError, dependsOn, finally: last,
 export function hasOption<Name extends keyof CallOptions>(
   node: CanvasNode,
   name: Name,
-  counts: (value: NonNullable<CallOptions[Name]>) => boolean = () => true,
+  predicate: (value: NonNullable<CallOptions[Name]>) => boolean = () => true,
 ): boolean {
   const inner = [...Object.values(node.parts ?? {}).flat(), ...node.link, ...node.linkError, ...(node.finally ?? [])];
-  const own = node.options[name];
-  return (own !== undefined && counts(own)) || inner.some((each) => hasOption(each, name, counts));
+  const value = node.options[name];
+  return (value !== undefined && predicate(value)) || inner.some((each) => hasOption(each, name, predicate));
 }
 
 /** The priority as it is written in a message. RabbitMQ serves the highest number first, and Redis the lowest. */
@@ -72,7 +72,7 @@ export function wirePriority(priority: number | undefined, servesHighestFirst: b
 export function signatureText(node: CanvasNode, servesHighestFirst: boolean): JsonText {
   const { name, dependsOn } = node;
   const element = unnamedText(node, servesHighestFirst);
-  if (name === undefined && dependsOn === undefined && !hasBounds(node)) return element;
+  if (name === undefined && dependsOn === undefined && !hasMapLimits(node)) return element;
   const kwargs = new Map([...encodeNamed({ name, dependsOn }), ['element', element]]);
   return unnamedText(nodeOf(stepTask, { parts: {}, kwargs }), servesHighestFirst);
 }
@@ -82,8 +82,8 @@ export function finallyText(node: CanvasNode, servesHighestFirst: boolean): Json
   return node.finally && arrayOf(node.finally.map((each) => signatureText(each, servesHighestFirst)));
 }
 
-function hasBounds({ parts, kwargs }: CanvasNode): boolean {
-  return parts !== undefined && mapBounds.some((name) => kwargs.has(name));
+function hasMapLimits({ parts, kwargs }: CanvasNode): boolean {
+  return parts !== undefined && mapLimitNames.some((name) => kwargs.has(name));
 }
 
 function unnamedText(node: CanvasNode, servesHighestFirst: boolean): JsonText {

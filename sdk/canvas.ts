@@ -1,6 +1,6 @@
 // The client's `Canvas` and `Signature` classes, which correspond to Celery's signatures. A canvas can be composed,
 // given callbacks, sent, or exported as a Workflow.
-import { shownValue } from '#worker/tasks/option-values.ts';
+import { formatValue } from '#worker/tasks/option-values.ts';
 import type { AsyncResult } from './async-result.ts';
 import {
   checkedCall,
@@ -20,35 +20,35 @@ import { workflowOf, yamlOf, type WorkflowObject, type WorkflowOptions } from '.
 export type Sender = (sending: Omit<Sending, 'id'>, id: string | undefined) => Promise<AsyncResult>;
 
 /** An immutable snapshot of a canvas, and the clients from which its tasks come. */
-export interface Contents {
+export interface CanvasContents {
   readonly node: CanvasNode;
   readonly senders: ReadonlySet<Sender>;
 }
 
 /** A registered symbol, because a program may load both the ES module and the CommonJS one. */
-const contents = Symbol.for('arpeggio.canvas');
+const contentsKey = Symbol.for('arpeggio.canvas');
 
 /**
  * Returns the contents of a canvas. Throws `TypeError` for any other value, and `where` names the argument in that
  * error.
  */
-export function contentsOf(canvas: unknown, where: string): Contents {
-  const read = (canvas as { readonly [contents]?: () => Contents } | null | undefined)?.[contents];
+export function contentsOf(canvas: unknown, where: string): CanvasContents {
+  const read = (canvas as { readonly [contentsKey]?: () => CanvasContents } | null | undefined)?.[contentsKey];
   if (read !== undefined) return read();
   const isTask = typeof (canvas as { readonly si?: unknown } | null | undefined)?.si === 'function';
-  const what = isTask ? 'a task' : canvas instanceof Promise ? 'a promise' : shownValue(canvas);
+  const what = isTask ? 'a task' : canvas instanceof Promise ? 'a promise' : formatValue(canvas);
   throw new TypeError(`${where} is ${what}; give a signature, such as task.s(), or a chain, group, chord or map`);
 }
 
 /** The contents of a canvas that is composed of others. */
-export function joined(node: CanvasNode, parts: readonly Contents[]): Contents {
+export function composedContents(node: CanvasNode, parts: readonly CanvasContents[]): CanvasContents {
   return { node, senders: new Set(parts.flatMap(({ senders }) => [...senders])) };
 }
 
 /** Sends a canvas with the leading arguments and the options of one call. */
 export function sendWith(send: Sender, node: CanvasNode, args: unknown, options: SendOptions): Promise<AsyncResult> {
   if (!Array.isArray(args))
-    throw new TypeError(`the arguments are ${shownValue(args)}; give a list first: applyAsync([], { countdown: 10 })`);
+    throw new TypeError(`the arguments are ${formatValue(args)}; give a list first: applyAsync([], { countdown: 10 })`);
   const { call, run } = splitOptions(options);
   const { taskId, ...others } = mergedOptions(node.options, call);
   const given: readonly unknown[] = node.immutable ? [] : args;
@@ -90,11 +90,11 @@ function mergedOptions(own: CallOptions, given: CallOptions): CallOptions {
  */
 export class Canvas<Input extends unknown[] = [], Output = unknown> {
   declare readonly '~types': Step<Input, Output>['~types'];
-  #contents: Contents;
+  #contents: CanvasContents;
 
-  constructor(own: Contents) {
+  constructor(own: CanvasContents) {
     this.#contents = own;
-    Object.defineProperty(this, contents, { value: () => this.#contents });
+    Object.defineProperty(this, contentsKey, { value: () => this.#contents });
   }
 
   /** Sets options. A group passes them to all members, and a chain to its first step. */
@@ -117,7 +117,7 @@ export class Canvas<Input extends unknown[] = [], Output = unknown> {
 
   /** Gives the canvas a name, by which other members of its group can depend on it. */
   named(name: string): this {
-    if (typeof name !== 'string') throw new TypeError(`the name is ${shownValue(name)}; give text, such as 'users'`);
+    if (typeof name !== 'string') throw new TypeError(`the name is ${formatValue(name)}; give text, such as 'users'`);
     return this.change(() => ({ name }));
   }
 
@@ -140,12 +140,12 @@ export class Canvas<Input extends unknown[] = [], Output = unknown> {
   /** A chain of this canvas and the next: Celery's `|`. */
   pipe<Next extends Step>(next: Next & Takes<[Output], Next>): Canvas<Input, OutputOf<Next>> {
     const steps = [this.#contents, contentsOf(next, 'the argument of pipe')];
-    return new Canvas(joined(nodeOf('celery.chain', { parts: { tasks: steps.map(({ node }) => node) } }), steps));
+    return new Canvas(composedContents(nodeOf('celery.chain', { parts: { tasks: steps.map(({ node }) => node) } }), steps));
   }
 
   /** Returns a copy that can be changed independently. */
   clone(): this {
-    return new (this.constructor as new (own: Contents) => this)(this.#contents);
+    return new (this.constructor as new (own: CanvasContents) => this)(this.#contents);
   }
 
   /** Sends the canvas. Resolves when the broker or the API server has accepted it. */
@@ -181,7 +181,7 @@ export class Canvas<Input extends unknown[] = [], Output = unknown> {
   #addHandler(kind: 'link' | 'linkError', handler: unknown): this {
     const added = contentsOf(handler, `the argument of ${kind}`);
     const { node } = this.#contents;
-    this.#contents = joined({ ...node, [kind]: [...node[kind], added.node] }, [this.#contents, added]);
+    this.#contents = composedContents({ ...node, [kind]: [...node[kind], added.node] }, [this.#contents, added]);
     return this;
   }
 }

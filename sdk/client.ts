@@ -4,10 +4,10 @@ import { randomUUID } from 'node:crypto';
 import { defined } from '#core/base/defined.ts';
 import { strictJson } from '#core/base/python-json.ts';
 import { encodeValue } from '#worker/tasks/encode-value.ts';
-import { functionsOf } from '#worker/tasks/exported-functions.ts';
-import { shownValue } from '#worker/tasks/option-values.ts';
-import { saidOf } from '#worker/tasks/task.ts';
-import { callerTrace } from './caller-trace.ts';
+import { exportedFunctionsOf } from '#worker/tasks/exported-functions.ts';
+import { formatValue } from '#worker/tasks/option-values.ts';
+import { taskMetadataOf } from '#worker/tasks/task.ts';
+import { traceHeadersForCall } from './caller-trace.ts';
 import { AsyncResult } from './async-result.ts';
 import { checkedCall, checkedRun, type CallOptions, type RunOptions, type SendOptions } from './call-options.ts';
 import { contentsOf, sendWith, type Sender } from './canvas.ts';
@@ -26,7 +26,7 @@ type TaskDefaults = Omit<CallOptions, 'taskId'>;
  */
 export class Client {
   readonly #options: ClientOptions | undefined;
-  readonly #sendings = new Set<Promise<unknown>>();
+  readonly #pendingSends = new Set<Promise<unknown>>();
   #transport: Promise<Transport> | undefined;
   #isClosed = false;
 
@@ -40,7 +40,7 @@ export class Client {
     name: string,
     options: TaskDefaults = {},
   ): RemoteTaskOf<Call> {
-    demandText(name, 'the name of the task');
+    assertNonEmptyString(name, 'the name of the task');
     return new RemoteTask(name, checkedCall(options), this.#send) as RemoteTaskOf<Call>;
   }
 
@@ -48,8 +48,8 @@ export class Client {
    * Handles for the tasks of a module, as `import * as tasks` provides it. Each has the name that a worker gives it.
    */
   tasks<Module extends object>(module: Module, options: TaskDefaults = {}): RemoteTasks<Module> {
-    const found = functionsOf({ name: 'tasks', exports: module }).map(({ name: exported, value }) => {
-      const { name = exported, priority, ignoreResult } = saidOf(value).options.at(-1) ?? {};
+    const found = exportedFunctionsOf({ name: 'tasks', exports: module }).map(({ name: exported, value }) => {
+      const { name = exported, priority, ignoreResult } = taskMetadataOf(value).options.at(-1) ?? {};
       return [exported, this.task(name, { ...defined({ priority, ignoreResult }), ...checkedCall(options) })];
     });
     return Object.fromEntries(found) as RemoteTasks<Module>;
@@ -66,18 +66,18 @@ export class Client {
     parameters: Readonly<Record<string, unknown>> = {},
     options: RunOptions & Pick<CallOptions, 'taskId'> = {},
   ): Promise<AsyncResult<Value>> {
-    demandText(template, 'the name of the template');
+    assertNonEmptyString(template, 'the name of the template');
     const { taskId, ...run } = options;
     const text = encodeValue(parameters);
     if (!text.startsWith('{') || strictJson(text) !== text)
-      throw new TypeError(`the parameters are ${shownValue(parameters)}; give an object without NaN and Infinity`);
+      throw new TypeError(`the parameters are ${formatValue(parameters)}; give an object without NaN and Infinity`);
     const sending = { what: { template, parameters: text }, run: checkedRun(run) };
     return (await this.#send(sending, checkedCall(defined({ taskId })).taskId)) as AsyncResult<Value>;
   }
 
   /** The result with this id. As in Celery, an unknown id is `PENDING`. */
   result<Value = unknown>(id: string): AsyncResult<Value> {
-    demandText(id, 'the id');
+    assertNonEmptyString(id, 'the id');
     return new AsyncResult(id, this.#open);
   }
 
@@ -89,15 +89,15 @@ export class Client {
   /** Waits for pending sends, and closes the connections. They keep the process alive until then. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    await Promise.allSettled(this.#sendings);
+    await Promise.allSettled(this.#pendingSends);
     await (await this.#transport?.catch(() => undefined))?.close();
   }
 
   readonly #send: Sender = async ({ what, run }, id = randomUUID()) => {
-    const trace = callerTrace('template' in what ? undefined : what.options.headers);
+    const trace = traceHeadersForCall('template' in what ? undefined : what.options.headers);
     const sending = this.#open().then((transport) => transport.send({ id, what, run, trace }));
-    this.#sendings.add(sending);
-    await sending.finally(() => this.#sendings.delete(sending));
+    this.#pendingSends.add(sending);
+    await sending.finally(() => this.#pendingSends.delete(sending));
     return new AsyncResult(id, this.#open, 'task' in what && isSingleTask(what) && what.options.ignoreResult === true);
   };
 
@@ -119,7 +119,7 @@ async function openTransport(options: ClientOptions | undefined): Promise<Transp
   return (await import('./kubernetes/kubernetes-transport.ts')).openKubernetes(options.kubernetes);
 }
 
-function demandText(value: unknown, what: string): void {
+function assertNonEmptyString(value: unknown, what: string): void {
   if (typeof value !== 'string' || value === '')
-    throw new TypeError(`${what} is ${shownValue(value)}; give text that is not empty`);
+    throw new TypeError(`${what} is ${formatValue(value)}; give text that is not empty`);
 }

@@ -2,9 +2,9 @@
 // each item of a list.
 import { mapTask } from '#core/from-celery/map-task.ts';
 import { isPlainObject } from '#worker/tasks/copy-value.ts';
-import { shownValue } from '#worker/tasks/option-values.ts';
+import { formatValue } from '#worker/tasks/option-values.ts';
 import { checkedGroup, checkedMap, type GroupOptions, type MapOptions } from './call-options.ts';
-import { Canvas, contentsOf, joined, type Contents } from './canvas.ts';
+import { Canvas, contentsOf, composedContents, type CanvasContents } from './canvas.ts';
 import { encodeNamed, nodeOf, type CanvasNode } from './canvas-node.ts';
 import type {
   BatchItemsFor,
@@ -27,8 +27,8 @@ export function chain<First extends Step, const Rest extends readonly Step[]>(
   ...rest: Rest & Fitting<OutputOf<First>, Rest>
 ): Canvas<InputOf<First>, LastOutput<OutputOf<First>, Rest>>;
 export function chain(first: unknown, ...rest: readonly unknown[]): Step {
-  const steps = allOf([first, ...rest], 'step', 'chain');
-  return new Canvas(joined(nodeOf('celery.chain', { parts: { tasks: nodesOf(steps) } }), steps));
+  const steps = contentsOfAll([first, ...rest], 'step', 'chain');
+  return new Canvas(composedContents(nodeOf('celery.chain', { parts: { tasks: nodesOf(steps) } }), steps));
 }
 
 /** Runs members in parallel, all with the same input. The result is the list of their results. */
@@ -46,9 +46,9 @@ export function group<const Members extends readonly Step[]>(
 export function group(...given: readonly unknown[]): Step {
   const [first, options = {}] = given;
   const isList = given.length <= 2 && isIterable(first) && isPlainObject(options);
-  const members = allOf(isList ? first : given, 'member', 'group');
+  const members = contentsOfAll(isList ? first : given, 'member', 'group');
   const kwargs = encodeNamed(isList ? checkedGroup(options) : {});
-  return new Canvas(joined(nodeOf('celery.group', { parts: { tasks: nodesOf(members) }, kwargs }), members));
+  return new Canvas(composedContents(nodeOf('celery.group', { parts: { tasks: nodesOf(members) }, kwargs }), members));
 }
 
 /** Runs the header in parallel, and then the body with the list of its results. */
@@ -73,11 +73,11 @@ export function chord(header: unknown, body: unknown, options: unknown = {}): St
       throw new TypeError('the header of the chord is no list; give maxFailures to that group or map');
     // The header may have its own callbacks, which Celery's format for a chord cannot express. So this becomes a chain.
     const steps = [contentsOf(header, 'the header of the chord'), last];
-    return new Canvas(joined(nodeOf('celery.chain', { parts: { tasks: nodesOf(steps) } }), steps));
+    return new Canvas(composedContents(nodeOf('celery.chain', { parts: { tasks: nodesOf(steps) } }), steps));
   }
-  const members = allOf(header, 'member', 'header');
+  const members = contentsOfAll(header, 'member', 'header');
   const parts = { header: nodesOf(members), body: last.node };
-  return new Canvas(joined(nodeOf('celery.chord', { parts, kwargs }), [...members, last]));
+  return new Canvas(composedContents(nodeOf('celery.chord', { parts, kwargs }), [...members, last]));
 }
 
 /**
@@ -99,7 +99,7 @@ export function map(each: unknown, second?: unknown, third?: unknown): Step {
   const inner = contentsOf(each, 'the first argument of map');
   const [items, options = {}] = third === undefined && isPlainObject(second) ? [undefined, second] : [second, third];
   const kwargs = encodeNamed({ it: items === undefined ? undefined : listOf(items), ...checkedMap(options) });
-  return new Canvas(joined(nodeOf(mapTask, { parts: { each: inner.node }, kwargs }), [inner]));
+  return new Canvas(composedContents(nodeOf(mapTask, { parts: { each: inner.node }, kwargs }), [inner]));
 }
 
 type MapItems<Each extends Step, Options> = 'batch' extends keyof Options ? BatchItemsFor<Each> : ItemsFor<Each>;
@@ -111,17 +111,17 @@ type MapOutput<Each extends Step, Options> = OrNull<
 /** Converts an iterable to an array. Throws `TypeError` for anything else. */
 export function listOf(items: unknown): readonly unknown[] {
   if (isIterable(items)) return [...items];
-  throw new TypeError(`the items are ${shownValue(items)}; give a list`);
+  throw new TypeError(`the items are ${formatValue(items)}; give a list`);
 }
 
 function isIterable(value: unknown): value is Iterable<unknown> {
   return typeof value === 'object' && value !== null && Symbol.iterator in value;
 }
 
-function allOf(parts: Iterable<unknown>, part: string, whole: string): readonly Contents[] {
-  return Array.from(parts, (each, at) => contentsOf(each, `${part} ${at} of the ${whole}`));
+function contentsOfAll(parts: Iterable<unknown>, part: string, composite: string): readonly CanvasContents[] {
+  return Array.from(parts, (each, at) => contentsOf(each, `${part} ${at} of the ${composite}`));
 }
 
-function nodesOf(parts: readonly Contents[]): readonly CanvasNode[] {
+function nodesOf(parts: readonly CanvasContents[]): readonly CanvasNode[] {
   return parts.map(({ node }) => node);
 }

@@ -5,7 +5,7 @@ import { arrayOf } from '#core/base/json-span.ts';
 import { AsyncResult } from './async-result.ts';
 import type { Results } from './transport.ts';
 
-const emptyList: Results = {
+const emptyListResults: Results = {
   read: () => Promise.resolve({ state: 'SUCCESS', valueText: arrayOf([]), children: [] }),
   listen: () => () => undefined,
   revoke: () => Promise.resolve(),
@@ -14,5 +14,5 @@ const emptyList: Results = {
 
 /** Replaces a client's send function, because an empty group has no task from which it could get a client. */
 export function emptyGroupResult(_sending: unknown, id: string = randomUUID()): Promise<AsyncResult> {
-  return Promise.resolve(new AsyncResult(id, () => Promise.resolve(emptyList)));
+  return Promise.resolve(new AsyncResult(id, () => Promise.resolve(emptyListResults)));
 }

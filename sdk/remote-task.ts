@@ -1,10 +1,10 @@
 // The client's typed handle for a task that runs on workers. Like a Celery task object, it has `delay`, `applyAsync`,
 // `s`, `si`, `map`, `starmap` and `chunks`.
 import type { TaskContext } from '#worker/tasks/context.ts';
-import { shownValue } from '#worker/tasks/option-values.ts';
+import { formatValue } from '#worker/tasks/option-values.ts';
 import type { AsyncResult } from './async-result.ts';
 import type { CallOptions, SendOptions } from './call-options.ts';
-import { Canvas, Signature, type Contents, type Sender } from './canvas.ts';
+import { Canvas, Signature, type CanvasContents, type Sender } from './canvas.ts';
 import { encodeArguments, encodeNamed, nodeOf, type CanvasNode } from './canvas-node.ts';
 import type { LastArguments, Missing, Received } from './canvas-types.ts';
 import { listOf } from './composites.ts';
@@ -76,7 +76,7 @@ export class RemoteTask<Params extends unknown[] = unknown[], Result = unknown> 
   /** A group of starmaps with `size` items each. */
   chunks(items: Iterable<Readonly<Params>>, size: number): Canvas<unknown[], Result[][]> {
     if (!Number.isInteger(size) || size < 1)
-      throw new TypeError(`the size of chunks is ${shownValue(size)}; give a whole number, at least 1`);
+      throw new TypeError(`the size of chunks is ${formatValue(size)}; give a whole number, at least 1`);
     return this.#overItems('celery.chunks', { it: listOf(items), n: size });
   }
 
@@ -84,7 +84,7 @@ export class RemoteTask<Params extends unknown[] = unknown[], Result = unknown> 
     return new Canvas(this.#contents(task, { parts: { task: nodeOf(this.name) }, kwargs: encodeNamed(named) }));
   }
 
-  #contents(task: string, fields: Partial<CanvasNode>): Contents {
+  #contents(task: string, fields: Partial<CanvasNode>): CanvasContents {
     return { node: nodeOf(task, { options: this.#options, ...fields }), senders: this.#senders };
   }
 }

@@ -1,18 +1,18 @@
 // Parses an entry of Celery's result backend into the state, value, failure and children that `AsyncResult` shows.
 import { defined } from '#core/base/defined.ts';
-import { decodeResultMeta, exceptionText } from '#core/celery/result-meta.ts';
+import { decodeResultMeta, formatExceptionArguments } from '#core/celery/result-meta.ts';
 import { mergedIntoOf } from '#core/celery/running-survivor.ts';
-import type { Reading } from './transport.ts';
+import type { ResultSnapshot } from './transport.ts';
 
 /** As in Celery, an id without an entry is `PENDING`. */
-export function readingOf(text: string | undefined): Reading {
+export function parseStoredResult(text: string | undefined): ResultSnapshot {
   if (text === undefined) return { state: 'PENDING', children: [] };
   const decoded = decodeResultMeta(text);
   if (!decoded.ok) return { state: 'UNKNOWN', unavailable: decoded.error.message, children: [] };
   const { status: state, resultText, excType, excMessageText, traceback, childrenText, isReference } = decoded.value;
   const known = { state, children: idsIn(JSON.parse(childrenText)), ...defined({ mergedInto: mergedIntoOf(text) }) };
   if (excType !== undefined) {
-    const failure = { type: excType, message: exceptionText(excMessageText), traceback: traceback ?? undefined };
+    const failure = { type: excType, message: formatExceptionArguments(excMessageText), traceback: traceback ?? undefined };
     return { ...known, failure };
   }
   if (isReference) return { ...known, unavailable: `it is in the store for large values: ${resultText}` };

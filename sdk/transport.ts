@@ -28,7 +28,7 @@ export interface Failure {
 }
 
 /** The state of a task or canvas at one moment. */
-export interface Reading {
+export interface ResultSnapshot {
   /** One of Celery's states, or one that the task has set. */
   readonly state: string;
   /** The result, or the details of the state. */
@@ -43,7 +43,7 @@ export interface Reading {
 
 /** Access to results. An error with `retryable` set to true means that the next request may succeed. */
 export interface Results {
-  read(id: string): Promise<Reading>;
+  read(id: string): Promise<ResultSnapshot>;
   /**
    * Calls `changed` when the result may have changed, and once when the subscription is active. Notifications may be
    * lost. Returns a function that unsubscribes.
@@ -60,7 +60,7 @@ export interface Results {
 
 /** A connection to Arpeggio, through the broker or the Kubernetes API. */
 export interface Transport extends Results {
-  send(sending: Sending): Promise<void>;
+  send(request: Sending): Promise<void>;
   /** Rejects if a server is unreachable, or rejects the account. */
   check(): Promise<void>;
   close(): Promise<void>;

@@ -8,7 +8,7 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { readRunArguments } from '#core/from-celery/run-arguments.ts';
 import { translateCanvas, type Translation } from '#core/from-celery/translate-canvas.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import { yamlText } from '#cli/manifest/yaml-text.ts';
+import { formatYaml } from '#cli/manifest/yaml-text.ts';
 import { packCanvas } from '#io/compression/packed-canvas.ts';
 import { checkedRun, type FinallyOptions, type RunOptions } from './call-options.ts';
 import { finallyText, signatureText, type CanvasNode } from './canvas-node.ts';
@@ -34,7 +34,7 @@ export type TaskQueueOf = (queue: string) => string | undefined;
  * `celeryCanvas`, like one that was sent through the broker. Throws `TypeError` for a canvas that cannot be a Workflow.
  */
 export function workflowOf(node: CanvasNode, options: WorkflowOptions, taskQueueOf?: TaskQueueOf): WorkflowObject {
-  const { root, finally: last, spec } = translated(node, options, defined({ taskQueueOf }));
+  const { root, finally: last, spec } = translateToSpec(node, options, defined({ taskQueueOf }));
   const object = objectOf(options, spec);
   const packed = packCanvas({ root, finally: last, sent: { id: object.metadata.name } })?.packed;
   if (packed === undefined || packed.length + Buffer.byteLength(stringifyJson(spec)) > limits.specBytes)
@@ -46,23 +46,23 @@ export function workflowOf(node: CanvasNode, options: WorkflowOptions, taskQueue
 
 /** Throws `TypeError` for a canvas that cannot be a Workflow. */
 export function yamlOf(node: CanvasNode, options: WorkflowOptions): string {
-  const { spec, notes } = translated(node, options, { isForYaml: true });
-  return notes.map((warning) => `# ${plainLine(warning)}\n`).join('') + yamlText(objectOf(options, spec));
+  const { spec, notes } = translateToSpec(node, options, { isForYaml: true });
+  return notes.map((warning) => `# ${plainLine(warning)}\n`).join('') + formatYaml(objectOf(options, spec));
 }
 
 export function objectOf({ name = 'canvas', namespace }: WorkflowOptions, spec: object): WorkflowObject {
   return { apiVersion, kind: 'Workflow', metadata: { name, ...defined({ namespace }) }, spec: { ...spec } };
 }
 
-function translated(
+function translateToSpec(
   node: CanvasNode,
   { name: _, namespace: __, finally: ___, ...settings }: WorkflowOptions,
-  surroundings: { readonly isForYaml?: boolean; readonly taskQueueOf?: TaskQueueOf },
+  context: { readonly isForYaml?: boolean; readonly taskQueueOf?: TaskQueueOf },
 ): Translation {
   const run = readRunArguments({ ...checkedRun(settings) });
   const last = finallyText(node, true);
   const result = translateCanvas(signatureText(node, true), {
-    ...{ ...surroundings, run, servesHighestFirst: true },
+    ...{ ...context, run, servesHighestFirst: true },
     finally: last === undefined ? undefined : JsonPart.of(last),
   });
   if (result.ok) return result.value;

@@ -6,7 +6,7 @@ import { parseConnection, type Connection } from '#core/connection/connection.ts
 import { identitySourceOf, type IdentitySource } from '#core/connection/pod-identity.ts';
 import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
 import { valueVolumePath } from '#core/connection/value-volume.ts';
-import { logKeepings, type LogKeeping } from '#core/logs/kept-log.ts';
+import { keepLogsModes, type KeepLogsMode } from '#core/logs/kept-log.ts';
 import { traceRatioOf } from '#core/telemetry/trace.ts';
 import type { ThreadLimits } from './runtime/thread-slot.ts';
 import { readConnectionFiles } from './mounted-connection.ts';
@@ -46,7 +46,7 @@ export interface Config {
   /** Undefined when `ARPEGGIO_TRACK_STARTED` is not set. */
   readonly trackStarted: boolean | undefined;
   readonly logLevel: string;
-  readonly keepLogs: LogKeeping;
+  readonly keepLogs: KeepLogsMode;
   /** Whether tasks that do not say otherwise run in processes instead of threads. */
   readonly ownProcess: boolean;
   /** After how much work a task thread is replaced. */
@@ -66,33 +66,33 @@ export function parseConfig(env: Environment): Config {
     connection: connectionOf(env),
     connectionFolder: env['ARPEGGIO_CONNECTION_DIR'],
     valuesPath: env['ARPEGGIO_VALUES_PATH'] ?? valueVolumePath,
-    valuesAccount: () => accountIn(env['ARPEGGIO_CONNECTION_DIR']),
+    valuesAccount: () => readValuesAccount(env['ARPEGGIO_CONNECTION_DIR']),
     identity: identitySourceOf(env),
     queues: queuesOf(env['ARPEGGIO_QUEUES']),
-    concurrency: integerOf(env, 'ARPEGGIO_CONCURRENCY', { otherwise: 1, min: 1, max: 10_000 }),
+    concurrency: integerOf(env, 'ARPEGGIO_CONCURRENCY', { fallback: 1, min: 1, max: 10_000 }),
     pool: env['ARPEGGIO_POOL'] ?? 'worker',
     podName,
     namespace: env['ARPEGGIO_POD_NAMESPACE'] ?? '',
     podUid: (env['ARPEGGIO_POD_UID'] ?? `${podName}-${process.pid}`).replaceAll(/[.:]/g, '-'),
-    drainMs: integerOf(env, 'ARPEGGIO_DRAIN_SECONDS', { otherwise: 3_600, min: 0, max: 2_000_000 }) * 1_000,
+    drainMs: integerOf(env, 'ARPEGGIO_DRAIN_SECONDS', { fallback: 3_600, min: 0, max: 2_000_000 }) * 1_000,
     tasksPath: env['ARPEGGIO_TASKS'] ?? '/app/tasks',
     trackStarted: booleanOf(env, 'ARPEGGIO_TRACK_STARTED'),
     logLevel: env['ARPEGGIO_LOG_LEVEL'] ?? 'info',
-    keepLogs: keepingOf(env['ARPEGGIO_KEEP_LOGS']),
+    keepLogs: keepLogsModeOf(env['ARPEGGIO_KEEP_LOGS']),
     ownProcess: booleanOf(env, 'ARPEGGIO_OWN_PROCESS') ?? false,
     threadLimits: {
       tasks: integerOf(env, 'ARPEGGIO_MAX_TASKS_PER_CHILD', unlimited),
       kibibytes: integerOf(env, 'ARPEGGIO_MAX_KIB_PER_CHILD', unlimited),
     },
-    healthPort: integerOf(env, 'ARPEGGIO_HEALTH_PORT', { otherwise: 8080, min: 0, max: 65_535 }),
+    healthPort: integerOf(env, 'ARPEGGIO_HEALTH_PORT', { fallback: 8080, min: 0, max: 65_535 }),
     traceRatio: traceRatioOf(env),
   };
 }
 
-function keepingOf(text = 'Failures'): LogKeeping {
-  const keeping = logKeepings.find((each) => each === text);
-  if (keeping !== undefined) return keeping;
-  throw new ConfigError(`ARPEGGIO_KEEP_LOGS is ${text}; give one of ${logKeepings.join(', ')}`);
+function keepLogsModeOf(text = 'Failures'): KeepLogsMode {
+  const mode = keepLogsModes.find((each) => each === text);
+  if (mode !== undefined) return mode;
+  throw new ConfigError(`ARPEGGIO_KEEP_LOGS is ${text}; give one of ${keepLogsModes.join(', ')}`);
 }
 
 function queuesOf(text: string | undefined): readonly string[] {
@@ -144,7 +144,7 @@ function connectionFiles(folder: string): Record<string, string> {
   throw new ConfigError(`ARPEGGIO_CONNECTION_DIR: there is no connection in ${folder}`);
 }
 
-function accountIn(folder: string | undefined): ObjectStoreAccount | undefined {
+function readValuesAccount(folder: string | undefined): ObjectStoreAccount | undefined {
   const read = (key: string): string => {
     const path = join(folder ?? '', key);
     return folder !== undefined && existsSync(path) ? readFileSync(path, 'utf8').trim() : '';
@@ -153,15 +153,15 @@ function accountIn(folder: string | undefined): ObjectStoreAccount | undefined {
   return accessKey === '' || secretKey === '' ? undefined : { accessKey, secretKey };
 }
 
-const unlimited: Bounds = { otherwise: Infinity, min: 1, max: Number.MAX_SAFE_INTEGER };
+const unlimited: IntegerLimits = { fallback: Infinity, min: 1, max: Number.MAX_SAFE_INTEGER };
 
-interface Bounds {
-  readonly otherwise: number;
+interface IntegerLimits {
+  readonly fallback: number;
   readonly min: number;
   readonly max: number;
 }
 
-function integerOf(env: Environment, name: string, { otherwise, min: least, max: most }: Bounds): number {
+function integerOf(env: Environment, name: string, { fallback: otherwise, min: least, max: most }: IntegerLimits): number {
   const text = env[name];
   if (text === undefined || text === '') return otherwise;
   const value = Number(text);

@@ -2,17 +2,17 @@
 // clients that the worker's runtime gets as dependencies.
 import type { Redis } from 'ioredis';
 import { LogicalClock } from '#core/celery/logical-clock.ts';
-import { isSameServer, serverText } from '#core/connection/redis-address.ts';
-import { AttemptRecord, type AttemptEventWrite } from '#io/attempts/attempt-record.ts';
+import { isSameServer, formatRedisServer } from '#core/connection/redis-address.ts';
+import { AttemptEventWriter, type AttemptEventWrite } from '#io/attempts/attempt-record.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { DeathCauses } from '#io/brokers/redis/death-causes.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openConsumer, type WorkerBroker } from '#io/brokers/open-consumer.ts';
 import type { ResultsLocation } from '#io/brokers/redis/redis-settlements.ts';
-import { askWhereKnown } from '#io/brokers/redis/unknown-tasks.ts';
-import type { AskWhereKnown } from '#io/brokers/task-places.ts';
-import { KeptLogs } from '#io/logs/kept-logs.ts';
+import { queryTaskLocation } from '#io/brokers/redis/unknown-tasks.ts';
+import type { QueryTaskLocation } from '#io/brokers/task-places.ts';
+import { TaskLogStore } from '#io/logs/kept-logs.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
@@ -24,7 +24,7 @@ import { RedisJoinCounter } from '#io/values/redis/redis-join-books.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
 import type { Config } from './config.ts';
 import { whenLockedOut } from './locked-out.ts';
-import { amqpAgain, redisAgain } from './mounted-connection.ts';
+import { amqpCredentialReloader, redisCredentialReloader } from './mounted-connection.ts';
 import { tryUntilStored } from './runtime/try-until-stored.ts';
 import type { PublishEvents, WorkerLog } from './runtime/worker-ports.ts';
 
@@ -38,14 +38,14 @@ export interface Connections {
   readonly joins: JoinCounter;
   readonly chords: RedisChordCounter;
   readonly claims: RedisStepClaims;
-  readonly askWhereKnown: AskWhereKnown;
+  readonly askWhereKnown: QueryTaskLocation;
   readonly logicalClock: LogicalClock;
   readonly publishEvents: PublishEvents;
   readonly writeAttemptEvents: (write: AttemptEventWrite) => Promise<void>;
   readonly readCause: DeathCauses['read'];
-  readonly keptLogs: KeptLogs;
+  readonly keptLogs: TaskLogStore;
   /** Registers a callback for when a Redis keeps rejecting this worker's credentials. */
-  readonly whenLockedOut: (giveUp: (error: string) => void) => void;
+  readonly whenLockedOut: (onLockedOut: (error: string) => void) => void;
   close(): Promise<void>;
 }
 
@@ -56,23 +56,23 @@ export interface Connections {
 export async function openConnections(config: Config, log: WorkerLog): Promise<Connections> {
   const { connection, queues, podUid, podName } = config;
   const { amqp, ca, keyPrefix: prefix, resultKeyPrefix: resultPrefix, priorityLists: told } = connection;
-  const open = openSide.bind(undefined, config, log);
+  const open = openRedisFor.bind(undefined, config, log);
   const [client, resultsClient] = [open('broker', 'worker'), open('results', 'results')];
   const openSubscriber = (): Redis => open('results', 'hear');
   const results = new RedisResultStore({ client: resultsClient, openSubscriber, prefix: resultPrefix });
   const openBlocking = (): Redis => open('broker', 'wake');
   const logicalClock = new LogicalClock();
-  const about = { db: connection.broker.db, prefix, told, queues, podUid, results: resultsLocationOf(config, results) };
-  const readAgain = amqpAgain(config.connectionFolder, amqp);
+  const consumerOptions = { db: connection.broker.db, prefix, told, queues, podUid, results: resultsLocationOf(config, results) };
+  const readAgain = amqpCredentialReloader(config.connectionFolder, amqp);
   const onError = (error: string): void => log.warn({ error }, 'RabbitMQ is not reachable');
   const publisherOptions = { amqp, ca, name: `arpeggio-worker:${podName}`, resultPrefix, readAgain, onError };
-  const patiently = <T>(call: () => Promise<T>): Promise<T> => tryUntilStored({ log, after: systemClock.after }, call);
-  const opened = await patiently(() => openConsumer({ client, openBlocking, logicalClock, ...about, ...publisherOptions }));
+  const withRetries = <T>(call: () => Promise<T>): Promise<T> => tryUntilStored({ log, after: systemClock.after }, call);
+  const opened = await withRetries(() => openConsumer({ client, openBlocking, logicalClock, ...consumerOptions, ...publisherOptions }));
   const { consumer, findLost, publishEvents } = opened;
   const broker = new RedisBroker({ client, prefix, told });
   const causes = new DeathCauses(client, new BrokerKeys(prefix));
-  await patiently(() => causes.began(consumer.incarnation, Date.now()));
-  const restored = await patiently(() => broker.restoreGone(podUid));
+  await withRetries(() => causes.began(consumer.incarnation, Date.now()));
+  const restored = await withRetries(() => broker.requeueFromDeadWorkers(podUid));
   log.info({ incarnation: consumer.incarnation, restored }, 'the worker is connected');
   const values = openValueStore({
     ...{ connection, mountPath: config.valuesPath, accountNow: config.valuesAccount, identity: config.identity },
@@ -88,13 +88,13 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
     joins: new RedisJoinCounter(resultsClient, resultPrefix),
     chords: new RedisChordCounter(resultsClient, resultPrefix),
     claims: new RedisStepClaims(resultsClient, resultPrefix),
-    askWhereKnown: (asked) => askWhereKnown(client, prefix, { ...asked, podUid }),
+    askWhereKnown: (report) => queryTaskLocation(client, prefix, { ...report, podUid }),
     logicalClock,
     publishEvents,
-    writeAttemptEvents: (write) => new AttemptRecord(resultsClient, resultPrefix).write(write),
+    writeAttemptEvents: (write) => new AttemptEventWriter(resultsClient, resultPrefix).write(write),
     readCause: (incarnation) => causes.read(incarnation),
-    keptLogs: new KeptLogs(resultsClient, resultPrefix, config.namespace),
-    whenLockedOut: (giveUp) => [client, resultsClient].forEach((each) => whenLockedOut(each, giveUp)),
+    keptLogs: new TaskLogStore(resultsClient, resultPrefix, config.namespace),
+    whenLockedOut: (onLockedOut) => [client, resultsClient].forEach((each) => whenLockedOut(each, onLockedOut)),
     close: async () => {
       values?.close();
       await opened.close();
@@ -104,13 +104,13 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
   };
 }
 
-type Side = 'broker' | 'results';
+type RedisRole = 'broker' | 'results';
 
-function openSide({ connection, connectionFolder, podName }: Config, log: WorkerLog, side: Side, what: string): Redis {
-  const { [side]: address, ca } = connection;
-  const onError = (error: string): void => log.warn({ server: serverText(address), error }, 'Redis is not reachable');
-  const readAgain = redisAgain(connectionFolder, side, address);
-  return openRedis({ address, ca, name: `arpeggio-${what}:${podName}`, onError, readAgain });
+function openRedisFor({ connection, connectionFolder, podName }: Config, log: WorkerLog, role: RedisRole, purpose: string): Redis {
+  const { [role]: address, ca } = connection;
+  const onError = (error: string): void => log.warn({ server: formatRedisServer(address), error }, 'Redis is not reachable');
+  const readAgain = redisCredentialReloader(connectionFolder, role, address);
+  return openRedis({ address, ca, name: `arpeggio-${purpose}:${podName}`, onError, readAgain });
 }
 
 /**

@@ -4,8 +4,8 @@
  * Node waits for its threads before it exits, which takes forever if one is in an endless native call. Replacing the
  * program with `execve` ends them all. A signal would lose the exit code, and PID 1 of a container cannot kill itself.
  */
-export function exitPastThreads(mayHoldProcess: () => boolean): void {
+export function forceExitIfThreadsHang(mayBlockExit: () => boolean): void {
   process.on('exit', (code) => {
-    if (mayHoldProcess()) process.execve?.(process.execPath, [process.execPath, '-e', `process.exit(${code})`], {});
+    if (mayBlockExit()) process.execve?.(process.execPath, [process.execPath, '-e', `process.exit(${code})`], {});
   });
 }

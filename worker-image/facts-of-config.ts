@@ -3,9 +3,9 @@ import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { version } from '#io/process/version.ts';
 import { RESULT_EXPIRES_SECONDS } from '#io/results/redis/redis-result-store.ts';
 import type { Config } from './config.ts';
-import type { WorkerFacts } from './control/worker-facts.ts';
+import type { WorkerInfo } from './control/worker-facts.ts';
 
-export function factsOf(config: Config): WorkerFacts {
+export function workerInfoOf(config: Config): WorkerInfo {
   const { connection, concurrency, trackStarted, queues, tasksPath } = config;
   const { broker, results, keyPrefix, resultKeyPrefix } = connection;
   const optionsOf = (prefix: string, { sentinels }: RedisAddress): object => ({
@@ -15,8 +15,8 @@ export function factsOf(config: Config): WorkerFacts {
   return {
     version,
     conf: {
-      broker_url: shownUrl(broker),
-      result_backend: shownUrl(results),
+      broker_url: redactedUrl(broker),
+      result_backend: redactedUrl(results),
       broker_transport_options: optionsOf(keyPrefix, broker),
       result_backend_transport_options: optionsOf(resultKeyPrefix, results),
       worker_concurrency: concurrency,
@@ -41,7 +41,7 @@ export function factsOf(config: Config): WorkerFacts {
 }
 
 /** The URL of a server as Celery shows it: with stars in place of the password. */
-function shownUrl({ tls, db, username = '', password, sentinels, ...server }: RedisAddress): string {
+function redactedUrl({ tls, db, username = '', password, sentinels, ...server }: RedisAddress): string {
   const account = username === '' && password === undefined ? '' : `${username}:********@`;
   const plain = tls ? 'rediss' : 'redis';
   const scheme = sentinels === undefined ? plain : 'sentinel';

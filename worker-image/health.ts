@@ -9,7 +9,7 @@ import { readinessHeader } from '#core/execution/readiness-header.ts';
 export function openHealth(port: number, isOnline: () => boolean): Server | undefined {
   if (port === 0) return undefined;
   const server = createServer((request, response) => {
-    const [status, text] = answerTo(request, isOnline());
+    const [status, text] = responseTo(request, isOnline());
     response.writeHead(status, { 'content-type': 'text/plain' });
     response.end(`${text}\n`);
   });
@@ -18,7 +18,7 @@ export function openHealth(port: number, isOnline: () => boolean): Server | unde
   return server;
 }
 
-function answerTo({ url, headers }: IncomingMessage, isOnline: boolean): readonly [number, string] {
+function responseTo({ url, headers }: IncomingMessage, isOnline: boolean): readonly [number, string] {
   if (url !== '/healthz') return [404, 'not found'];
   return isOnline || headers[readinessHeader] === undefined ? [200, 'ok'] : [503, 'the worker is not online yet'];
 }

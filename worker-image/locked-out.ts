@@ -2,20 +2,20 @@
 // forever.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
-import { isAccountRefused } from '#io/refused-account.ts';
+import { isCredentialError } from '#io/refused-account.ts';
 
 /**
  * Calls `giveUp` when a client has been rejected for `limits.lockedOutMs`. The kubelet no longer updates the Secret of
  * a terminating pod, so a worker that drains may never learn a new password.
  */
-export function whenLockedOut(client: Redis, giveUp: (error: string) => void): void {
+export function whenLockedOut(client: Redis, onLockedOut: (error: string) => void): void {
   let sinceMs: number | undefined;
   client.on('ready', () => {
     sinceMs = undefined;
   });
   client.on('error', (error: Error) => {
-    if (!isAccountRefused(error)) return;
+    if (!isCredentialError(error)) return;
     sinceMs ??= performance.now();
-    if (performance.now() - sinceMs >= limits.lockedOutMs) giveUp(error.message);
+    if (performance.now() - sinceMs >= limits.lockedOutMs) onLockedOut(error.message);
   });
 }

@@ -5,42 +5,42 @@ import { join } from 'node:path';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { connectionKeys, parseConnection, type Connection } from '#core/connection/connection.ts';
 import { isSameServer, type RedisAddress } from '#core/connection/redis-address.ts';
-import type { ReadAgain } from '#io/refused-account.ts';
+import type { ReloadCredentials } from '#io/refused-account.ts';
 
 /** The keys of the Secret that is mounted at `folder`. */
 export function readConnectionFiles(folder: string): Record<string, string> {
   const known = Object.keys(connectionKeys).map((key) => [key, join(folder, key)] as const);
-  const there = known.filter(([, path]) => existsSync(path) && statSync(path).isFile());
-  return Object.fromEntries(there.map(([key, path]) => [key, readFileSync(path, 'utf8')]));
+  const existing = known.filter(([, path]) => existsSync(path) && statSync(path).isFile());
+  return Object.fromEntries(existing.map(([key, path]) => [key, readFileSync(path, 'utf8')]));
 }
 
 /**
  * Returns a function that reloads the credentials for a Redis. It ignores a change of server: the worker stays where
  * its messages are.
  */
-export function redisAgain(
+export function redisCredentialReloader(
   folder: string | undefined,
   side: 'broker' | 'results',
-  first: RedisAddress,
-): ReadAgain<RedisAddress> {
+  initial: RedisAddress,
+): ReloadCredentials<RedisAddress> {
   return () => {
-    const now = connectionIn(folder);
-    if (now === undefined || !isSameServer(now[side], first)) return undefined;
-    return { address: { ...now[side], db: first.db }, ca: now.ca };
+    const current = tryReadConnection(folder);
+    if (current === undefined || !isSameServer(current[side], initial)) return undefined;
+    return { address: { ...current[side], db: initial.db }, ca: current.ca };
   };
 }
 
 /** Like `redisAgain`, for RabbitMQ. */
-export function amqpAgain(folder: string | undefined, first: AmqpAddress | undefined): ReadAgain<AmqpAddress> {
+export function amqpCredentialReloader(folder: string | undefined, initial: AmqpAddress | undefined): ReloadCredentials<AmqpAddress> {
   return () => {
-    const { amqp, ca } = connectionIn(folder) ?? {};
-    if (amqp === undefined || (['host', 'port', 'tls', 'vhost'] as const).some((key) => amqp[key] !== first?.[key]))
+    const { amqp, ca } = tryReadConnection(folder) ?? {};
+    if (amqp === undefined || (['host', 'port', 'tls', 'vhost'] as const).some((key) => amqp[key] !== initial?.[key]))
       return undefined;
     return { address: amqp, ca };
   };
 }
 
-function connectionIn(folder: string | undefined): Connection | undefined {
+function tryReadConnection(folder: string | undefined): Connection | undefined {
   if (folder === undefined) return undefined;
   try {
     const parsed = parseConnection(readConnectionFiles(folder));

@@ -12,6 +12,6 @@ export const stopSignal: Promise<'SIGTERM' | 'SIGINT'> = new Promise((resolve) =
 });
 
 /** Makes this process stop as if the kubelet had asked it to. */
-export function askToStop(): void {
+export function requestShutdown(): void {
   process.kill(process.pid, 'SIGTERM');
 }

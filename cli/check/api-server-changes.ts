@@ -5,7 +5,7 @@ import { findingAt, findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 
 /** Returns a warning for each value that a cluster would store differently from how the file has it. */
-export function apiServerChanges(manifest: Manifest): readonly Finding[] {
+export function checkAlteredValues(manifest: Manifest): readonly Finding[] {
   const changes = manifest.changes.map(({ offset, message }) =>
     findingAt(manifest.file, offset, { severity: 'warning', message }),
   );
@@ -22,7 +22,7 @@ export function apiServerChanges(manifest: Manifest): readonly Finding[] {
  * Whether a field contains user data. In a template, `parameters` is a list of declarations, in which only the defaults
  * are user data.
  */
-function holdsValues(key: string, item: unknown): boolean {
+function containsUserData(key: string, item: unknown): boolean {
   return key === 'parameters' ? !Array.isArray(item) : key === 'default' || payloadKeys.has(key);
 }
 
@@ -32,6 +32,6 @@ function droppedNulls(value: unknown, path: string, isArgument: boolean): readon
   return Object.entries(fieldsOf(value)).flatMap(([key, item]) => {
     const inner = `${path}.${/^[\w$-]+$/.test(key) ? key : JSON.stringify(key)}`;
     if (item === null) return isArgument ? [inner] : [];
-    return droppedNulls(item, inner, isArgument || holdsValues(key, item));
+    return droppedNulls(item, inner, isArgument || containsUserData(key, item));
   });
 }

@@ -1,17 +1,17 @@
 // Inspects a Celery app for `arpeggio check --app`. A Python subprocess imports the app, lists its tasks with their
 // routes, and reports which calls do not match the signature of their task. It runs no task.
 import type { ReportedRoute } from '#core/from-celery/declared-options.ts';
-import type { PythonChoice } from '../local/python/python-choice.ts';
+import type { PythonTarget } from '../local/python/python-choice.ts';
 import { PythonProgram } from '../local/python/python-program.ts';
 import type { CallShape } from './call-shapes.ts';
 
 /** A call that `python/arpeggio_local/call_check.py` checks against the signature of its task. */
-export interface AskedCall extends CallShape {
+export interface CallToCheck extends CallShape {
   readonly task: string;
 }
 
 /** Why a call does not match the signature of its task. */
-export interface Misfit {
+export interface SignatureMismatch {
   /** The parameters of the function, without annotations and the values of defaults: `image, width=…`. */
   readonly parameters: string;
   /** Python's error message. */
@@ -29,17 +29,17 @@ export interface Misfit {
   readonly isDoubtful: boolean;
 }
 
-export interface AppAnswer {
+export interface AppInspection {
   /** The route of every task of the app. Celery's built-in tasks have no route. */
   readonly tasks: Readonly<Record<string, ReportedRoute>>;
   /** One entry for each call: null if the call matches, or if the app lacks the task. */
-  readonly misfits: readonly (Misfit | null)[];
+  readonly misfits: readonly (SignatureMismatch | null)[];
 }
 
 /** Imports the app in a subprocess and checks the calls. Throws `Unusable`. */
-export async function askApp(choice: PythonChoice, calls: readonly AskedCall[]): Promise<AppAnswer> {
+export async function inspectApp(choice: PythonTarget, calls: readonly CallToCheck[]): Promise<AppInspection> {
   const module = 'arpeggio_local.call_check';
-  const program = await PythonProgram.start<AppAnswer>({ choice, module, answers: { calls: () => calls } });
+  const program = await PythonProgram.start<AppInspection>({ choice, module, answers: { calls: () => calls } });
   await program.close();
   return program.ready;
 }

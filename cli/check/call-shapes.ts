@@ -3,14 +3,14 @@
 import { elements, entries } from '#core/base/json-span.ts';
 import type { Argument, MapStep, TaskStep } from '#core/canvas/plan.ts';
 import { mapAt } from '#core/workflow/values/value.ts';
-import type { WrittenStep } from './written-steps.ts';
+import type { ManifestStep } from './written-steps.ts';
 
 /** What the engine prepends to the `args` of a step (`core/workflow/publish/call.ts`). */
-export type Front = 'Nothing' | 'Result' | 'Results' | 'Item' | 'Batch' | 'Unpacked' | 'Outcome' | 'Failure';
+export type PrependedArgument = 'Nothing' | 'Result' | 'Results' | 'Item' | 'Batch' | 'Unpacked' | 'Outcome' | 'Failure';
 
 /** One way in which a step calls its task, without the values. */
 export interface CallShape {
-  readonly front: Front;
+  readonly front: PrependedArgument;
   /** The number of prepended arguments. It is 0 for `Failure`, where the task's signature decides. */
   readonly inFront: number;
   readonly args: number;
@@ -20,19 +20,19 @@ export interface CallShape {
 }
 
 /** Returns several shapes only for a map that unpacks items of different lengths. */
-export function callShapesOf({ plan, step, open }: WrittenStep): readonly CallShape[] {
+export function callShapesOf({ plan, step, open }: ManifestStep): readonly CallShape[] {
   const map = step.input.from === 'Item' ? mapAt(plan, step.input.map) : undefined;
-  const front = frontOf(step, map);
-  const own = {
+  const front = prependedArgumentOf(step, map);
+  const base = {
     front,
     args: open.has('args') ? 0 : step.args.length,
     keywords: open.has('kwargs') ? [] : keywordsOf(step.kwargs),
     isOpen: open.has('args') || open.has('kwargs'),
   };
-  if (front !== 'Unpacked') return [{ ...own, inFront: front === 'Nothing' || front === 'Failure' ? 0 : 1 }];
+  if (front !== 'Unpacked') return [{ ...base, inFront: front === 'Nothing' || front === 'Failure' ? 0 : 1 }];
   const lengths = open.has('over') ? [] : lengthsOfItems(map);
-  if (lengths.length === 0) return [{ ...own, inFront: 0, isOpen: true }];
-  return lengths.map((inFront) => ({ ...own, inFront }));
+  if (lengths.length === 0) return [{ ...base, inFront: 0, isOpen: true }];
+  return lengths.map((inFront) => ({ ...base, inFront }));
 }
 
 function lengthsOfItems(map: MapStep | undefined): readonly number[] {
@@ -40,21 +40,21 @@ function lengthsOfItems(map: MapStep | undefined): readonly number[] {
   return [...new Set(items.flatMap((item) => elements(item)?.length ?? []))];
 }
 
-function frontOf(step: TaskStep, map: MapStep | undefined): Front {
+function prependedArgumentOf(step: TaskStep, map: MapStep | undefined): PrependedArgument {
   if (step.immutable) return 'Nothing';
   if (step.role === 'Finally') return 'Outcome';
   if (step.batch !== undefined) return 'Batch';
-  return map?.unpack === true ? 'Unpacked' : frontsByInput[step.input.from];
+  return map?.unpack === true ? 'Unpacked' : prependedByInput[step.input.from];
 }
 
-const frontsByInput = {
+const prependedByInput = {
   Nothing: 'Nothing',
   Step: 'Result',
   Steps: 'Results',
   Header: 'Results',
   Item: 'Item',
   Failure: 'Failure',
-} as const satisfies Record<TaskStep['input']['from'], Front>;
+} as const satisfies Record<TaskStep['input']['from'], PrependedArgument>;
 
 function keywordsOf(kwargs: Argument): readonly string[] {
   const text =

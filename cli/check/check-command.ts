@@ -1,77 +1,77 @@
 // The `arpeggio check` command: validates manifest files without a cluster, prints errors and warnings, and draws each
 // valid Workflow as a graph.
-import { counted } from '#core/why/why.ts';
+import { pluralize } from '#core/why/why.ts';
 import type { CheckCommand } from '../command.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
-import { graphOf, rowText } from '#core/canvas/graph-element.ts';
-import { mermaidText } from '../graph/mermaid.ts';
+import { graphOf, formatElementRow } from '#core/canvas/graph-element.ts';
+import { renderMermaid } from '../graph/mermaid.ts';
 import { treeRows } from '../graph/tree-rows.ts';
-import { hasErrors, inOrder, type Finding } from '../manifest/finding.ts';
+import { hasErrors, sortFindings, type Finding } from '../manifest/finding.ts';
 import { titleOf, type Manifest } from '../manifest/manifest.ts';
 import { parseManifests } from '../manifest/parse-manifests.ts';
 import { positionIn } from '../manifest/position.ts';
 import { readSource } from '../manifest/read-source.ts';
-import { parameterText } from '../local/given-values.ts';
-import { splitTasks } from '../local/python/python-choice.ts';
+import { describeParameter } from '../local/given-values.ts';
+import { splitTaskSources } from '../local/python/python-choice.ts';
 import { readTaskNames } from '../local/task-modules.ts';
 import type { Terminal } from '../show/terminal.ts';
-import { askApp } from './app-answer.ts';
+import { inspectApp } from './app-answer.ts';
 import { checkApp } from './check-app.ts';
-import { nextTimesText } from './check-schedule.ts';
+import { formatNextTimes } from './check-schedule.ts';
 import { missingFromModules } from './check-tasks.ts';
 import { showFindings } from './show-findings.ts';
-import { checkManifests, type Checked, type CheckedWorkflow } from './check-manifests.ts';
+import { checkManifests, type CheckResult, type CheckedWorkflow } from './check-manifests.ts';
 
 /** Maximum number of children drawn for one element. A larger group shows only its first members. */
 const maxChildren = 40;
 
 /** Runs `arpeggio check`. Throws `Unusable`. */
-export async function performCheck(command: CheckCommand, terminal: Terminal): Promise<ExitCode> {
+export async function runCheckCommand(command: CheckCommand, terminal: Terminal): Promise<ExitCode> {
   const files = (await Promise.all(command.files.map((file) => readSource(file)))).map(parseManifests);
   const manifests = files.flatMap((file) => file.manifests);
   const checked = await checkWithTasks(manifests, command);
-  const findings = inOrder([...files.flatMap((file) => file.findings), ...checked.findings]);
+  const findings = sortFindings([...files.flatMap((file) => file.findings), ...checked.findings]);
   if (command.output === 'json') terminal.out(`${JSON.stringify(findings, undefined, 2)}\n`);
   else {
     showFindings(findings, terminal);
-    if (command.graph !== 'none') terminal.out(drawings(checked, command).join('\n'));
-    terminal.err(`${summaryOf(checked, findings, withErrors(manifests, findings))}\n`);
+    if (command.graph !== 'none') terminal.out(drawAll(checked, command).join('\n'));
+    terminal.err(`${summaryOf(checked, findings, manifestsWithErrors(manifests, findings))}\n`);
   }
   return hasErrors(findings) ? exitCodes.Unusable : exitCodes.Succeeded;
 }
 
-async function checkWithTasks(manifests: readonly Manifest[], command: CheckCommand): Promise<Checked> {
-  const { modules, python } = splitTasks(command);
+async function checkWithTasks(manifests: readonly Manifest[], command: CheckCommand): Promise<CheckResult> {
+  const { modules, python } = splitTaskSources(command);
   if (modules.length === 0 && python === undefined) return checkManifests(manifests);
   const known = modules.length === 0 ? new Set<string>() : await readTaskNames(modules);
   const tasks = { known, severity: 'warning', missing: missingFromModules } as const;
   if (python === undefined) return checkManifests(manifests, tasks);
   const checked = checkManifests(manifests, { ...tasks, hasOthers: true });
-  const ofApp = await checkApp(checked, { others: known, ask: (calls) => askApp(python, calls) });
-  return { ...checked, findings: [...checked.findings, ...ofApp] };
+  const appFindings = await checkApp(checked, { others: known, ask: (calls) => inspectApp(python, calls) });
+  return { ...checked, findings: [...checked.findings, ...appFindings] };
 }
 
-function drawings({ templates, workflows, schedules }: Checked, command: CheckCommand): readonly string[] {
+function drawAll({ templates, workflows, schedules }: CheckResult, command: CheckCommand): readonly string[] {
   const ofTemplates = templates.map(({ manifest, sample, parameters }) => {
     const lines =
-      command.graph === 'text' && parameters.length > 0 ? ['Parameters', ...parameters.map(parameterText)] : [];
-    return drawn({ manifest, spec: sample }, command) + lines.map((line) => `${line}\n`).join('');
+      command.graph === 'text' && parameters.length > 0 ? ['Parameters', ...parameters.map(describeParameter)] : [];
+    return drawWorkflow({ manifest, spec: sample }, command) + lines.map((line) => `${line}\n`).join('');
   });
-  const times = command.graph === 'text' ? schedules.map((schedule) => nextTimesText(schedule, Date.now())) : [];
-  return [...ofTemplates, ...workflows.map((workflow) => drawn(workflow, command)), ...times];
+  const times = command.graph === 'text' ? schedules.map((schedule) => formatNextTimes(schedule, Date.now())) : [];
+  return [...ofTemplates, ...workflows.map((workflow) => drawWorkflow(workflow, command)), ...times];
 }
 
-function drawn({ manifest, spec }: CheckedWorkflow, { graph }: CheckCommand): string {
+function drawWorkflow({ manifest, spec }: CheckedWorkflow, { graph }: CheckCommand): string {
   const root = graphOf(spec);
-  if (graph === 'mermaid') return mermaidText(root);
+  if (graph === 'mermaid') return renderMermaid(root);
   const rows = treeRows(root, { maxChildren }).map(({ lead, element, hidden }) =>
-    element === undefined ? `${lead}… ${hidden ?? 0} more` : `${lead}${rowText(element)}`,
+    element === undefined ? `${lead}… ${hidden ?? 0} more` : `${lead}${formatElementRow(element)}`,
   );
   return `${titleOf(manifest)}\n${rows.join('\n')}\n`;
 }
 
 /** Returns the objects that contain an error. `manifests` must be in file order. */
-function withErrors(manifests: readonly Manifest[], findings: readonly Finding[]): ReadonlySet<Manifest | undefined> {
+function manifestsWithErrors(manifests: readonly Manifest[], findings: readonly Finding[]): ReadonlySet<Manifest | undefined> {
   const errors = findings.filter(({ severity }) => severity === 'error');
   if (errors.length === 0) return new Set();
   const starts = manifests.map((manifest) => ({ manifest, ...positionIn(manifest.file, manifest.root.start) }));
@@ -85,23 +85,23 @@ function withErrors(manifests: readonly Manifest[], findings: readonly Finding[]
 }
 
 function summaryOf(
-  { workflows, templates, calls, schedules, queues, pools, foreign }: Checked,
+  { workflows, templates, calls, schedules, queues, pools, foreign }: CheckResult,
   findings: readonly Finding[],
   faulty: ReadonlySet<Manifest | undefined>,
 ): string {
-  const sound = [
+  const valid = [
     ...workflows.filter(({ manifest, template }) => !faulty.has(manifest) && !faulty.has(template)),
     ...calls.filter((manifest) => !faulty.has(manifest)),
   ];
   const errors = findings.filter(({ severity }) => severity === 'error').length;
   const objects = [
-    counted(sound.length, 'sound Workflow'),
-    ...(templates.length === 0 ? [] : [counted(templates.length, 'WorkflowTemplate')]),
-    ...(schedules.length === 0 ? [] : [counted(schedules.length, 'CronWorkflow')]),
-    counted(queues.length, 'TaskQueue'),
-    counted(pools.length, 'WorkerPool'),
-    ...(foreign.length === 0 ? [] : [`${counted(foreign.length, 'object')} of other kinds, not looked at`]),
+    pluralize(valid.length, 'sound Workflow'),
+    ...(templates.length === 0 ? [] : [pluralize(templates.length, 'WorkflowTemplate')]),
+    ...(schedules.length === 0 ? [] : [pluralize(schedules.length, 'CronWorkflow')]),
+    pluralize(queues.length, 'TaskQueue'),
+    pluralize(pools.length, 'WorkerPool'),
+    ...(foreign.length === 0 ? [] : [`${pluralize(foreign.length, 'object')} of other kinds, not looked at`]),
   ];
-  const found = `${counted(errors, 'error')}, ${counted(findings.length - errors, 'warning')}`;
+  const found = `${pluralize(errors, 'error')}, ${pluralize(findings.length - errors, 'warning')}`;
   return `${found} (${objects.join(', ')})`;
 }

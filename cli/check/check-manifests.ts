@@ -2,19 +2,19 @@
 // its kind, and returns all errors and warnings together with the objects that are valid.
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
-import { inOrder, type Finding } from '../manifest/finding.ts';
+import { sortFindings, type Finding } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
-import { apiServerChanges } from './api-server-changes.ts';
+import { checkAlteredValues } from './api-server-changes.ts';
 import { checkConditions } from './check-conditions.ts';
 import { checkObject, isForeign, kindOf } from './check-object.ts';
 import { checkRetries } from './check-retries.ts';
-import { checkNames, checkRoutes } from './check-routes.ts';
+import { checkDuplicateNames, checkRoutes } from './check-routes.ts';
 import { checkRun } from './check-run.ts';
 import { checkSchedule, type CheckedSchedule } from './check-schedule.ts';
 import { checkSchema } from './check-schema.ts';
 import { checkTasks, type KnownTasks } from './check-tasks.ts';
 import {
-  callOf,
+  templateCallOf,
   checkCall,
   checkTemplate,
   templateOf,
@@ -31,7 +31,7 @@ export interface CheckedWorkflow {
   readonly template?: Manifest;
 }
 
-export interface Checked {
+export interface CheckResult {
   /** The valid Workflows. */
   readonly workflows: readonly CheckedWorkflow[];
   readonly templates: readonly CheckedTemplate[];
@@ -46,7 +46,7 @@ export interface Checked {
 }
 
 /** Returns all findings about these objects, and the objects that are valid. */
-export function checkManifests(manifests: readonly Manifest[], tasks?: KnownTasks): Checked {
+export function checkManifests(manifests: readonly Manifest[], tasks?: KnownTasks): CheckResult {
   const foreign = manifests.filter(isForeign);
   const ours = manifests.filter((manifest) => !isForeign(manifest));
   const queues = ours.filter(({ kind }) => kind === 'TaskQueue');
@@ -57,7 +57,7 @@ export function checkManifests(manifests: readonly Manifest[], tasks?: KnownTask
   const schedules = each.flatMap(({ schedule }) => schedule ?? []);
   const calls = each.flatMap(({ call }) => call ?? []);
   const workflows = each.flatMap(({ workflow }) => (workflow === undefined ? [] : [workflow]));
-  const findings = [...checkNames(ours), ...checkRoutes(queues), ...each.flatMap((one) => one.findings)];
+  const findings = [...checkDuplicateNames(ours), ...checkRoutes(queues), ...each.flatMap((one) => one.findings)];
   if (tasks !== undefined) {
     findings.push(
       ...workflows.flatMap(({ manifest, spec, template }) =>
@@ -67,7 +67,7 @@ export function checkManifests(manifests: readonly Manifest[], tasks?: KnownTask
       ...checkUniqueTasks(queues, { ...tasks, missing: `${tasks.missing} this task` }),
     );
   }
-  return { workflows, templates, calls, schedules, queues, pools, foreign, findings: inOrder(findings) };
+  return { workflows, templates, calls, schedules, queues, pools, foreign, findings: sortFindings(findings) };
 }
 
 interface CheckedManifest {
@@ -79,19 +79,19 @@ interface CheckedManifest {
   readonly schedule?: CheckedSchedule;
 }
 
-interface Known {
+interface CheckContext {
   readonly tasks: KnownTasks | undefined;
   readonly templates: readonly Manifest[];
 }
 
-function checkManifest(manifest: Manifest, known: Known): CheckedManifest {
-  const around = checkObject(manifest);
-  const { findings: own, ...sound } = checkSpec(manifest, known);
-  const findings = [...around, ...apiServerChanges(manifest), ...own];
-  return around.length > 0 ? { findings } : { findings, ...sound };
+function checkManifest(manifest: Manifest, known: CheckContext): CheckedManifest {
+  const objectFindings = checkObject(manifest);
+  const { findings: specFindings, ...sound } = checkSpec(manifest, known);
+  const findings = [...objectFindings, ...checkAlteredValues(manifest), ...specFindings];
+  return objectFindings.length > 0 ? { findings } : { findings, ...sound };
 }
 
-function checkSpec(manifest: Manifest, { tasks, templates }: Known): CheckedManifest {
+function checkSpec(manifest: Manifest, { tasks, templates }: CheckContext): CheckedManifest {
   const kind = kindOf(manifest);
   if (kind === undefined) return { findings: [] };
   if (kind === 'WorkflowTemplate') {
@@ -102,13 +102,13 @@ function checkSpec(manifest: Manifest, { tasks, templates }: Known): CheckedMani
   }
   if (kind === 'CronWorkflow') return checkSchedule(manifest, (run) => checkScheduledRun(run, { tasks, templates }));
   if (kind !== 'Workflow') return { findings: checkSchema(manifest, kind) };
-  if (unresolvedTemplateOf(callOf(manifest)) !== undefined) return checkTemplateCall(manifest, templates);
+  if (unresolvedTemplateOf(templateCallOf(manifest)) !== undefined) return checkTemplateCall(manifest, templates);
   const checked = checkWorkflow(manifest);
   if (!checked.ok) return { findings: checked.error };
   return { findings: warningsOf(manifest, checked.value, tasks), workflow: { manifest, spec: checked.value } };
 }
 
-function checkScheduledRun(run: Manifest, known: Known): readonly Finding[] {
+function checkScheduledRun(run: Manifest, known: CheckContext): readonly Finding[] {
   const { findings, workflow } = checkSpec(run, known);
   if (known.tasks === undefined || workflow === undefined || workflow.template !== undefined) return findings;
   return [...findings, ...checkTasks(run, workflow.spec, known.tasks)];

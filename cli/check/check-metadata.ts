@@ -10,8 +10,8 @@ import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
  * The fields that a user may write. The next list has those that the API server sets, which appear in an object read
  * from a cluster.
  */
-const written = ['name', 'generateName', 'namespace', 'labels', 'annotations', 'finalizers', 'ownerReferences'];
-const served = [
+const userFields = ['name', 'generateName', 'namespace', 'labels', 'annotations', 'finalizers', 'ownerReferences'];
+const serverFields = [
   'uid',
   'resourceVersion',
   'generation',
@@ -29,32 +29,32 @@ const labelledWithName: ReadonlyMap<string, string> = new Map([
 ]);
 const maxLabelLength = 63;
 const maxPrefixLength = 253;
-const labelText = /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
-const namespaceText = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
+const labelPattern = /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
+const namespacePattern = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 
-type Refuse = (path: string, message: string) => void;
+type ReportError = (path: string, message: string) => void;
 
 /** Reports what the API server would reject in an object's metadata. */
 export function checkMetadata(manifest: Manifest): readonly Finding[] {
-  const said: Finding[] = [];
-  const refuse: Refuse = (path, message) => said.push(findingOf(manifest, path, { severity: 'error', message }));
+  const findings: Finding[] = [];
+  const reportError: ReportError = (path, message) => findings.push(findingOf(manifest, path, { severity: 'error', message }));
   const { metadata } = fieldsOf(manifest.value);
   if (metadata !== undefined && metadata !== null && (typeof metadata !== 'object' || Array.isArray(metadata)))
-    refuse('metadata', 'must be an object');
+    reportError('metadata', 'must be an object');
   const fields = fieldsOf(metadata);
   for (const key of Object.keys(fields))
-    if (!written.includes(key) && !served.includes(key)) refuse(`metadata.${stepOf(key)}`, unknownField(key, written));
-  checkName(manifest, refuse);
+    if (!userFields.includes(key) && !serverFields.includes(key)) reportError(`metadata.${pathSegmentOf(key)}`, unknownField(key, userFields));
+  checkName(manifest, reportError);
   const { namespace } = fields;
   if (typeof namespace === 'string' ? !isNamespace(namespace) : isSet(namespace))
-    refuse(
+    reportError(
       'metadata.namespace',
       'is no name of a namespace: small letters, digits and - only, 63 at most; quote a number',
     );
-  checkTexts(fields['labels'], 'metadata.labels', refuse);
-  checkTexts(fields['annotations'], 'metadata.annotations', refuse);
-  return said;
+  checkStringMap(fields['labels'], 'metadata.labels', reportError);
+  checkStringMap(fields['annotations'], 'metadata.annotations', reportError);
+  return findings;
 }
 
 /** A key that a template rendered empty (null) counts as absent. */
@@ -62,64 +62,64 @@ function isSet(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
 
-function checkName(manifest: Manifest, refuse: Refuse): void {
+function checkName(manifest: Manifest, reportError: ReportError): void {
   const { name, generateName } = fieldsOf(fieldsOf(manifest.value)['metadata']);
   if (!isSet(name)) {
-    if (typeof generateName !== 'string') refuse('metadata.name', 'is missing; give the object a name');
+    if (typeof generateName !== 'string') reportError('metadata.name', 'is missing; give the object a name');
     // The API server appends a random suffix to `generateName`.
     else if (!objectName().safeParse(`${generateName}x`).success)
-      refuse('metadata.generateName', 'begins no object name: small letters, digits, - and . only');
+      reportError('metadata.generateName', 'begins no object name: small letters, digits, - and . only');
     return;
   }
   const parsed = objectName().safeParse(name);
   const labelled = labelledWithName.get(manifest.kind);
-  if (!parsed.success) refuse('metadata.name', parsed.error.issues[0]?.message ?? 'is no object name');
+  if (!parsed.success) reportError('metadata.name', parsed.error.issues[0]?.message ?? 'is no object name');
   else if (labelled !== undefined && parsed.data.length > maxLabelLength)
-    refuse('metadata.name', `may have ${maxLabelLength} characters at most, for it stands in a label of ${labelled}`);
+    reportError('metadata.name', `may have ${maxLabelLength} characters at most, for it stands in a label of ${labelled}`);
 }
 
 /** Checks labels or annotations, which map keys to strings. */
-function checkTexts(texts: unknown, path: string, refuse: Refuse): void {
+function checkStringMap(texts: unknown, path: string, reportError: ReportError): void {
   if (!isSet(texts)) return;
   if (typeof texts !== 'object' || Array.isArray(texts) || isRawNumber(texts)) {
-    refuse(path, 'must be an object, such as { team: data }');
+    reportError(path, 'must be an object, such as { team: data }');
     return;
   }
   const problemOf = path.endsWith('labels') ? labelProblem : annotationProblem;
   for (const [key, value] of Object.entries(fieldsOf(texts))) {
     const problem = problemOf(key, value ?? '');
-    if (problem !== undefined) refuse(`${path}.${stepOf(key)}`, problem);
+    if (problem !== undefined) reportError(`${path}.${pathSegmentOf(key)}`, problem);
   }
 }
 
-const noKey = 'is no key here: letters, digits, -, _ and ., 63 at most, and perhaps a domain and / before them';
+const invalidKeyMessage = 'is no key here: letters, digits, -, _ and ., 63 at most, and perhaps a domain and / before them';
 
 function annotationProblem(key: string, value: unknown): string | undefined {
-  if (!isQualifiedName(key.toLowerCase())) return noKey;
+  if (!isQualifiedName(key.toLowerCase())) return invalidKeyMessage;
   return typeof value === 'string' ? undefined : 'must be text; put it in quotes';
 }
 
 function labelProblem(key: string, value: unknown): string | undefined {
-  if (!isQualifiedName(key)) return noKey;
+  if (!isQualifiedName(key)) return invalidKeyMessage;
   if (typeof value !== 'string' || isLabelValue(value)) return annotationProblem(key, value);
   return 'is no value of a label: letters, digits, -, _ and . only, 63 at most; an annotation takes any text';
 }
 
 function isNamespace(text: string): boolean {
-  return text === '' || (text.length <= maxLabelLength && namespaceText.test(text));
+  return text === '' || (text.length <= maxLabelLength && namespacePattern.test(text));
 }
 
 function isLabelValue(text: string): boolean {
-  return text === '' || (text.length <= maxLabelLength && labelText.test(text));
+  return text === '' || (text.length <= maxLabelLength && labelPattern.test(text));
 }
 
 function isQualifiedName(key: string): boolean {
   const [name = '', prefix, ...more] = key.split('/').toReversed();
   const isPrefixed = prefix === undefined || (prefix.length <= maxPrefixLength && subdomain.test(prefix));
-  return more.length === 0 && isPrefixed && name.length <= maxLabelLength && labelText.test(name);
+  return more.length === 0 && isPrefixed && name.length <= maxLabelLength && labelPattern.test(name);
 }
 
 /** Formats a key as a path segment that `stepsOf` can parse. */
-function stepOf(key: string): string {
+function pathSegmentOf(key: string): string {
   return /^[\w$-]+$/.test(key) ? key : JSON.stringify(key);
 }

@@ -24,23 +24,23 @@ export function isForeign({ kind, apiVersion: version }: Manifest): boolean {
 
 /** Checks everything in an object except the contents of its spec. */
 export function checkObject(manifest: Manifest): readonly Finding[] {
-  const said: Finding[] = [];
-  const refuse = (path: string, message: string): void => {
-    said.push(findingOf(manifest, path, { severity: 'error', message }));
+  const findings: Finding[] = [];
+  const reportError = (path: string, message: string): void => {
+    findings.push(findingOf(manifest, path, { severity: 'error', message }));
   };
   const fields = fieldsOf(manifest.value);
   if (manifest.apiVersion === '' && manifest.kind === '') {
     const message = `does not say what it is; a Workflow begins with apiVersion: ${apiVersion} and kind: Workflow`;
     return [findingAt(manifest.file, manifest.root.start, { severity: 'error', message })];
   }
-  if (manifest.apiVersion !== apiVersion) refuse('apiVersion', `must be ${apiVersion}`);
-  if (kindOf(manifest) === undefined) refuse('kind', kindMessage(manifest.kind));
-  for (const key of Object.keys(fields)) if (!topKeys.includes(key)) refuse(key, unknownField(key, topKeys));
-  said.push(...checkMetadata(manifest));
+  if (manifest.apiVersion !== apiVersion) reportError('apiVersion', `must be ${apiVersion}`);
+  if (kindOf(manifest) === undefined) reportError('kind', kindMessage(manifest.kind));
+  for (const key of Object.keys(fields)) if (!topKeys.includes(key)) reportError(key, unknownField(key, topKeys));
+  findings.push(...checkMetadata(manifest));
   // A TaskQueue needs no spec.
   if ((fields['spec'] ?? undefined) === undefined && kindOf(manifest) !== 'TaskQueue')
-    refuse('spec', 'is missing; it says what is wanted');
-  return said;
+    reportError('spec', 'is missing; it says what is wanted');
+  return findings;
 }
 
 function kindMessage(kind: string): string {

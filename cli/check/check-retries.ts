@@ -36,9 +36,9 @@ function exceptionsIn(value: unknown, path: string): readonly NamedException[] {
   if (Array.isArray(value)) return value.flatMap((each, index) => exceptionsIn(each, `${path}[${index}]`));
   if (typeof value !== 'object' || value === null) return [];
   const { task, retry } = value as { readonly task?: string; readonly retry?: { readonly for?: readonly string[] } };
-  const own = (task === undefined ? undefined : retry?.for) ?? [];
+  const listed = (task === undefined ? undefined : retry?.for) ?? [];
   return [
-    ...own.map((name, index) => ({ path: `${path}.retry.for[${index}]`, task: task ?? '', name })),
+    ...listed.map((name, index) => ({ path: `${path}.retry.for[${index}]`, task: task ?? '', name })),
     ...Object.entries(value)
       .filter(([key]) => !payloadKeys.has(key))
       .flatMap(([key, inner]) => exceptionsIn(inner, `${path}.${key}`)),

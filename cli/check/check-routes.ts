@@ -21,15 +21,15 @@ export function checkRoutes(queues: readonly Manifest[]): readonly Finding[] {
 }
 
 /** Reports an object that appears twice in a file. The second would update the first, and a Workflow is immutable. */
-export function checkNames(manifests: readonly Manifest[]): readonly Finding[] {
+export function checkDuplicateNames(manifests: readonly Manifest[]): readonly Finding[] {
   const seen = new Map<string, Manifest>();
   return manifests.flatMap((manifest) => {
     const { file, kind, namespace, name } = manifest;
     const key = JSON.stringify([file.name, kind, namespace, name]);
     const isNamed = typeof fieldsOf(fieldsOf(manifest.value)['metadata'])['name'] === 'string';
-    const isSecond = isNamed && seen.has(key);
+    const isDuplicate = isNamed && seen.has(key);
     seen.set(key, manifest);
-    if (!isSecond) return [];
+    if (!isDuplicate) return [];
     const message = `is a name that another ${manifest.kind} of this file has; give each its own`;
     return [findingOf(manifest, 'metadata.name', { severity: 'error', message })];
   });

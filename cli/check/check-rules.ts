@@ -5,12 +5,12 @@ import type { z } from 'zod';
 import { toOpenApiSchema, type OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 
 /** A violated validation rule, and the path of the value that violates it. */
-export interface BrokenRule {
+export interface RuleViolation {
   readonly path: string;
   readonly message: string;
 }
 
-const language = new Environment()
+const celEnvironment = new Environment()
   .registerVariable('self', 'dyn')
   // Kubernetes adds this function to CEL.
   .registerFunction('string.replace(string, string): string', (text: string, from: string, to: string) =>
@@ -18,28 +18,28 @@ const language = new Environment()
   );
 /** Cached, because many objects are checked against the same schema. */
 const openApiSchemas = new WeakMap<z.ZodType, OpenApiSchema>();
-const programs = new Map<string, ReturnType<typeof language.parse>>();
+const programs = new Map<string, ReturnType<typeof celEnvironment.parse>>();
 
 /**
  * Evaluates the CEL rules that the API server enforces on an object. `value` is the output of the schema, with defaults
  * applied. Rules that use `oldSelf` are skipped, because there is no old object here.
  */
-export function brokenRules(schema: z.ZodType, value: unknown, path: string): readonly BrokenRule[] {
+export function findRuleViolations(schema: z.ZodType, value: unknown, path: string): readonly RuleViolation[] {
   const openApi = openApiSchemas.get(schema) ?? toOpenApiSchema(schema);
   openApiSchemas.set(schema, openApi);
   return rulesAt(openApi, value, path);
 }
 
-function rulesAt(schema: OpenApiSchema, value: unknown, path: string): readonly BrokenRule[] {
+function rulesAt(schema: OpenApiSchema, value: unknown, path: string): readonly RuleViolation[] {
   if (value === undefined) return [];
-  const own = (schema['x-kubernetes-validations'] ?? [])
-    .filter(({ rule }) => !rule.includes('oldSelf') && !holds(rule, value))
+  const violations = (schema['x-kubernetes-validations'] ?? [])
+    .filter(({ rule }) => !rule.includes('oldSelf') && !isSatisfied(rule, value))
     .map(({ message }) => ({ path, message }));
-  return [...own, ...repetitions(schema, value, path), ...rulesWithin(schema, value, path)];
+  return [...violations, ...duplicateEntries(schema, value, path), ...rulesWithin(schema, value, path)];
 }
 
 /** Reports duplicates in a list whose `x-kubernetes-list-type` is `set` or `map`. */
-function repetitions(schema: OpenApiSchema, value: unknown, path: string): readonly BrokenRule[] {
+function duplicateEntries(schema: OpenApiSchema, value: unknown, path: string): readonly RuleViolation[] {
   const { 'x-kubernetes-list-type': type, 'x-kubernetes-list-map-keys': keys = [] } = schema;
   if (!Array.isArray(value) || type === undefined || type === 'atomic') return [];
   const namesOf = (item: unknown): string =>
@@ -53,7 +53,7 @@ function repetitions(schema: OpenApiSchema, value: unknown, path: string): reado
   });
 }
 
-function rulesWithin(schema: OpenApiSchema, value: unknown, path: string): readonly BrokenRule[] {
+function rulesWithin(schema: OpenApiSchema, value: unknown, path: string): readonly RuleViolation[] {
   const { items, properties = {}, additionalProperties: rest } = schema;
   if (Array.isArray(value)) {
     return items === undefined ? [] : value.flatMap((item, index) => rulesAt(items, item, `${path}[${index}]`));
@@ -66,9 +66,9 @@ function rulesWithin(schema: OpenApiSchema, value: unknown, path: string): reado
 }
 
 /** A rule that cannot be evaluated here counts as satisfied. */
-function holds(rule: string, self: unknown): boolean {
+function isSatisfied(rule: string, self: unknown): boolean {
   try {
-    const program = programs.get(rule) ?? language.parse(rule);
+    const program = programs.get(rule) ?? celEnvironment.parse(rule);
     programs.set(rule, program);
     return program({ self }) !== false;
   } catch {

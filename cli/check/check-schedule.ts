@@ -3,7 +3,7 @@
 import { withoutEmptyKeys } from '#core/resources/empty-keys.ts';
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import { cronFields } from '#core/schedules/cron-line.ts';
-import { readSchedule, sampleTimes, withRunTimes } from '#core/schedules/read-schedule.ts';
+import { validateSchedule, sampleTimes, withRunTimes } from '#core/schedules/read-schedule.ts';
 import { timingText, zonedText } from '#core/schedules/time-text.ts';
 import { timesIn, type Timetable } from '#core/schedules/timetable.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
@@ -27,21 +27,21 @@ export function checkSchedule(
   const findings = checkSchema(manifest, 'CronWorkflow');
   const spec = withoutEmptyKeys(fieldsOf(manifest.value)['spec'] ?? undefined) as CronWorkflowSpec | undefined;
   if (spec === undefined || findings.length > 0) return { findings };
-  const { timetable, problems } = readSchedule(spec);
+  const { timetable, problems } = validateSchedule(spec);
   const run = withRunTimes(spec.workflow, sampleTimes);
   if (timetable === undefined || problems.length > 0 || !run.ok)
     return { findings: problems.map(({ path, message }) => findingOf(manifest, path, { severity: 'error', message })) };
-  const ofRun = checkRun(asWorkflow(manifest, run.value)).map((finding) =>
+  const runFindings = checkRun(asWorkflow(manifest, run.value)).map((finding) =>
     finding.path === undefined ? finding : { ...finding, path: finding.path.replace(/^spec/, 'spec.workflow') },
   );
-  return { findings: [...checkSteps(manifest, spec), ...ofRun], schedule: { manifest, spec, timetable } };
+  return { findings: [...checkCronSteps(manifest, spec), ...runFindings], schedule: { manifest, spec, timetable } };
 }
 
 /**
  * Warns about a cron step that exceeds the range of its field. Users write a step of 90 minutes to mean an interval,
  * but in cron it runs every hour.
  */
-function checkSteps(manifest: Manifest, { cron = [] }: CronWorkflowSpec): readonly Finding[] {
+function checkCronSteps(manifest: Manifest, { cron = [] }: CronWorkflowSpec): readonly Finding[] {
   return cron.flatMap((line, at) => {
     const texts = line.trim().split(/\s+/);
     return Object.values(cronFields).flatMap(({ name, least, most }, position) => {
@@ -61,7 +61,7 @@ function asWorkflow(manifest: Manifest, spec: object): Manifest {
 }
 
 /** Formats the rule of a schedule and its next run times, in its time zone. */
-export function nextTimesText({ manifest, spec, timetable }: CheckedSchedule, nowMs: number): string {
+export function formatNextTimes({ manifest, spec, timetable }: CheckedSchedule, nowMs: number): string {
   const times = timesIn(timetable, { afterMs: nowMs, throughMs: Infinity, most: shownTimes }).map((ms) => {
     const weekday = new Date(ms + timetable.zone.offsetMsAt(ms)).toUTCString().slice(0, 3);
     return `  ${weekday} ${zonedText(ms, timetable.zone)}`;

@@ -9,7 +9,7 @@ import { taskQueueSpecSchema } from '#core/resources/task-queue.ts';
 import { workerPoolSpecSchema } from '#core/resources/worker-pool.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
-import { brokenRules } from './check-rules.ts';
+import { findRuleViolations } from './check-rules.ts';
 
 const schemas = {
   TaskQueue: taskQueueSpecSchema,
@@ -32,7 +32,7 @@ export function checkSchema(manifest: Manifest, kind: keyof typeof schemas): rea
   const found = issues.flatMap((issue) =>
     errorsOfIssue(issue, schema).map(({ path, message }) => ({ path, message: message ?? issue.message })),
   );
-  const broken = parsed.success && issues.length === 0 ? brokenRules(schema, parsed.data, 'spec') : found;
+  const broken = parsed.success && issues.length === 0 ? findRuleViolations(schema, parsed.data, 'spec') : found;
   return broken.map(({ path, message }) => findingOf(manifest, path, { severity: 'error', message }));
 }
 
@@ -41,16 +41,16 @@ function errorsOfIssue(
   schema: z.ZodType,
 ): readonly { readonly path: string; readonly message?: string }[] {
   const path = pathText(issue.path);
-  if (issue.code !== 'unrecognized_keys') return [{ path, message: sentenceOf(issue) }];
-  const known = Object.keys(shapeAt(schema as unknown as Described, issue.path) ?? {});
+  if (issue.code !== 'unrecognized_keys') return [{ path, message: messageOf(issue) }];
+  const known = Object.keys(shapeAt(schema as unknown as SchemaNode, issue.path) ?? {});
   return issue.keys.map((key) => {
     const near = nearestWord(key, known);
-    const wayOut = near === undefined ? `known here are ${known.join(', ')}` : `did you mean ${near}?`;
-    return { path: `${path}.${key}`, message: `unknown field; ${wayOut}` };
+    const advice = near === undefined ? `known here are ${known.join(', ')}` : `did you mean ${near}?`;
+    return { path: `${path}.${key}`, message: `unknown field; ${advice}` };
   });
 }
 
-const wanted: Readonly<Record<string, string>> = {
+const typeDescriptions: Readonly<Record<string, string>> = {
   array: 'a list',
   object: 'an object',
   record: 'an object',
@@ -64,7 +64,7 @@ const wanted: Readonly<Record<string, string>> = {
  * Rewords zod's default messages in the style of the other checks: `must be …`, `is missing`. Custom messages of the
  * schema are kept.
  */
-function sentenceOf(issue: z.core.$ZodIssue): string {
+function messageOf(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
     case 'invalid_type':
       return wrongTypeOf(issue);
@@ -72,10 +72,10 @@ function sentenceOf(issue: z.core.$ZodIssue): string {
       return `must be one of ${issue.values.map(String).join(', ')}`;
     case 'too_small':
       return issue.message.startsWith('Too small')
-        ? `${boundOf(issue.origin)} ${issue.minimum} or more`
+        ? `${limitSubjectOf(issue.origin)} ${issue.minimum} or more`
         : issue.message;
     case 'too_big':
-      return issue.message.startsWith('Too big') ? `${boundOf(issue.origin)} ${issue.maximum} at most` : issue.message;
+      return issue.message.startsWith('Too big') ? `${limitSubjectOf(issue.origin)} ${issue.maximum} at most` : issue.message;
     default:
       return issue.message;
   }
@@ -83,11 +83,11 @@ function sentenceOf(issue: z.core.$ZodIssue): string {
 
 function wrongTypeOf({ message, expected }: z.core.$ZodIssueInvalidType): string {
   if (!message.startsWith('Invalid input')) return message;
-  return message.includes('received undefined') ? 'is missing' : `must be ${wanted[expected] ?? expected}`;
+  return message.includes('received undefined') ? 'is missing' : `must be ${typeDescriptions[expected] ?? expected}`;
 }
 
 /** The start of a message about a minimum or maximum, which says what is limited. */
-function boundOf(origin: string): string {
+function limitSubjectOf(origin: string): string {
   if (origin === 'string') return 'its characters must be';
   return origin === 'array' || origin === 'record' ? 'its entries must be' : 'must be';
 }
@@ -97,16 +97,16 @@ function pathText(path: readonly PropertyKey[]): string {
 }
 
 interface Definition {
-  readonly shape?: Readonly<Record<string, Described>>;
-  readonly innerType?: Described;
-  readonly element?: Described;
+  readonly shape?: Readonly<Record<string, SchemaNode>>;
+  readonly innerType?: SchemaNode;
+  readonly element?: SchemaNode;
 }
 
-type Described = { readonly def: Definition };
+type SchemaNode = { readonly def: Definition };
 
 /** Returns the fields that the schema allows in the object at a path. */
-function shapeAt(schema: Described, path: readonly PropertyKey[]): Definition['shape'] {
-  let at: Described | undefined = schema;
+function shapeAt(schema: SchemaNode, path: readonly PropertyKey[]): Definition['shape'] {
+  let at: SchemaNode | undefined = schema;
   const steps = [...path];
   while (at !== undefined) {
     const { innerType, shape, element }: Definition = at.def;

@@ -29,10 +29,10 @@ export function checkTasks(
     .filter(({ task }) => !known.has(task))
     .map(({ path, task }) => {
       const near = nearestTask(task, [...known]);
-      const wayOut = near === undefined ? `there are ${namesText(known)}` : `did you mean ${near}?`;
+      const advice = near === undefined ? `there are ${formatTaskNames(known)}` : `did you mean ${near}?`;
       return findingOf(manifest, path, {
         severity,
-        message: `${missing} this task; ${wayOut}`,
+        message: `${missing} this task; ${advice}`,
       });
     });
 }
@@ -41,9 +41,9 @@ export function checkTasks(
  * Finds the most similar task name. Celery prefixes a task's name with its module, which users often omit or get wrong.
  */
 export function nearestTask(task: string, known: readonly string[]): string | undefined {
-  const ownName = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
-  const near = nearestWord(ownName(task), known.map(ownName));
-  const alike = known.filter((name) => ownName(name) === near);
+  const shortName = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
+  const near = nearestWord(shortName(task), known.map(shortName));
+  const alike = known.filter((name) => shortName(name) === near);
   return nearestWord(task, known) ?? alike.find((name) => name.endsWith(`.${task}`)) ?? alike[0];
 }
 
@@ -56,7 +56,7 @@ function tasksIn(element: GraphElement): readonly { readonly path: string; reado
 
 const maxNamesShown = 12;
 
-export function namesText(known: ReadonlySet<string>): string {
+export function formatTaskNames(known: ReadonlySet<string>): string {
   const names = [...known].sort();
   if (names.length === 0) return 'none at all';
   const hidden = names.length - maxNamesShown;

@@ -19,7 +19,7 @@ export interface CheckedTemplate extends ParsedTemplate {
 }
 
 export function checkTemplate(manifest: Manifest): Result<CheckedTemplate, readonly Finding[]> {
-  const { spec } = sourceOf(manifest);
+  const { spec } = templateSourceOf(manifest);
   // `checkObject` reports a missing spec, for every kind.
   if (spec === undefined || spec === null) return fail([]);
   const parsed = parseTemplate(spec);
@@ -33,18 +33,18 @@ export function unusedParameters({ manifest, parameters, uses }: CheckedTemplate
   });
 }
 
-export function sourceOf({ name, value }: Manifest): TemplateSource {
+export function templateSourceOf({ name, value }: Manifest): TemplateSource {
   return { metadata: { name }, spec: fieldsOf(value)['spec'] };
 }
 
 /** Returns the spec of a Workflow that refers to a template. */
-export function callOf({ value }: Manifest): TemplateCall {
+export function templateCallOf({ value }: Manifest): TemplateCall {
   return withoutEmptyKeys(fieldsOf(value)['spec']) as TemplateCall;
 }
 
 /** Finds the template that a Workflow refers to. An object without a namespace matches any namespace. */
 export function templateOf(manifest: Manifest, templates: readonly Manifest[]): Manifest | undefined {
-  const named = templates.filter(({ name }) => name === callOf(manifest).template.name);
+  const named = templates.filter(({ name }) => name === templateCallOf(manifest).template.name);
   return (
     named.find(({ namespace }) => namespace === manifest.namespace) ??
     named.find(({ namespace }) => namespace === '' || manifest.namespace === '')
@@ -56,7 +56,7 @@ export function checkCall(
   manifest: Manifest,
   templates: readonly Manifest[],
 ): { readonly findings: readonly Finding[]; readonly spec?: WorkflowSpec; readonly isSound: boolean } {
-  const call = callOf(manifest);
+  const call = templateCallOf(manifest);
   const problems = problemsOfCall(call);
   if (problems.length > 0) return { findings: errorsAt(manifest, problems), isSound: false };
   const template = templateOf(manifest, templates);
@@ -66,7 +66,7 @@ export function checkCall(
   }
   // The errors of a template are reported at the template itself.
   if (!checkTemplate(template).ok) return { findings: [], isSound: false };
-  const resolved = resolveTemplate(sourceOf(template), call);
+  const resolved = resolveTemplate(templateSourceOf(template), call);
   if (!resolved.ok) return { findings: errorsAt(manifest, resolved.error), isSound: false };
   return { findings: [], spec: resolved.value, isSound: true };
 }

@@ -3,23 +3,23 @@
 import type { ReportedRoute } from '#core/from-celery/declared-options.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
-import { namesText, nearestTask, type KnownTasks } from './check-tasks.ts';
+import { formatTaskNames, nearestTask, type KnownTasks } from './check-tasks.ts';
 import { routedQueueOf } from './routed-queue.ts';
 
 /** An entry of `unique` in a TaskQueue manifest. */
-interface WrittenUnique {
+interface UniqueEntry {
   readonly queue: Manifest;
   readonly task: string;
-  readonly finding: (said: Pick<Finding, 'severity' | 'message'>) => Finding;
+  readonly finding: (report: Pick<Finding, 'severity' | 'message'>) => Finding;
 }
 
-function writtenUnique(queues: readonly Manifest[]): readonly WrittenUnique[] {
+function uniqueEntries(queues: readonly Manifest[]): readonly UniqueEntry[] {
   return queues.flatMap((queue) => {
     const { unique } = fieldsOf(fieldsOf(queue.value)['spec']);
-    return (Array.isArray(unique) ? unique : []).flatMap((entry: unknown, at): readonly WrittenUnique[] => {
+    return (Array.isArray(unique) ? unique : []).flatMap((entry: unknown, at): readonly UniqueEntry[] => {
       const { task } = fieldsOf(entry);
       if (typeof task !== 'string') return [];
-      return [{ queue, task, finding: (said) => findingOf(queue, `spec.unique[${at}].task`, said) }];
+      return [{ queue, task, finding: (report) => findingOf(queue, `spec.unique[${at}].task`, report) }];
     });
   });
 }
@@ -28,13 +28,13 @@ function writtenUnique(queues: readonly Manifest[]): readonly WrittenUnique[] {
 export function checkUniqueTasks(queues: readonly Manifest[], tasks: KnownTasks): readonly Finding[] {
   const { known, severity, missing, hasOthers } = tasks;
   const names = new Set([...known].filter((name) => !name.startsWith('celery.')));
-  return writtenUnique(hasOthers === true ? [] : queues)
+  return uniqueEntries(hasOthers === true ? [] : queues)
     .filter(({ task }) => !known.has(task))
     .map(({ task, finding }) => {
       const near = nearestTask(task, [...names]);
       if (near !== undefined) return finding({ severity, message: `${missing}; did you mean ${near}?` });
       // The queue may belong to another app.
-      return finding({ severity: 'warning', message: `${missing}; there are ${namesText(names)}` });
+      return finding({ severity: 'warning', message: `${missing}; there are ${formatTaskNames(names)}` });
     });
 }
 
@@ -43,11 +43,11 @@ export function checkUniqueRoutes(
   queues: readonly Manifest[],
   routes: ReadonlyMap<string, ReportedRoute>,
 ): readonly Finding[] {
-  const written = writtenUnique(queues);
-  return written.flatMap(({ task, finding }) => {
+  const entries = uniqueEntries(queues);
+  return entries.flatMap(({ task, finding }) => {
     const { queue: sentTo, doubt } = routes.get(task) ?? {};
-    const isRuled = written.some((each) => each.task === task && routedQueueOf(each.queue).queueName === sentTo);
-    if (sentTo === undefined || doubt !== undefined || isRuled) return [];
+    const hasRuleInTargetQueue = entries.some((each) => each.task === task && routedQueueOf(each.queue).queueName === sentTo);
+    if (sentTo === undefined || doubt !== undefined || hasRuleInTargetQueue) return [];
     const message = `the app sends this task to its queue ${sentTo}, where its calls are not merged; list it under unique of the TaskQueue for ${sentTo}`;
     return [finding({ severity: 'warning', message })];
   });

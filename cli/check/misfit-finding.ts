@@ -2,12 +2,12 @@
 // task.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import type { Finding } from '../manifest/finding.ts';
-import type { Misfit } from './app-answer.ts';
-import type { CallShape, Front } from './call-shapes.ts';
-import type { WrittenStep } from './written-steps.ts';
+import type { SignatureMismatch } from './app-answer.ts';
+import type { CallShape, PrependedArgument } from './call-shapes.ts';
+import type { ManifestStep } from './written-steps.ts';
 
 /** For each kind of prepended argument: its placeholder in the printed call, and the sentence that explains it. */
-const fronts: Readonly<Record<Front, readonly [shown: string, explained: string]>> = {
+const prependedDescriptions: Readonly<Record<PrependedArgument, readonly [shown: string, explained: string]>> = {
   Nothing: ['', 'no result comes before args here'],
   Result: ['<result>', 'the result of the step before comes first'],
   Results: ['<results>', 'the results of the steps before come first, as one list'],
@@ -21,14 +21,14 @@ const fronts: Readonly<Record<Front, readonly [shown: string, explained: string]
 const maxArgumentsShown = 6;
 
 /** Says how the task would be called, why that fails, and what to change. */
-export function misfitFinding(written: WrittenStep, shape: CallShape, misfit: Misfit): Finding {
+export function signatureMismatchFinding(written: ManifestStep, shape: CallShape, mismatch: SignatureMismatch): Finding {
   const { task } = written.step;
-  const { parameters, problem, unknown, isDoubtful } = misfit;
+  const { parameters, problem, unknown, isDoubtful } = mismatch;
   const doubt = isDoubtful ? ', unless a decorator or its class changes the arguments' : '';
   const severity = isDoubtful ? 'warning' : 'error';
   if (unknown === undefined) {
-    const what = `${task}(${parameters}) would be called with (${callText(shape, misfit)}): ${problem}${doubt}`;
-    return written.finding({ severity, message: `${what}; ${wayOut(written, shape, misfit)}` });
+    const what = `${task}(${parameters}) would be called with (${formatCall(shape, mismatch)}): ${problem}${doubt}`;
+    return written.finding({ severity, message: `${what}; ${adviceFor(written, shape, mismatch)}` });
   }
   const near = nearestWord(unknown.keyword, unknown.known);
   const what = `${task}(${parameters}) takes no keyword argument ${unknown.keyword}${doubt}`;
@@ -36,16 +36,16 @@ export function misfitFinding(written: WrittenStep, shape: CallShape, misfit: Mi
   return written.finding({ severity, message: `${what}; ${advice}` }, '.kwargs');
 }
 
-function callText({ front, args, keywords, isOpen }: CallShape, { inFront }: Misfit): string {
+function formatCall({ front, args, keywords, isOpen }: CallShape, { inFront }: SignatureMismatch): string {
   const isWholeFailure = front === 'Failure' && inFront > 1;
-  const first = isWholeFailure ? ['<request>', '<exc>', '<traceback>'] : Array<string>(inFront).fill(fronts[front][0]);
+  const first = isWholeFailure ? ['<request>', '<exc>', '<traceback>'] : Array<string>(inFront).fill(prependedDescriptions[front][0]);
   const all = [...first, ...Array.from({ length: args }, (_, at) => `args[${at}]`)];
   const positional = all.length > maxArgumentsShown ? [...all.slice(0, maxArgumentsShown), `${all.length - maxArgumentsShown} more`] : all;
   return [...positional, ...keywords.map((name) => `${name}=…`), ...(isOpen ? ['…'] : [])].join(', ');
 }
 
-function wayOut({ step }: WrittenStep, { front }: CallShape, { fitsWith }: Misfit): string {
-  const [, explained] = fronts[front];
+function adviceFor({ step }: ManifestStep, { front }: CallShape, { fitsWith }: SignatureMismatch): string {
+  const [, explained] = prependedDescriptions[front];
   const isOfMap = step.input.from === 'Item';
   if (step.immutable && fitsWith.includes(1) && (step.input.from !== 'Nothing' || step.role === 'Finally'))
     return 'immutable: true leaves out what would come first, so remove it';

@@ -1,4 +1,4 @@
-import { valuesAboveOf } from '#core/resources/large-values.ts';
+import { largeValueThresholdOf } from '#core/resources/large-values.ts';
 import { defaultConnectionName } from '#core/resources/task-queue.ts';
 import type { RoutedQueue } from '#core/routing/route-table.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
@@ -11,6 +11,6 @@ export function routedQueueOf({ name, value }: Manifest): RoutedQueue {
     queueName: typeof queueName === 'string' ? queueName : name,
     connection: typeof connection === 'string' ? connection : defaultConnectionName,
     routes: Array.isArray(routes) ? routes.filter((route) => typeof route === 'string') : [],
-    valuesAbove: valuesAboveOf(largeValues),
+    valuesAbove: largeValueThresholdOf(largeValues),
   };
 }

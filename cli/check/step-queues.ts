@@ -2,12 +2,12 @@
 // queue, if no WorkerPool consumes its queue, or if the Celery app routes the task elsewhere.
 import { defined } from '#core/base/defined.ts';
 import type { ReportedRoute } from '#core/from-celery/declared-options.ts';
-import { buildRouteTable, lastResort, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
+import { buildRouteTable, fallbackQueueName, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
 import type { Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
-import type { Checked } from './check-manifests.ts';
+import type { CheckResult } from './check-manifests.ts';
 import { routedQueueOf } from './routed-queue.ts';
-import type { WrittenStep } from './written-steps.ts';
+import type { ManifestStep } from './written-steps.ts';
 
 interface Namespace {
   readonly table: RouteTable;
@@ -20,43 +20,43 @@ interface Namespace {
  * files.
  */
 export class StepQueues {
-  readonly #checked: Pick<Checked, 'queues' | 'pools'>;
+  readonly #checked: Pick<CheckResult, 'queues' | 'pools'>;
   readonly #namespaces = new Map<string, Namespace>();
 
-  constructor(checked: Pick<Checked, 'queues' | 'pools'>) {
+  constructor(checked: Pick<CheckResult, 'queues' | 'pools'>) {
     this.#checked = checked;
   }
 
   /** Returns the name of the step's TaskQueue, even if the files lack it. */
-  nameOf(written: WrittenStep): string {
+  nameOf(written: ManifestStep): string {
     const found = this.#resolve(written, written.step.queue);
-    return found.ok ? found.value.name : (written.step.queue ?? written.spec.defaultQueue ?? lastResort);
+    return found.ok ? found.value.name : (written.step.queue ?? written.spec.defaultQueue ?? fallbackQueueName);
   }
 
   /** `route` is where the app's Celery clients send the task. */
-  findingsOf(written: WrittenStep, route: ReportedRoute | undefined): readonly Finding[] {
+  findingsOf(written: ManifestStep, route: ReportedRoute | undefined): readonly Finding[] {
     const { step, open, finding } = written;
-    if (this.#in(written.namespace).table.byName.size === 0) return [];
+    if (this.#getNamespace(written.namespace).table.byName.size === 0) return [];
     const escalateTo = open.has('escalateTo') ? undefined : step.retry?.escalateTo;
-    const isOpen = open.has(step.queue === undefined ? 'defaultQueue' : 'queue');
+    const isParameterized = open.has(step.queue === undefined ? 'defaultQueue' : 'queue');
     const problems = [
-      isOpen ? undefined : (this.#unserved(written, step.queue) ?? this.#elsewhere(written, route)),
-      escalateTo === undefined ? undefined : this.#unserved(written, escalateTo),
+      isParameterized ? undefined : (this.#unservedQueueWarning(written, step.queue) ?? this.#routeMismatchWarning(written, route)),
+      escalateTo === undefined ? undefined : this.#unservedQueueWarning(written, escalateTo),
     ];
     return problems.flatMap((message) => (message === undefined ? [] : [finding({ severity: 'warning', message })]));
   }
 
-  #unserved(written: WrittenStep, queue: string | undefined): string | undefined {
+  #unservedQueueWarning(written: ManifestStep, queue: string | undefined): string | undefined {
     const found = this.#resolve(written, queue);
     // A conflict is an error of the TaskQueues, and is reported there.
     if (!found.ok) return found.error.reason === 'NoQueue' ? `among these files, ${found.error.message}` : undefined;
     const { name } = found.value;
-    if (this.#in(written.namespace).served?.has(name) !== false) return undefined;
+    if (this.#getNamespace(written.namespace).served?.has(name) !== false) return undefined;
     return `${written.step.task} goes to TaskQueue ${name}, and no WorkerPool of these files takes from it; add it to the queues of one`;
   }
 
   /** A Workflow does not use the app's router, which surprises users who set `queue=` on a task. */
-  #elsewhere(written: WrittenStep, { queue, isDefault, doubt }: ReportedRoute = {}): string | undefined {
+  #routeMismatchWarning(written: ManifestStep, { queue, isDefault, doubt }: ReportedRoute = {}): string | undefined {
     const { task, queue: named } = written.step;
     const found = this.#resolve(written, named);
     const isRouted = queue !== undefined && isDefault !== true && doubt === undefined;
@@ -64,26 +64,26 @@ export class StepQueues {
     return `the app sends ${task} to its queue ${queue}, but a Workflow sends it to TaskQueue ${found.value.name}; add it to the routes of a TaskQueue for ${queue}, or name a queue here`;
   }
 
-  #resolve({ step, spec, namespace }: WrittenStep, queue: string | undefined) {
-    const asked = { task: step.task, ...defined({ queue, defaultQueue: spec.defaultQueue }) };
-    return resolveQueue(this.#in(namespace).table, asked);
+  #resolve({ step, spec, namespace }: ManifestStep, queue: string | undefined) {
+    const request = { task: step.task, ...defined({ queue, defaultQueue: spec.defaultQueue }) };
+    return resolveQueue(this.#getNamespace(namespace).table, request);
   }
 
-  #in(namespace: string): Namespace {
-    const known = this.#namespaces.get(namespace) ?? this.#read(namespace);
+  #getNamespace(namespace: string): Namespace {
+    const known = this.#namespaces.get(namespace) ?? this.#buildNamespace(namespace);
     this.#namespaces.set(namespace, known);
     return known;
   }
 
   /** An object without a namespace matches any namespace. */
-  #read(namespace: string): Namespace {
-    const isThere = (each: Manifest): boolean => namespace === '' || [namespace, ''].includes(each.namespace);
+  #buildNamespace(namespace: string): Namespace {
+    const isInNamespace = (each: Manifest): boolean => namespace === '' || [namespace, ''].includes(each.namespace);
     const specOf = ({ value }: Manifest) => fieldsOf(fieldsOf(value)['spec']);
-    const queues = this.#checked.queues.filter(isThere).map((queue) => {
+    const queues = this.#checked.queues.filter(isInNamespace).map((queue) => {
       const { tasks } = specOf(queue);
       return { ...routedQueueOf(queue), tasks: Array.isArray(tasks) ? tasks.map(String) : undefined };
     });
-    const pools = this.#checked.pools.filter(isThere);
+    const pools = this.#checked.pools.filter(isInNamespace);
     const served = pools.length === 0 ? undefined : new Set(pools.flatMap((pool) => specOf(pool)['queues']));
     return { table: buildRouteTable(queues), served };
   }

@@ -10,27 +10,27 @@ import { sampleTimes } from '#core/schedules/read-schedule.ts';
 import { runSpecOf } from '#core/schedules/run-spec.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
-import { findNode, stepsOf, type YamlNode } from '../manifest/yaml-node.ts';
-import type { Checked } from './check-manifests.ts';
+import { findNode, parseFieldPath, type YamlNode } from '../manifest/yaml-node.ts';
+import type { CheckResult } from './check-manifests.ts';
 import type { CheckedSchedule } from './check-schedule.ts';
-import { sourceOf, templateOf } from './check-templates.ts';
+import { templateSourceOf, templateOf } from './check-templates.ts';
 
 /** A task step of a run that the files could start, linked to its position in the manifest. */
-export interface WrittenStep {
+export interface ManifestStep {
   readonly plan: Plan;
   readonly step: TaskStep;
   readonly spec: WorkflowSpec;
   /** Empty if the object has no namespace. */
   readonly namespace: string;
   /** The fields that come from template parameters, and therefore have only sample values. */
-  readonly open: ReadonlySet<OpenField>;
+  readonly open: ReadonlySet<ParameterizedField>;
   /** Creates a finding about the step, or about one of its fields, such as `.kwargs`. */
-  readonly finding: (said: Pick<Finding, 'severity' | 'message'>, field?: string) => Finding;
+  readonly finding: (report: Pick<Finding, 'severity' | 'message'>, field?: string) => Finding;
 }
 
-export type OpenField = 'args' | 'kwargs' | 'over' | 'queue' | 'escalateTo' | 'defaultQueue';
+export type ParameterizedField = 'args' | 'kwargs' | 'over' | 'queue' | 'escalateTo' | 'defaultQueue';
 
-interface WrittenRun {
+interface ManifestRun {
   readonly spec: WorkflowSpec;
   /** The object that defines the steps. */
   readonly manifest: Manifest;
@@ -39,9 +39,9 @@ interface WrittenRun {
 }
 
 /** Returns every task step of these objects. The steps of a template are repeated for each object that uses it. */
-export function writtenSteps({ workflows, templates, schedules }: Checked): readonly WrittenStep[] {
+export function manifestSteps({ workflows, templates, schedules }: CheckResult): readonly ManifestStep[] {
   const known = templates.map(({ manifest }) => manifest);
-  const runs: readonly WrittenRun[] = [
+  const runs: readonly ManifestRun[] = [
     ...workflows.map(({ manifest, spec, template = manifest }) => ({
       spec,
       manifest: template,
@@ -56,14 +56,14 @@ export function writtenSteps({ workflows, templates, schedules }: Checked): read
   return runs.flatMap(stepsOfRun);
 }
 
-function scheduledRun({ manifest, spec }: CheckedSchedule, templates: readonly Manifest[]): readonly WrittenRun[] {
+function scheduledRun({ manifest, spec }: CheckedSchedule, templates: readonly Manifest[]): readonly ManifestRun[] {
   const isCall = spec.workflow['template'] !== undefined;
   const template = isCall ? templateOf({ ...manifest, value: { spec: spec.workflow } }, templates) : undefined;
-  const run = runSpecOf(spec, sampleTimes, template && sourceOf(template));
+  const run = runSpecOf(spec, sampleTimes, template && templateSourceOf(template));
   return run.ok ? [{ spec: run.value, manifest: template ?? manifest, namespace: manifest.namespace }] : [];
 }
 
-function stepsOfRun(run: WrittenRun): readonly WrittenStep[] {
+function stepsOfRun(run: ManifestRun): readonly ManifestStep[] {
   const { spec, manifest, namespace } = run;
   const plan = planOf(normalise(spec));
   const elements = numberedElements(graphOf(spec));
@@ -76,20 +76,20 @@ function stepsOfRun(run: WrittenRun): readonly WrittenStep[] {
     .filter((step) => step.kind === 'Task')
     .map((step) => ({
       ...{ plan, step, spec, namespace },
-      open: run.isSample === true ? openFields(manifest, pathOf(step.index), pathOf(step.map)) : new Set(),
-      finding: (said, field = '') => findingOf(manifest, pathOf(step.index) + field, said),
+      open: run.isSample === true ? parameterizedFields(manifest, pathOf(step.index), pathOf(step.map)) : new Set(),
+      finding: (report, field = '') => findingOf(manifest, pathOf(step.index) + field, report),
     }));
 }
 
-function openFields({ root }: Manifest, path: string, mapPath: string): ReadonlySet<OpenField> {
-  const paths: readonly (readonly [OpenField, string])[] = [
+function parameterizedFields({ root }: Manifest, path: string, mapPath: string): ReadonlySet<ParameterizedField> {
+  const paths: readonly (readonly [ParameterizedField, string])[] = [
     ...(['args', 'kwargs', 'queue'] as const).map((field) => [field, `${path}.${field}`] as const),
     ['escalateTo', `${path}.retry.escalateTo`],
     ['defaultQueue', 'spec.defaultQueue'],
     ['over', `${mapPath}.over`],
   ];
   const open = paths.filter(([field, at]) => {
-    const { node, isWhole } = findNode(root, stepsOf(at));
+    const { node, isWhole } = findNode(root, parseFieldPath(at));
     const items = field === 'over' && node.kind === 'Sequence' ? node.items : [];
     return isWhole && [node, ...items].some(isParameter);
   });

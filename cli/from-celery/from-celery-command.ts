@@ -3,7 +3,7 @@
 // CronWorkflows.
 import { basename, extname } from 'node:path';
 import { defined } from '#core/base/defined.ts';
-import { parseSpelled } from '#core/base/json-part.ts';
+import { parseLosslessJson } from '#core/base/json-part.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { translateBeat } from '#core/from-celery/beat/translate-beat.ts';
 import { taskQueueName } from '#core/from-celery/task-queue-name.ts';
@@ -15,10 +15,10 @@ import { exitCodes, Unusable, type ExitCode } from '../exit-code.ts';
 import { fieldsOf, type SourceFile } from '../manifest/manifest.ts';
 import { maxCanvasFileBytes } from '../manifest/file-sizes.ts';
 import { readSource } from '../manifest/read-source.ts';
-import { yamlText } from '../manifest/yaml-text.ts';
+import { formatYaml } from '../manifest/yaml-text.ts';
 import type { Terminal } from '../show/terminal.ts';
 
-interface Printed {
+interface Conversion {
   readonly objects: readonly object[];
   readonly notes: readonly string[];
   /** What could not be converted. If there are errors, the objects are incomplete. */
@@ -26,23 +26,23 @@ interface Printed {
 }
 
 /** Runs `arpeggio from-celery`. Throws `Unusable`. */
-export async function performFromCelery(command: FromCeleryCommand, terminal: Terminal): Promise<ExitCode> {
+export async function runFromCeleryCommand(command: FromCeleryCommand, terminal: Terminal): Promise<ExitCode> {
   const file = await readSource(command.file, maxCanvasFileBytes);
-  const { objects, notes, errors = [] } = printedOf(file, command);
-  terminal.out(objects.map(yamlText).join('---\n'));
+  const { objects, notes, errors = [] } = convert(file, command);
+  terminal.out(objects.map(formatYaml).join('---\n'));
   for (const warning of notes) terminal.err(`${terminal.style('yellow', 'warning')}: ${plainLine(warning)}\n`);
   for (const error of errors) terminal.err(`${terminal.style('red', 'error')}: ${plainLine(error)}\n`);
   return errors.length === 0 ? exitCodes.Succeeded : exitCodes.Unusable;
 }
 
-function printedOf(file: SourceFile, command: FromCeleryCommand): Printed {
+function convert(file: SourceFile, command: FromCeleryCommand): Conversion {
   const value = parseSource(file);
   if (command.isForBeat === true) return schedulesOf(value, file, command);
   const isCanvas = typeof fieldsOf(value)['task'] === 'string';
   return isCanvas ? workflowOf(file.text, nameOf(command, file), command) : taskQueuesOf(value, file);
 }
 
-function schedulesOf(value: unknown, file: SourceFile, { isForRabbit }: FromCeleryCommand): Printed {
+function schedulesOf(value: unknown, file: SourceFile, { isForRabbit }: FromCeleryCommand): Conversion {
   const translated = translateBeat(value, isForRabbit === true);
   if (!translated.ok) throw new Unusable(`${file.name} ${translated.error}`);
   const { schedules, notes, leftOut } = translated.value;
@@ -52,14 +52,14 @@ function schedulesOf(value: unknown, file: SourceFile, { isForRabbit }: FromCele
 
 function parseSource({ name, text }: SourceFile): unknown {
   try {
-    return parseSpelled(text);
+    return parseLosslessJson(text);
   } catch {
-    const way = 'print it with json.dumps(canvas), or with --json for celery inspect conf';
-    throw new Unusable(text.trim() === '' ? `${name} is empty; ${way}` : `${name} is no JSON; ${way}`);
+    const advice = 'print it with json.dumps(canvas), or with --json for celery inspect conf';
+    throw new Unusable(text.trim() === '' ? `${name} is empty; ${advice}` : `${name} is no JSON; ${advice}`);
   }
 }
 
-function workflowOf(canvas: string, name: string, { isForRabbit }: FromCeleryCommand): Printed {
+function workflowOf(canvas: string, name: string, { isForRabbit }: FromCeleryCommand): Conversion {
   const translated = translateCanvas(canvas, { isForYaml: true, servesHighestFirst: isForRabbit === true });
   if (!translated.ok) throw new Unusable(translated.error);
   const { spec, notes, stamps } = translated.value;
@@ -67,7 +67,7 @@ function workflowOf(canvas: string, name: string, { isForRabbit }: FromCeleryCom
   return { objects: [{ apiVersion, kind: 'Workflow', metadata: defined({ name, annotations }), spec }], notes };
 }
 
-function taskQueuesOf(value: unknown, file: SourceFile): Printed {
+function taskQueuesOf(value: unknown, file: SourceFile): Conversion {
   const translated = translateRoutes(value);
   if (!translated.ok) throw new Unusable(`${file.name} ${translated.error}`);
   const { queues, notes } = translated.value;

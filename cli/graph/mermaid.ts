@@ -1,9 +1,9 @@
 // Renders the graph of a Workflow as a Mermaid flowchart, for `arpeggio check --graph mermaid`.
 import { parentsAmong } from '#core/canvas/depends-on.ts';
-import { rowText, type GraphElement, type GraphRole } from '#core/canvas/graph-element.ts';
+import { formatElementRow, type GraphElement, type GraphRole } from '#core/canvas/graph-element.ts';
 
 /** The node ids at which arrows enter and leave a drawn element. */
-interface Ends {
+interface Endpoints {
   readonly entries: readonly string[];
   readonly exits: readonly string[];
 }
@@ -11,7 +11,7 @@ interface Ends {
 const handlerRoles: ReadonlySet<GraphRole> = new Set(['link', 'linkError', 'finally']);
 
 /** Returns the Mermaid source of a graph. Most code hosts render it in Markdown. */
-export function mermaidText(root: GraphElement): string {
+export function renderMermaid(root: GraphElement): string {
   const drawing = new Drawing();
   drawing.draw(root);
   return `${['flowchart TD', ...drawing.lines].join('\n')}\n`;
@@ -19,31 +19,31 @@ export function mermaidText(root: GraphElement): string {
 
 class Drawing {
   readonly lines: string[] = [];
-  #drawn = 0;
+  #nodeCount = 0;
 
-  draw(element: GraphElement): Ends {
+  draw(element: GraphElement): Endpoints {
     const members = element.children.filter(({ role }) => !handlerRoles.has(role));
     const ends = this.#body(element, members);
     for (const handler of element.children.filter(({ role }) => handlerRoles.has(role))) {
-      const isLone = handler.kind === 'task' && handler.children.length === 0;
-      const entries = isLone ? [this.#node(handler.label, ['([', '])'])] : this.draw(handler).entries;
+      const isSingleTask = handler.kind === 'task' && handler.children.length === 0;
+      const entries = isSingleTask ? [this.#node(handler.label, ['([', '])'])] : this.draw(handler).entries;
       for (const exit of ends.exits)
         for (const id of entries) this.lines.push(`  ${exit} -. ${handler.role} .-> ${id}`);
     }
     return ends;
   }
 
-  #body(element: GraphElement, members: readonly GraphElement[]): Ends {
+  #body(element: GraphElement, members: readonly GraphElement[]): Endpoints {
     switch (element.kind) {
       case 'task':
         return this.#single(titleOf(element), ['[', ']']);
       case 'chain':
         return this.#sequence(members.map((member) => () => this.draw(member)));
       case 'group':
-        return this.#sideBySide(members);
+        return this.#parallel(members);
       case 'chord':
         return this.#sequence([
-          () => this.#sideBySide(members.filter(({ role }) => role === 'header')),
+          () => this.#parallel(members.filter(({ role }) => role === 'header')),
           ...members.filter(({ role }) => role === 'body').map((body) => () => this.draw(body)),
         ]);
       case 'map':
@@ -51,7 +51,7 @@ class Drawing {
     }
   }
 
-  #map(element: GraphElement, members: readonly GraphElement[]): Ends {
+  #map(element: GraphElement, members: readonly GraphElement[]): Endpoints {
     const title = titleOf(element);
     if (members.length === 0) return this.#single(title, ['[[', ']]']);
     const id = this.#nextId();
@@ -61,7 +61,7 @@ class Drawing {
     return ends;
   }
 
-  #sequence(steps: readonly (() => Ends)[]): Ends {
+  #sequence(steps: readonly (() => Endpoints)[]): Endpoints {
     const [first, ...rest] = steps;
     if (first === undefined) return this.#single('nothing', ['((', '))']);
     const begun = first();
@@ -74,7 +74,7 @@ class Drawing {
     return { entries: begun.entries, exits };
   }
 
-  #sideBySide(members: readonly GraphElement[]): Ends {
+  #parallel(members: readonly GraphElement[]): Endpoints {
     const ends = members.map((member) => this.draw(member));
     if (ends.length === 0) return this.#single('empty', ['((', '))']);
     const parents = parentsAmong(members);
@@ -101,7 +101,7 @@ class Drawing {
     for (const exit of exits) for (const entry of entries) this.lines.push(`  ${exit} --> ${entry}`);
   }
 
-  #single(text: string, shape: readonly [string, string]): Ends {
+  #single(text: string, shape: readonly [string, string]): Endpoints {
     const id = this.#node(text, shape);
     return { entries: [id], exits: [id] };
   }
@@ -113,14 +113,14 @@ class Drawing {
   }
 
   #nextId(): string {
-    this.#drawn += 1;
-    return `s${this.#drawn}`;
+    this.#nodeCount += 1;
+    return `s${this.#nodeCount}`;
   }
 }
 
 /** The label of a node. It omits the element's role and dependencies, because the arrows show them. */
 function titleOf({ dependsOn: _, ...element }: GraphElement): string {
-  return rowText({ ...element, role: 'member' });
+  return formatElementRow({ ...element, role: 'member' });
 }
 
 function escaped(text: string): string {

@@ -18,7 +18,7 @@ export interface TreeOptions {
   /** Maximum number of children shown for one element. The others are counted. */
   readonly maxChildren: number;
   /** Ranks children when not all fit: those with higher values are shown. By default the first ones in the file are. */
-  readonly mattersMore?: (element: GraphElement) => number;
+  readonly priorityOf?: (element: GraphElement) => number;
 }
 
 /** Returns the rows of a graph, starting with the root. */
@@ -30,18 +30,18 @@ export function treeRows(root: GraphElement, options: TreeOptions): readonly Tre
 export function fittingRows(
   root: GraphElement,
   maxRows: number,
-  mattersMore: (element: GraphElement) => number,
+  priorityOf: (element: GraphElement) => number,
 ): readonly TreeRow[] {
   let rows: readonly TreeRow[] = [];
   for (const maxChildren of [64, 32, 16, 8, 4, 2, 1]) {
-    rows = treeRows(root, { maxChildren, mattersMore });
+    rows = treeRows(root, { maxChildren, priorityOf });
     if (rows.length <= maxRows) break;
   }
   return rows;
 }
 
 function rowsBelow(element: GraphElement, indent: string, options: TreeOptions): readonly TreeRow[] {
-  const shown = chosen(element.children, options);
+  const shown = selectChildren(element.children, options);
   const hidden = element.children.length - shown.length;
   const others = hidden === 0 ? [] : element.children.filter((child) => !shown.includes(child));
   return [
@@ -54,12 +54,12 @@ function rowsBelow(element: GraphElement, indent: string, options: TreeOptions):
   ];
 }
 
-function chosen(
+function selectChildren(
   children: readonly GraphElement[],
-  { maxChildren, mattersMore }: TreeOptions,
+  { maxChildren, priorityOf }: TreeOptions,
 ): readonly GraphElement[] {
   if (children.length <= maxChildren) return children;
-  const rank = mattersMore ?? (() => 0);
+  const rank = priorityOf ?? (() => 0);
   const ranked = children.map((child, index) => ({ child, index, rank: rank(child) }));
   return ranked
     .sort((a, b) => b.rank - a.rank || a.index - b.index)

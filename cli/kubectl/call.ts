@@ -4,7 +4,7 @@ import type { Terminal } from '../show/terminal.ts';
 import type { Cluster } from './cluster.ts';
 
 /** One invocation of a `kubectl arpeggio` subcommand. */
-export interface Call {
+export interface Invocation {
   readonly cluster: Cluster;
   readonly terminal: Terminal;
   /** The positional arguments after the name of the subcommand. */
@@ -15,14 +15,14 @@ export interface Call {
 }
 
 /** Runs a subcommand, and resolves to the exit code. Throws `Unusable` and `KubeError`. */
-export type Perform = (call: Call) => Promise<number>;
+export type CommandHandler = (call: Invocation) => Promise<number>;
 
 /** Returns the value of a string option. */
-export function textOption({ options }: Pick<Call, 'options'>, name: string): string | undefined {
+export function textOption({ options }: Pick<Invocation, 'options'>, name: string): string | undefined {
   const value = options[name];
   return typeof value === 'string' ? value : undefined;
 }
 
-export function isSet({ options }: Pick<Call, 'options'>, name: string): boolean {
+export function isSet({ options }: Pick<Invocation, 'options'>, name: string): boolean {
   return options[name] === true;
 }

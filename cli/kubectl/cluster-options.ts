@@ -3,10 +3,10 @@
 import { Option, type OptionValues } from 'commander';
 import type { KubectlFlags } from '#io/kube/kubeconfig/choose-context.ts';
 
-export const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
+export const collectRepeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
 
 /** The rarely used flags of kubectl. The help only lists their names, in one line. */
-const rarer = [
+const rareOptions = [
   new Option('--cluster <name>', 'the cluster of the kubeconfig'),
   new Option('--user <name>', 'the user of the kubeconfig'),
   new Option('-s, --server <url>', 'the API server'),
@@ -18,8 +18,8 @@ const rarer = [
   new Option('--client-key <path>', 'the key of the client certificate'),
   new Option('--as <user>', 'the user to impersonate'),
   new Option('--as-uid <uid>', 'the UID to impersonate'),
-  new Option('--as-group <group>', 'a group to impersonate; may be repeated').argParser(repeated),
-  new Option('--as-user-extra <key=value>', 'an extra to impersonate; may be repeated').argParser(repeated),
+  new Option('--as-group <group>', 'a group to impersonate; may be repeated').argParser(collectRepeated),
+  new Option('--as-user-extra <key=value>', 'an extra to impersonate; may be repeated').argParser(collectRepeated),
 ].map((option) => option.hideHelp());
 
 /** The flags of kubectl that select the cluster, namespace and user. */
@@ -27,10 +27,10 @@ export const clusterOptions: readonly Option[] = [
   new Option('-n, --namespace <name>', 'the namespace; default: that of the context'),
   new Option('--context <name>', 'the context of the kubeconfig'),
   new Option('--kubeconfig <path>', 'the kubeconfig; default: KUBECONFIG or ~/.kube/config'),
-  ...rarer,
+  ...rareOptions,
 ];
 
-export const rarerOptionsHelp = `\nAlso as in kubectl: ${rarer.map(({ long }) => long).join(' ')}`;
+export const rareOptionsHelp = `\nAlso as in kubectl: ${rareOptions.map(({ long }) => long).join(' ')}`;
 
 export function kubectlFlagsIn(values: OptionValues): KubectlFlags {
   return Object.fromEntries(clusterOptions.map((option) => [option.name(), values[option.attributeName()]]));
@@ -39,7 +39,7 @@ export function kubectlFlagsIn(values: OptionValues): KubectlFlags {
 /**
  * Rewrites syntax that kubectl accepts and commander does not: `-n=ml`, and a boolean flag with `=true` or `=false`.
  */
-export function inCommanderSpelling(words: readonly string[]): readonly string[] {
+export function toCommanderSyntax(words: readonly string[]): readonly string[] {
   return words.flatMap((word) => {
     if (word === '--insecure-skip-tls-verify=false') return [];
     if (word === '--insecure-skip-tls-verify=true') return ['--insecure-skip-tls-verify'];

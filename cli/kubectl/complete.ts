@@ -4,7 +4,7 @@ import type { KubectlFlags } from '#io/kube/kubeconfig/choose-context.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Terminal } from '../show/terminal.ts';
-import { clusterOptions, inCommanderSpelling, kubectlFlagsIn } from './cluster-options.ts';
+import { clusterOptions, toCommanderSyntax, kubectlFlagsIn } from './cluster-options.ts';
 import { openCluster } from './cluster.ts';
 import { kinds } from './objects.ts';
 import { subcommands } from './subcommands.ts';
@@ -20,8 +20,8 @@ exec kubectl-arpeggio __complete "$@"
 
 /** The completion directive that stops the shell from suggesting file names. */
 const noFiles = ':4';
-const filesToo = ':0';
-const patienceMs = 3_000;
+const allowFiles = ':0';
+const listTimeoutMs = 3_000;
 
 /** Prints the completions of the last word, one per line with its description. */
 export async function complete(program: Command, words: readonly string[], terminal: Terminal): Promise<void> {
@@ -29,13 +29,13 @@ export async function complete(program: Command, words: readonly string[], termi
   const last = words.at(-1) ?? '';
   const named = before.find((word) => subcommands.some(({ usage }) => usage.split(' ')[0] === word));
   const subcommand = subcommands.find(({ usage }) => usage.split(' ')[0] === named);
-  const offers = last.startsWith('-')
+  const candidates = last.startsWith('-')
     ? optionsOf(program, named)
     : subcommand === undefined
       ? subcommands.map(({ usage, summary }) => `${usage.split(' ')[0] ?? ''}\t${summary}`)
       : await namesOf(subcommand.names, before);
-  const shown = offers.filter((offer) => offer.startsWith(last));
-  terminal.out([...shown, named === 'submit' ? filesToo : noFiles, ''].join('\n'));
+  const shown = candidates.filter((candidate) => candidate.startsWith(last));
+  terminal.out([...shown, named === 'submit' ? allowFiles : noFiles, ''].join('\n'));
 }
 
 function optionsOf(program: Command, name: string | undefined): readonly string[] {
@@ -49,7 +49,7 @@ function optionsOf(program: Command, name: string | undefined): readonly string[
 async function namesOf(kind: keyof typeof kinds | undefined, before: readonly string[]): Promise<readonly string[]> {
   if (kind === undefined) return [];
   try {
-    const signal = AbortSignal.timeout(patienceMs);
+    const signal = AbortSignal.timeout(listTimeoutMs);
     const { client, namespace } = openCluster(flagsIn(before), { signal, hasTerminal: false });
     const found = await listObjects<KubeObject>(client, { resource: kinds[kind], namespace }, signal);
     await client.close();
@@ -63,6 +63,6 @@ async function namesOf(kind: keyof typeof kinds | undefined, before: readonly st
 function flagsIn(words: readonly string[]): KubectlFlags {
   const reader = new Command().exitOverride().configureOutput({ writeErr: () => undefined });
   for (const option of clusterOptions) reader.addOption(option);
-  reader.parseOptions([...inCommanderSpelling(words)]);
+  reader.parseOptions([...toCommanderSyntax(words)]);
   return kubectlFlagsIn(reader.opts());
 }

@@ -6,27 +6,27 @@ import { KubeconfigError } from '#io/kube/kubeconfig/kubeconfig-error.ts';
 import { Unusable } from '../exit-code.ts';
 
 /** Returns undefined for any other error, which indicates a bug in this program. */
-export function failureText(error: unknown): string | undefined {
+export function formatCommandError(error: unknown): string | undefined {
   if (error instanceof Unusable || error instanceof KubeconfigError) return plainLine(error.message);
-  return isKubeError(error) ? plainLine(kubeText(error)) : undefined;
+  return isKubeError(error) ? plainLine(formatKubeError(error)) : undefined;
 }
 
-function kubeText(error: KubeError): string {
+function formatKubeError(error: KubeError): string {
   if (error.cause instanceof KubeconfigError) return error.cause.message;
-  const said = error.message.replace(/^[A-Z]+ \S+: (\d+ )?/, '');
+  const detail = error.message.replace(/^[A-Z]+ \S+: (\d+ )?/, '');
   switch (error.code) {
     case 'Unauthorized':
-      return `the cluster does not accept the credentials of the kubeconfig (${said}); log in again`;
+      return `the cluster does not accept the credentials of the kubeconfig (${detail}); log in again`;
     case 'Forbidden':
-      return withNeededRole(said);
+      return withNeededRole(detail);
     case 'Unreachable':
     case 'TimedOut':
-      return `${said}; does kubectl get namespaces work?`;
+      return `${detail}; does kubectl get namespaces work?`;
     case 'NotFound':
-      if (/^namespaces ".*" not found$/.test(said)) return `${said}; name another with -n`;
+      if (/^namespaces ".*" not found$/.test(detail)) return `${detail}; name another with -n`;
       // Commands report a missing object by name before this point, so what is missing here is the resource type.
-      return `${said}; is Arpeggio installed in this cluster? kubectl arpeggio doctor says it`;
+      return `${detail}; is Arpeggio installed in this cluster? kubectl arpeggio doctor says it`;
     default:
-      return said;
+      return detail;
   }
 }

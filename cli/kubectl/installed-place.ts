@@ -5,7 +5,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readClusterObject } from '#io/kube/verbs.ts';
-import { textOption, type Call } from './call.ts';
+import { textOption, type Invocation } from './call.ts';
 
 export interface InstallNamespace {
   readonly namespace: string;
@@ -13,25 +13,25 @@ export interface InstallNamespace {
   readonly isAssumed: boolean;
 }
 
-interface Registration extends KubeObject {
+interface ApiService extends KubeObject {
   readonly spec?: { readonly service?: { readonly namespace?: string } };
 }
 
-export const elsewhereHint = 'if Arpeggio is installed elsewhere, say where with --arpeggio-namespace';
+export const installNamespaceHint = 'if Arpeggio is installed elsewhere, say where with --arpeggio-namespace';
 
 /**
  * Does not search by labels, because any tenant can put them on an object of their own. An APIService is
  * cluster-scoped, so tenants cannot write it.
  */
-export async function findInstallNamespace(call: Call): Promise<InstallNamespace> {
+export async function findInstallNamespace(call: Invocation): Promise<InstallNamespace> {
   const given = textOption(call, 'arpeggioNamespace') ?? '';
   const namespace = given === '' ? await registeredNamespace(call) : given;
   return { namespace: namespace ?? 'arpeggio-system', isAssumed: namespace === undefined };
 }
 
-async function registeredNamespace({ cluster }: Call): Promise<string | undefined> {
+async function registeredNamespace({ cluster }: Invocation): Promise<string | undefined> {
   try {
-    const found = await readClusterObject<Registration>(cluster.client, resources.apiServices, dataApiRegistration);
+    const found = await readClusterObject<ApiService>(cluster.client, resources.apiServices, dataApiRegistration);
     return found?.spec?.service?.namespace;
   } catch (error) {
     if (isKubeError(error, 'Forbidden')) return undefined;

@@ -1,23 +1,23 @@
 // Looks up and lists Arpeggio's objects for the commands of `kubectl arpeggio`. A run may be a Workflow or a CanvasRun,
 // and can be named by `@latest` or by its Celery task id.
 import { nearestWord } from '#core/base/nearest-word.ts';
-import { canvasRunParts } from '#core/queue-contents/select-canvas-runs.ts';
+import { canvasRunListSelectors } from '#core/queue-contents/select-canvas-runs.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { Surroundings } from '#core/why/why.ts';
+import type { WhyContext } from '#core/why/why.ts';
 import { listObjects } from '#io/kube/list.ts';
 import { keyOf, type KubeObject } from '#io/kube/object.ts';
 import { resources, type Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../exit-code.ts';
-import { isSet, type Call } from './call.ts';
+import { isSet, type Invocation } from './call.ts';
 import {
   canvasRuns,
   listCanvasRuns,
-  warnOfUnread,
-  type FoundRuns,
+  warnCanvasRunsUnavailable,
+  type RunList,
   type Run,
-  type RunChoice,
+  type RunQuery,
 } from './runs/canvas-runs.ts';
 
 /** The resources, by the short names that users type. */
@@ -34,24 +34,24 @@ export type Kind = keyof typeof kinds;
 const latest = '@latest';
 
 /** Lists all objects of a kind in the selected namespace, or in all namespaces with `-A`. */
-export async function listAll<T extends KubeObject>(call: Call, resource: Resource): Promise<T[]> {
+export async function listAll<T extends KubeObject>(call: Invocation, resource: Resource): Promise<T[]> {
   const namespace = isSet(call, 'allNamespaces') ? {} : { namespace: call.cluster.namespace };
   const { objects } = await listObjects<T>(call.cluster.client, { resource, ...namespace }, call.signal);
   return objects;
 }
 
 /** Lists the Workflows and the newest CanvasRuns in the selected namespace, or in all with `-A`. */
-export async function listRuns(call: Call, choice: Omit<RunChoice, 'namespace'>): Promise<FoundRuns> {
+export async function listRuns(call: Invocation, choice: Omit<RunQuery, 'namespace'>): Promise<RunList> {
   const namespace = isSet(call, 'allNamespaces') ? undefined : call.cluster.namespace;
   // CanvasRuns are listed first, so that a run that is promoted in between is seen twice rather than missed.
   const { runs, hasMore } = await listCanvasRuns(call, { ...choice, namespace });
   const workflows = await listAll<Run>(call, resources.workflows);
   const keys = new Set(workflows.map(keyOf));
-  return { runs: newestLast([...workflows, ...runs.filter((run) => !keys.has(keyOf(run)))]), hasMore };
+  return { runs: sortOldestFirst([...workflows, ...runs.filter((run) => !keys.has(keyOf(run)))]), hasMore };
 }
 
 /** Throws `Unusable`, suggesting the nearest name, if there is no such object. */
-export async function findObject<T extends KubeObject>(call: Call, kind: Kind, name: string): Promise<T> {
+export async function findObject<T extends KubeObject>(call: Invocation, kind: Kind, name: string): Promise<T> {
   const { client, namespace } = call.cluster;
   const resource = kinds[kind];
   if (name !== latest) {
@@ -60,53 +60,53 @@ export async function findObject<T extends KubeObject>(call: Call, kind: Kind, n
     if (found !== undefined) return found;
   }
   const { objects } = await listObjects<T>(client, { resource, namespace }, call.signal);
-  const newest = newestLast(objects).at(-1);
+  const newest = sortOldestFirst(objects).at(-1);
   const found =
     name === latest
-      ? ((await newerCanvas<T>(call, kind, newest)) ?? newest)
-      : objects.find((each) => isSentAs(each, name));
+      ? ((await findNewerCanvasRun<T>(call, kind, newest)) ?? newest)
+      : objects.find((each) => hasCeleryTaskId(each, name));
   if (found !== undefined) return found;
-  throw new Unusable(missing({ kind: resource.kind, name, namespace }, objects));
+  throw new Unusable(notFoundMessage({ kind: resource.kind, name, namespace }, objects));
 }
 
 /** Finds a Workflow or a CanvasRun. The task id under which a Celery client sent a canvas also works as its name. */
-export async function findWorkflow(call: Call, name: string): Promise<Run> {
+export async function findWorkflow(call: Invocation, name: string): Promise<Run> {
   return findObject<Run>(call, 'workflow', name);
 }
 
 /**
  * Compares the annotation, because the name of a Workflow contains the task id of its canvas only if that is a UUID.
  */
-function isSentAs({ metadata }: KubeObject, taskId: string): boolean {
+function hasCeleryTaskId({ metadata }: KubeObject, taskId: string): boolean {
   return metadata.annotations?.['arpeggio.dev/celery-task-id'] === taskId;
 }
 
-async function findCanvas<T extends KubeObject>(call: Call, kind: Kind, word: string): Promise<T | undefined> {
+async function findCanvas<T extends KubeObject>(call: Invocation, kind: Kind, word: string): Promise<T | undefined> {
   if (kind !== 'workflow') return undefined;
   const { client, namespace } = call.cluster;
-  const inRedis = await readObject<T>(client, canvasRuns, { namespace, name: word }).catch(async (error: unknown) => {
-    await warnOfUnread(call, error, namespace);
+  const canvasRun = await readObject<T>(client, canvasRuns, { namespace, name: word }).catch(async (error: unknown) => {
+    await warnCanvasRunsUnavailable(call, error, namespace);
     return undefined;
   });
   // A CanvasRun disappears from the data API only after its Workflow exists.
   const name = word.startsWith('canvas-') ? word : `canvas-${word}`;
-  return inRedis ?? readObject<T>(client, resources.workflows, { namespace, name });
+  return canvasRun ?? readObject<T>(client, resources.workflows, { namespace, name });
 }
 
 /** Returns the newest CanvasRun, if it is newer than the given Workflow. */
-async function newerCanvas<T extends KubeObject>(call: Call, kind: Kind, than: T | undefined): Promise<T | undefined> {
+async function findNewerCanvasRun<T extends KubeObject>(call: Invocation, kind: Kind, than: T | undefined): Promise<T | undefined> {
   if (kind !== 'workflow') return undefined;
   const { namespace } = call.cluster;
   const firsts: KubeObject[] = than === undefined ? [] : [than];
-  for (const fieldSelector of canvasRunParts)
+  for (const fieldSelector of canvasRunListSelectors)
     firsts.push(...(await listCanvasRuns(call, { namespace, most: 1, fieldSelector })).runs);
-  const newest = newestLast(firsts).at(-1);
+  const newest = sortOldestFirst(firsts).at(-1);
   // Reads the run again, because list responses omit the canvas.
   return newest === undefined || newest === than ? undefined : findCanvas<T>(call, kind, newest.metadata.name);
 }
 
 /** Returns the only positional argument. Throws `Unusable` unless there is exactly one. */
-export function onlyWord({ words }: Call, what: string): string {
+export function singleArgument({ words }: Invocation, what: string): string {
   const [word, ...others] = words;
   if (word === undefined) throw new Unusable(`give ${what}, or ${latest} for the newest`);
   if (others.length > 0) throw new Unusable(`give one ${what}; these are ${words.length}: ${words.join(', ')}`);
@@ -117,7 +117,7 @@ export function onlyWord({ words }: Call, what: string): string {
  * Lists the TaskQueues and WorkerPools that are needed to explain why something waits. A list that cannot be read is
  * undefined.
  */
-export async function surroundingsOf({ cluster, signal }: Call, namespace?: string): Promise<Surroundings> {
+export async function readWhyContext({ cluster, signal }: Invocation, namespace?: string): Promise<WhyContext> {
   const scope = namespace === undefined ? {} : { namespace };
   const list = async <T extends KubeObject>(resource: Resource): Promise<readonly T[] | undefined> => {
     const listed = listObjects<T>(cluster.client, { resource, ...scope }, signal);
@@ -134,7 +134,7 @@ export async function surroundingsOf({ cluster, signal }: Call, namespace?: stri
 }
 
 /** Splits a cluster-wide context into one for each namespace. */
-export function byNamespace({ queues, pools, nowMs }: Surroundings): (namespace: string) => Surroundings {
+export function contextByNamespace({ queues, pools, nowMs }: WhyContext): (namespace: string) => WhyContext {
   const queuesIn = Map.groupBy(queues ?? [], ({ metadata }) => metadata.namespace);
   const poolsIn = Map.groupBy(pools ?? [], ({ metadata }) => metadata.namespace);
   return (namespace) => ({
@@ -144,14 +144,14 @@ export function byNamespace({ queues, pools, nowMs }: Surroundings): (namespace:
   });
 }
 
-export function newestLast<T extends KubeObject>(objects: readonly T[]): T[] {
-  const madeAt = ({ metadata }: KubeObject): string => metadata.creationTimestamp ?? '';
+export function sortOldestFirst<T extends KubeObject>(objects: readonly T[]): T[] {
+  const createdAt = ({ metadata }: KubeObject): string => metadata.creationTimestamp ?? '';
   return objects.toSorted(
-    (a, b) => madeAt(a).localeCompare(madeAt(b)) || a.metadata.name.localeCompare(b.metadata.name),
+    (a, b) => createdAt(a).localeCompare(createdAt(b)) || a.metadata.name.localeCompare(b.metadata.name),
   );
 }
 
-function missing(
+function notFoundMessage(
   { kind, name, namespace }: { readonly kind: string; readonly name: string; readonly namespace: string },
   objects: readonly KubeObject[],
 ): string {

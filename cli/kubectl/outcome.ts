@@ -4,7 +4,7 @@ import { exitCodes } from '../exit-code.ts';
  * The exit codes of `kubectl arpeggio`. A command that waits for a run reports the run's outcome with them, and scripts
  * may rely on that.
  */
-export const outcomes = {
+export const pluginExitCodes = {
   ...exitCodes,
   /** The run was cancelled. This differs from 130 (Ctrl-C), after which the run continues. */
   RunCancelled: 3,
@@ -12,8 +12,8 @@ export const outcomes = {
 } as const;
 
 /** Returns the exit code for the final state of a run. */
-export function outcomeOf(state: string): number {
-  if (state === 'Succeeded') return outcomes.Succeeded;
-  if (state === 'Cancelled') return outcomes.RunCancelled;
-  return state === 'DeadlineExceeded' ? outcomes.DeadlineExceeded : outcomes.Failed;
+export function exitCodeOfState(state: string): number {
+  if (state === 'Succeeded') return pluginExitCodes.Succeeded;
+  if (state === 'Cancelled') return pluginExitCodes.RunCancelled;
+  return state === 'DeadlineExceeded' ? pluginExitCodes.DeadlineExceeded : pluginExitCodes.Failed;
 }

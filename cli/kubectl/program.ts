@@ -4,12 +4,12 @@ import { Command, CommanderError, type OptionValues } from 'commander';
 import { plainLine } from '#core/base/plain-text.ts';
 import { openTerminal, type Terminal } from '../show/terminal.ts';
 import { version } from '../version.ts';
-import type { Call } from './call.ts';
-import { clusterOptions, inCommanderSpelling, kubectlFlagsIn, rarerOptionsHelp, repeated } from './cluster-options.ts';
+import type { Invocation } from './call.ts';
+import { clusterOptions, toCommanderSyntax, kubectlFlagsIn, rareOptionsHelp, collectRepeated } from './cluster-options.ts';
 import { openCluster } from './cluster.ts';
 import { complete, completionScript } from './complete.ts';
-import { failureText } from './failure-text.ts';
-import { outcomes } from './outcome.ts';
+import { formatCommandError } from './failure-text.ts';
+import { pluginExitCodes } from './outcome.ts';
 import type { Subcommand } from './subcommand.ts';
 import { subcommands } from './subcommands.ts';
 
@@ -23,31 +23,31 @@ Examples
 `;
 
 /** Runs one command line and resolves to the exit code. */
-export async function performPlugin(argv: readonly string[], signal: AbortSignal): Promise<number> {
+export async function runPlugin(argv: readonly string[], signal: AbortSignal): Promise<number> {
   const terminal = openTerminal(!argv.includes('--no-color'), 'stdout');
-  let code: number = outcomes.Succeeded;
-  const program = programOf(terminal, async (subcommand, words, options) => {
-    code = await perform(subcommand, { words, options, terminal, signal });
+  let code: number = pluginExitCodes.Succeeded;
+  const program = buildProgram(terminal, async (subcommand, words, options) => {
+    code = await runSubcommand(subcommand, { words, options, terminal, signal });
   });
   try {
     if (argv[0] === '__complete') {
       await complete(program, argv.slice(1), terminal);
       return code;
     }
-    await program.parseAsync(inCommanderSpelling(argv), { from: 'user' });
+    await program.parseAsync(toCommanderSyntax(argv), { from: 'user' });
     return code;
   } catch (error) {
     // Commander has already printed the usage error, the help or the version.
-    if (error instanceof CommanderError) return error.exitCode === 0 ? outcomes.Succeeded : outcomes.Unusable;
-    if (signal.aborted) return outcomes.Cancelled;
-    const text = failureText(error);
+    if (error instanceof CommanderError) return error.exitCode === 0 ? pluginExitCodes.Succeeded : pluginExitCodes.Unusable;
+    if (signal.aborted) return pluginExitCodes.Cancelled;
+    const text = formatCommandError(error);
     if (text === undefined) throw error;
     terminal.err(`error: ${text}\n`);
-    return outcomes.Unusable;
+    return pluginExitCodes.Unusable;
   }
 }
 
-async function perform(subcommand: Subcommand, call: Omit<Call, 'cluster'>): Promise<number> {
+async function runSubcommand(subcommand: Subcommand, call: Omit<Invocation, 'cluster'>): Promise<number> {
   const action = await subcommand.load();
   const warned = new Set<string>();
   const cluster = openCluster(kubectlFlagsIn(call.options), {
@@ -64,10 +64,10 @@ async function perform(subcommand: Subcommand, call: Omit<Call, 'cluster'>): Pro
   }
 }
 
-type Act = (subcommand: Subcommand, words: readonly string[], options: OptionValues) => Promise<void>;
+type Dispatch = (subcommand: Subcommand, words: readonly string[], options: OptionValues) => Promise<void>;
 
 /** Builds the parser for all subcommands. kubectl's flags may come before or after the subcommand. */
-export function programOf(terminal: Pick<Terminal, 'out' | 'err'>, act: Act): Command {
+export function buildProgram(terminal: Pick<Terminal, 'out' | 'err'>, dispatch: Dispatch): Command {
   const program = new Command('kubectl arpeggio');
   for (const option of clusterOptions) program.addOption(option);
   program
@@ -79,15 +79,15 @@ export function programOf(terminal: Pick<Terminal, 'out' | 'err'>, act: Act): Co
     .configureOutput({ writeOut: (text) => terminal.out(text), writeErr: (text) => terminal.err(text) })
     .showHelpAfterError('(--help shows the options)')
     .exitOverride()
-    .addHelpText('after', `${rarerOptionsHelp}\n${examples}`);
+    .addHelpText('after', `${rareOptionsHelp}\n${examples}`);
   for (const subcommand of subcommands) {
     const command = program.command(subcommand.usage).description(subcommand.summary);
     for (const [flags, description] of subcommand.options) {
       // Commander's variadic `...` would also consume the arguments after the value.
-      if (flags.endsWith('...>')) command.option(flags.replace('...>', '>'), description, repeated);
+      if (flags.endsWith('...>')) command.option(flags.replace('...>', '>'), description, collectRepeated);
       else command.option(flags, description);
     }
-    command.action(() => act(subcommand, command.args, command.optsWithGlobals()));
+    command.action(() => dispatch(subcommand, command.args, command.optsWithGlobals()));
   }
   program
     .command('completion')

@@ -21,20 +21,20 @@ export async function readClientSettings(
   kubectl: (args: string) => string,
 ): Promise<readonly string[]> {
   const { namespace, name } = wanted;
-  const unknown = (why: string): readonly string[] => [
+  const fallbackText = (why: string): readonly string[] => [
     `Celery clients need the URLs and key prefixes of the Secret ${name} in namespace ${namespace}, ${why}: docs/operate/connections.md`,
   ];
   try {
     const secret = await readObject<Secret>(client, resources.secrets, { namespace, name });
-    if (secret === undefined) return unknown('which does not exist');
+    if (secret === undefined) return fallbackText('which does not exist');
     const data = Object.entries(secret.data ?? {}).map(
       ([key, value]) => [key, Buffer.from(value, 'base64').toString()] as const,
     );
     const parsed = parseConnection(Object.fromEntries(data));
-    if (!parsed.ok) return unknown(`whose ${parsed.error.message}`);
+    if (!parsed.ok) return fallbackText(`whose ${parsed.error.message}`);
     return clientSettings({ ...wanted, connection: parsed.value }, kubectl);
   } catch (error) {
     if (!isKubeError(error)) throw error;
-    return unknown(isKubeError(error, 'Forbidden') ? 'which you may not read' : 'which could not be read');
+    return fallbackText(isKubeError(error, 'Forbidden') ? 'which you may not read' : 'which could not be read');
   }
 }

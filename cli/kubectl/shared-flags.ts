@@ -1,16 +1,16 @@
 // Flags that several subcommands of `kubectl arpeggio` share, each with its help text.
 
-export const output = ['-o, --output <format>', 'json, yaml, name or wide'] as const;
-export const parameter = [
+export const outputFlag = ['-o, --output <format>', 'json, yaml, name or wide'] as const;
+export const parameterFlag = [
   '-p, --parameter <name=value...>',
   "the value of a template's parameter: text, or JSON for other types; may be repeated",
 ] as const;
-export const installedIn = [
+export const installNamespaceFlag = [
   '--arpeggio-namespace <name>',
   'where Arpeggio is installed; default: where its data API is, else arpeggio-system',
 ] as const;
-export const noCache = ['--no-cache', 'run tasks with cache even if it has their results, and replace those'] as const;
-export const staying = [
+export const noCacheFlag = ['--no-cache', 'run tasks with cache even if it has their results, and replace those'] as const;
+export const followFlags = [
   ['-w, --watch', 'show the run until it ends; the exit code is its outcome'],
   ['--wait', 'wait until the run ends; the exit code is its outcome'],
   ['--logs', 'print what its tasks write until the run ends; the exit code is its outcome'],

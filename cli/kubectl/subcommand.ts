@@ -1,4 +1,4 @@
-import type { Perform } from './call.ts';
+import type { CommandHandler } from './call.ts';
 
 /**
  * The definition of a `kubectl arpeggio` subcommand. Its implementation is imported only when it is invoked, to keep
@@ -12,5 +12,5 @@ export interface Subcommand {
   readonly options: readonly (readonly [flags: string, description: string])[];
   /** The kind of object whose names shell completion offers as arguments. By default it offers none. */
   readonly names?: 'workflow' | 'queue' | 'pool';
-  readonly load: () => Promise<Perform>;
+  readonly load: () => Promise<CommandHandler>;
 }

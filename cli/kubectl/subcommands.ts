@@ -2,14 +2,14 @@
 // imported lazily.
 import { fleetCommands } from './fleet/fleet-commands.ts';
 import { initFlags } from './init/init-flags.ts';
-import { noCache, output, parameter, staying } from './shared-flags.ts';
+import { noCacheFlag, outputFlag, parameterFlag, followFlags } from './shared-flags.ts';
 import type { Subcommand } from './subcommand.ts';
 
-const runs: readonly Subcommand[] = [
+const runCommands: readonly Subcommand[] = [
   {
     usage: 'get [names...]',
     summary: 'show runs: all in a table, one as a tree with the state of each step',
-    options: [output],
+    options: [outputFlag],
     names: 'workflow',
     load: async () => (await import('./runs/get-runs.ts')).getRuns,
   },
@@ -17,7 +17,7 @@ const runs: readonly Subcommand[] = [
     usage: 'why [names...]',
     summary:
       'say all that holds up a run, task/ID, queue/NAME, pool/NAME, schedule/NAME or template/NAME, and what helps',
-    options: [output],
+    options: [outputFlag],
     names: 'workflow',
     load: async () => (await import('./runs/why-command.ts')).showWhy,
   },
@@ -27,11 +27,11 @@ const runs: readonly Subcommand[] = [
     options: [
       ['-f, --filename <file>', 'the file, or - for stdin'],
       ['--name <name>', 'the Workflow to run, where the file holds several; for a template, the name of the run'],
-      parameter,
+      parameterFlag,
       ['--generate-name', 'put letters behind its name, so that the file can run again and again'],
-      noCache,
-      ...staying,
-      output,
+      noCacheFlag,
+      ...followFlags,
+      outputFlag,
     ],
     load: async () => (await import('./runs/submit.ts')).submitRun,
   },
@@ -41,8 +41,8 @@ const runs: readonly Subcommand[] = [
     options: [
       ['-a, --args <json>', "its positional arguments, such as '[2, 3]'"],
       ['-k, --kwargs <json>', `its named arguments, such as '{"to": "ada"}'`],
-      ...staying,
-      output,
+      ...followFlags,
+      outputFlag,
     ],
     load: async () => (await import('./runs/call-task.ts')).callTask,
   },
@@ -67,7 +67,7 @@ const runs: readonly Subcommand[] = [
   {
     usage: 'result [name] [step]',
     summary: 'print what a run or one of its steps returned, as JSON',
-    options: [output],
+    options: [outputFlag],
     names: 'workflow',
     load: async () => (await import('./runs/result.ts')).showResult,
   },
@@ -76,7 +76,7 @@ const runs: readonly Subcommand[] = [
 const failures: Subcommand = {
   usage: 'failures [name]',
   summary: 'list what failed in a run, item by item with its error, also where that was allowed',
-  options: [output],
+  options: [outputFlag],
   names: 'workflow',
   load: async () => (await import('./runs/show-failures.ts')).showFailures,
 };
@@ -89,15 +89,15 @@ const pull: Subcommand = {
   load: async () => (await import('./runs/pull.ts')).pullRun,
 };
 
-const steering: readonly Subcommand[] = [
+const controlCommands: readonly Subcommand[] = [
   {
     usage: 'retry [names...]',
     summary: 'run again what failed, was lost or was cancelled; what succeeded stays',
     options: [
       ['--items', 'also the items of maps whose failure was allowed, and then the steps after them'],
       ['--deadline <duration>', 'the new deadline, counted from the beginning; none removes it'],
-      ...staying,
-      output,
+      ...followFlags,
+      outputFlag,
     ],
     names: 'workflow',
     load: async () => (await import('./runs/steer.ts')).retryRuns,
@@ -107,10 +107,10 @@ const steering: readonly Subcommand[] = [
     summary: 'run all of it again, as a new Workflow',
     options: [
       ['--name <name>', 'the name of the new one; default: the old name with new letters'],
-      parameter,
-      noCache,
-      ...staying,
-      output,
+      parameterFlag,
+      noCacheFlag,
+      ...followFlags,
+      outputFlag,
     ],
     names: 'workflow',
     load: async () => (await import('./runs/submit.ts')).resubmitRun,
@@ -118,7 +118,7 @@ const steering: readonly Subcommand[] = [
   {
     usage: 'cancel [names...]',
     summary: 'end runs: what waits is withdrawn, what runs is asked to stop',
-    options: [...staying, output],
+    options: [...followFlags, outputFlag],
     names: 'workflow',
     load: async () => (await import('./runs/steer.ts')).cancelRuns,
   },
@@ -132,7 +132,7 @@ const steering: readonly Subcommand[] = [
   {
     usage: 'resume [names...]',
     summary: 'let a suspended run or a paused queue/NAME or pool/NAME go on',
-    options: staying,
+    options: followFlags,
     names: 'workflow',
     load: async () => (await import('./runs/steer.ts')).resumeObjects,
   },
@@ -159,7 +159,7 @@ const tasks: Subcommand = {
     ['--until <time>', 'up to this time'],
     ['--limit <number>', 'how many a list shows; default: 50'],
     ['--dry-run', 'only count what tasks drop would drop'],
-    output,
+    outputFlag,
   ],
   load: async () => (await import('./tasks/show-tasks.ts')).showTasks,
 };
@@ -171,7 +171,7 @@ const cache: Subcommand = {
     ['--task <name>', 'only those of this task'],
     ['--workflow <name>', 'only those that this Workflow made'],
     ['--all', 'clear all of the namespace'],
-    output,
+    outputFlag,
   ],
   load: async () => (await import('./fleet/cache.ts')).handleCache,
 };
@@ -185,10 +185,10 @@ const init: Subcommand = {
 
 export const subcommands: readonly Subcommand[] = [
   init,
-  ...runs,
+  ...runCommands,
   failures,
   pull,
-  ...steering,
+  ...controlCommands,
   tasks,
   cache,
   ...fleetCommands,

@@ -1,5 +1,5 @@
 // Handles Ctrl-C, SIGTERM and `--timeout` for `arpeggio run`.
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import type { RunDisplay } from '../show/run-display.ts';
@@ -10,9 +10,9 @@ import type { LocalRun } from './local-run.ts';
  * Signals within this time of the first count as the same one, because npm and shells forward a single Ctrl-C more than
  * once.
  */
-const sameMs = 1_000;
+const duplicateSignalMs = 1_000;
 
-export interface CancellingOptions {
+export interface RunCancellerOptions {
   readonly run: LocalRun;
   readonly display: RunDisplay;
   readonly terminal: Terminal;
@@ -21,20 +21,20 @@ export interface CancellingOptions {
 }
 
 /** Cancels a run on a signal or a timeout. A further signal exits the process immediately. */
-export class Cancelling {
-  readonly #options: CancellingOptions;
+export class RunCanceller {
+  readonly #options: RunCancellerOptions;
   readonly #stop: () => void;
-  #by: ExitCode | undefined;
-  #firstMs = 0;
+  #exitCode: ExitCode | undefined;
+  #firstSignalAtMs = 0;
 
-  constructor(options: CancellingOptions) {
+  constructor(options: RunCancellerOptions) {
     this.#options = options;
-    const interrupted = (): void => this.#signalled('Ctrl-C', exitCodes.Cancelled);
-    const terminated = (): void => this.#signalled('SIGTERM', exitCodes.Terminated);
+    const interrupted = (): void => this.#onSignal('Ctrl-C', exitCodes.Cancelled);
+    const terminated = (): void => this.#onSignal('SIGTERM', exitCodes.Terminated);
     process.on('SIGINT', interrupted).on('SIGTERM', terminated);
     const { timeoutMs } = options;
     const stopTimer =
-      timeoutMs === undefined ? undefined : systemClock.after(timeoutMs, () => this.#timedOut(timeoutMs));
+      timeoutMs === undefined ? undefined : systemClock.after(timeoutMs, () => this.#onTimeout(timeoutMs));
     this.#stop = () => {
       stopTimer?.();
       process.off('SIGINT', interrupted).off('SIGTERM', terminated);
@@ -42,31 +42,31 @@ export class Cancelling {
   }
 
   /** The exit code that says why the run was cancelled, or undefined if it was not. */
-  get by(): ExitCode | undefined {
-    return this.#by;
+  get exitCode(): ExitCode | undefined {
+    return this.#exitCode;
   }
 
   end(): void {
     this.#stop();
   }
 
-  #timedOut(timeoutMs: number): void {
-    if (this.#by === undefined) this.#cancel(`--timeout ${durationText(timeoutMs)} passed`, exitCodes.TimedOut);
+  #onTimeout(timeoutMs: number): void {
+    if (this.#exitCode === undefined) this.#cancel(`--timeout ${formatDuration(timeoutMs)} passed`, exitCodes.TimedOut);
   }
 
-  #signalled(what: string, code: ExitCode): void {
-    if (this.#by === undefined) {
-      this.#firstMs = performance.now();
+  #onSignal(what: string, code: ExitCode): void {
+    if (this.#exitCode === undefined) {
+      this.#firstSignalAtMs = performance.now();
       this.#cancel(what, code);
-    } else if (performance.now() - this.#firstMs > sameMs) {
+    } else if (performance.now() - this.#firstSignalAtMs > duplicateSignalMs) {
       this.#options.display.end();
       this.#options.terminal.err('left at once; what ran was cut off\n');
-      process.exit(this.#by);
+      process.exit(this.#exitCode);
     }
   }
 
   #cancel(why: string, code: ExitCode): void {
-    this.#by = code;
+    this.#exitCode = code;
     const { run, display, onCancel } = this.#options;
     const what = run.hasEnded
       ? 'stopping the tasks that tasks have sent'

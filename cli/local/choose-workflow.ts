@@ -4,84 +4,84 @@ import { summariseProblems } from '#core/resources/spec-problem.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { withRunTimes } from '#core/schedules/read-schedule.ts';
-import type { Checked, CheckedWorkflow } from '../check/check-manifests.ts';
+import type { CheckResult, CheckedWorkflow } from '../check/check-manifests.ts';
 import type { CheckedSchedule } from '../check/check-schedule.ts';
-import { callOf, sourceOf, templateOf } from '../check/check-templates.ts';
+import { templateCallOf, templateSourceOf, templateOf } from '../check/check-templates.ts';
 import { Unusable } from '../exit-code.ts';
 import type { Manifest } from '../manifest/manifest.ts';
-import { firingOf, type Firing, type WhichFiring } from './firing.ts';
-import { refuseValues, withValues, type ParameterValues } from './given-values.ts';
+import { resolveScheduledTime, type ScheduledRunTimes, type ScheduledTimeSelector } from './firing.ts';
+import { assertNoParameters, applyParameters, type ParameterValues } from './given-values.ts';
 
-export interface Choice {
+export interface WorkflowSelector {
   readonly file: string;
   readonly name: string | undefined;
   /** The text that precedes a name when the user selects one, such as `--name `. Used in error messages. */
   readonly option: string;
   readonly parameters?: ParameterValues | undefined;
   /** Which scheduled time to run. Set only by callers that can run a CronWorkflow. */
-  readonly firing?: WhichFiring;
+  readonly firing?: ScheduledTimeSelector;
 }
 
 export interface ChosenWorkflow extends CheckedWorkflow {
   /** The scheduled time, if the run comes from a CronWorkflow. */
-  readonly firing?: Firing;
+  readonly firing?: ScheduledRunTimes;
 }
 
 /**
  * Returns the selected Workflow, the selected template with its parameters applied, or one run of the selected
  * CronWorkflow. Throws `Unusable`.
  */
-export function chooseWorkflow(checked: Checked, choice: Choice): ChosenWorkflow {
+export function chooseWorkflow(checked: CheckResult, choice: WorkflowSelector): ChosenWorkflow {
   const { parameters = [], firing } = choice;
   const manifest = chooseManifest(checked, choice);
   const schedule = checked.schedules.find((each) => each.manifest === manifest);
   if (schedule !== undefined && firing !== undefined)
-    return scheduledRun(checked, choice, schedule, firingOf(schedule.timetable, firing));
+    return scheduledRun(checked, choice, schedule, resolveScheduledTime(schedule.timetable, firing));
   if (manifest.kind === 'WorkflowTemplate') {
-    const { resolved } = withValues(sourceOf(manifest), { template: { name: manifest.name } }, parameters);
+    const { resolved } = applyParameters(templateSourceOf(manifest), { template: { name: manifest.name } }, parameters);
     return { manifest, spec: resolved, template: manifest };
   }
   const workflow = checked.workflows.find((each) => each.manifest === manifest);
   if (workflow !== undefined && workflow.template === undefined) {
-    refuseValues(parameters, `Workflow ${manifest.name}`);
+    assertNoParameters(parameters, `Workflow ${manifest.name}`);
     return workflow;
   }
   return templateRun(checked, choice, manifest);
 }
 
-function scheduledRun(checked: Checked, choice: Choice, schedule: CheckedSchedule, firing: Firing): ChosenWorkflow {
+function scheduledRun(checked: CheckResult, choice: WorkflowSelector, schedule: CheckedSchedule, firing: ScheduledRunTimes): ChosenWorkflow {
   const { manifest } = schedule;
   const filled = withRunTimes(schedule.spec.workflow, firing);
   if (filled.ok && unresolvedTemplateOf(filled.value) !== undefined)
     return { ...templateRun(checked, choice, { ...manifest, value: { spec: filled.value } }), manifest, firing };
-  refuseValues(choice.parameters ?? [], `CronWorkflow ${manifest.name}`);
+  assertNoParameters(choice.parameters ?? [], `CronWorkflow ${manifest.name}`);
   const spec = filled.ok ? parseWorkflowSpec(filled.value) : filled;
   if (!spec.ok) throw new Unusable(`CronWorkflow ${manifest.name} at ${firing.time}: ${summariseProblems(spec.error)}`);
   return { manifest, spec: spec.value, firing };
 }
 
-function templateRun(checked: Checked, { file, parameters = [] }: Choice, manifest: Manifest): CheckedWorkflow {
+function templateRun(checked: CheckResult, { file, parameters = [] }: WorkflowSelector, manifest: Manifest): CheckedWorkflow {
   const template = templateOf(
     manifest,
     checked.templates.map((each) => each.manifest),
   );
   if (template === undefined)
-    throw new Unusable(`${file} lacks WorkflowTemplate ${callOf(manifest).template.name}; put it into the same file`);
-  return { manifest, spec: withValues(sourceOf(template), callOf(manifest), parameters).resolved, template };
+    throw new Unusable(`${file} lacks WorkflowTemplate ${templateCallOf(manifest).template.name}; put it into the same file`);
+  return { manifest, spec: applyParameters(templateSourceOf(template), templateCallOf(manifest), parameters).resolved, template };
 }
 
 /** Returns the selected manifest. Throws `Unusable`, listing the candidates, if none or several match. */
-export function chooseManifest(checked: Checked, choice: Choice): Manifest {
+export function chooseManifest(checked: CheckResult, choice: WorkflowSelector): Manifest {
   const { file, name, option } = choice;
   const kinds = runnableKinds(checked, choice);
-  const isMeant = (manifest: Manifest): boolean => name === undefined || manifest.name === name;
-  const pool = kinds.find((manifests) => manifests.some(isMeant)) ?? [];
-  const [first, ...others] = pool.filter(isMeant);
-  if (first === undefined) throw new Unusable(noneText(kinds.flat(), choice));
+  const isSelected = (manifest: Manifest): boolean => name === undefined || manifest.name === name;
+  const candidates = kinds.find((manifests) => manifests.some(isSelected)) ?? [];
+  const [first, ...others] = candidates.filter(isSelected);
+  if (first === undefined) throw new Unusable(describeNoMatch(kinds.flat(), choice));
   if (others.length === 0) return first;
-  const names = pool.map((manifest) => manifest.name);
+  const names = candidates.map((manifest) => manifest.name);
   throw new Unusable(
-    `${file} holds ${pool.length} ${first.kind}s: choose one with ${option}${names.join(` or ${option}`)}`,
+    `${file} holds ${candidates.length} ${first.kind}s: choose one with ${option}${names.join(` or ${option}`)}`,
   );
 }
 
@@ -89,14 +89,14 @@ export function chooseManifest(checked: Checked, choice: Choice): Manifest {
  * Returns the candidates by kind, in order of precedence: Workflows, templates, CronWorkflows. If the user gave a time,
  * only CronWorkflows qualify.
  */
-function runnableKinds(checked: Checked, { firing }: Choice): readonly (readonly Manifest[])[] {
+function runnableKinds(checked: CheckResult, { firing }: WorkflowSelector): readonly (readonly Manifest[])[] {
   const schedules = firing === undefined ? [] : checked.schedules.map(({ manifest }) => manifest);
   if (firing?.at !== undefined) return [schedules];
   const workflows = [...checked.workflows.map(({ manifest }) => manifest), ...checked.calls];
   return [workflows, checked.templates.map(({ manifest }) => manifest), schedules];
 }
 
-function noneText(all: readonly Manifest[], { file, name = '', firing }: Choice): string {
+function describeNoMatch(all: readonly Manifest[], { file, name = '', firing }: WorkflowSelector): string {
   const kind = firing?.at === undefined ? 'Workflow' : 'CronWorkflow';
   if (all.length > 0) return `${file} holds no ${kind} ${name}; there are ${all.map((each) => each.name).join(', ')}`;
   if (firing?.at !== undefined)

@@ -3,7 +3,7 @@
 import type { Plan, PlanStep } from '#core/canvas/plan.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { isOver, type ElementState } from '#core/workflow/evaluate/element-state.ts';
-import { begunMapsOf } from '#core/workflow/state/begun-map.ts';
+import { mapInstancesOf } from '#core/workflow/state/begun-map.ts';
 import { forEachSlotOf } from '#core/workflow/state/layout.ts';
 import { stateOfAll } from '#core/workflow/status/step-rows.ts';
 
@@ -30,7 +30,7 @@ export function elementRows(plan: Plan, view: RunView): ReadonlyMap<string, Elem
 
 function membersRow(plan: Plan, view: RunView, step: PlanStep): ElementRow {
   const { maps } = view.state;
-  if (begunMapsOf(plan, maps, step.map).length === 0) return { state: stateOfAll(view, step) };
+  if (mapInstancesOf(plan, maps, step.map).length === 0) return { state: stateOfAll(view, step) };
   let [ended, members] = [0, 0];
   forEachSlotOf(plan, maps, step, (_step, _member, slot) => {
     const state = stateAt(view, slot);

@@ -8,7 +8,7 @@ import { timeBefore, type Timetable } from '#core/schedules/timetable.ts';
 import { Unusable } from '../exit-code.ts';
 
 /** Selects one run of a CronWorkflow. */
-export interface WhichFiring {
+export interface ScheduledTimeSelector {
   /** A day or a time, as the user wrote it. Undefined selects the most recent scheduled time. */
   readonly at: string | undefined;
   readonly nowMs: number;
@@ -16,18 +16,18 @@ export interface WhichFiring {
   readonly option: string;
 }
 
-export interface Firing extends RunTimes {
+export interface ScheduledRunTimes extends RunTimes {
   /** False if a cluster would start no run for this time. */
   readonly isOnSchedule: boolean;
 }
 
 const dayMs = 86_400_000;
-const shape = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?::(\d\d)(?:\.\d+)?)? ?(Z|[+-]\d\d(?::?\d\d)?)?)?$/;
+const dateTimePattern = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?::(\d\d)(?:\.\d+)?)? ?(Z|[+-]\d\d(?::?\d\d)?)?)?$/;
 
 /** Returns the values of `$schedule` for one run, the same as a backfill would use. Throws `Unusable`. */
-export function firingOf(timetable: Timetable, { at, nowMs, option }: WhichFiring): Firing {
+export function resolveScheduledTime(timetable: Timetable, { at, nowMs, option }: ScheduledTimeSelector): ScheduledRunTimes {
   const ms =
-    at === undefined ? timeBefore(timetable, Math.floor(nowMs / 1_000) * 1_000 + 1_000) : timeOf(at, timetable);
+    at === undefined ? timeBefore(timetable, Math.floor(nowMs / 1_000) * 1_000 + 1_000) : parseTime(at, timetable);
   if (typeof ms === 'string') throw new Unusable(plainLine(`${option} is ${at ?? ''}${ms}`));
   if (ms === undefined) throw new Unusable(`the schedule has had no time yet; give one with ${option}`);
   const { zone } = timetable;
@@ -39,14 +39,14 @@ export function firingOf(timetable: Timetable, { at, nowMs, option }: WhichFirin
 }
 
 /** Parses a day or a time to epoch milliseconds. Returns the end of an error message if it is invalid. */
-function timeOf(text: string, timetable: Timetable): number | string {
-  const [, day = '', minute, second = '00', offset] = shape.exec(text.trim().toUpperCase()) ?? [];
-  const shown = `${day}T${minute ?? '00:00'}:${second}`;
-  const shownMs = msOf(shown);
-  if (!(shownMs >= 0) || !isoOf(shownMs).startsWith(shown))
+function parseTime(text: string, timetable: Timetable): number | string {
+  const [, day = '', minute, second = '00', offset] = dateTimePattern.exec(text.trim().toUpperCase()) ?? [];
+  const wallClock = `${day}T${minute ?? '00:00'}:${second}`;
+  const wallClockMs = msOf(wallClock);
+  if (!(wallClockMs >= 0) || !isoOf(wallClockMs).startsWith(wallClock))
     return '; give a day or a time since 1970, such as 2027-01-31, 2027-01-31T02:30 or 2027-01-31T02:30:00+01:00';
-  if (minute === undefined) return firstTimeOn(shownMs, timetable);
-  return offset === undefined ? inZone(shownMs, timetable) : msOf(shown + offset.replace(/^.\d\d$/, '$&00'));
+  if (minute === undefined) return firstTimeOn(wallClockMs, timetable);
+  return offset === undefined ? inZone(wallClockMs, timetable) : msOf(wallClock + offset.replace(/^.\d\d$/, '$&00'));
 }
 
 function firstTimeOn(midnightMs: number, { after, zone }: Timetable): number | string {
@@ -63,10 +63,10 @@ function firstTimeOn(midnightMs: number, { after, zone }: Timetable): number | s
 }
 
 /** Interprets a time without an offset as wall-clock time in the zone of the schedule. */
-function inZone(shownMs: number, { zone }: Timetable): number | string {
-  const moments = offsetsAround(shownMs, zone)
-    .map((offsetMs) => shownMs - offsetMs)
-    .filter((ms) => ms + zone.offsetMsAt(ms) === shownMs);
+function inZone(wallClockMs: number, { zone }: Timetable): number | string {
+  const moments = offsetsAround(wallClockMs, zone)
+    .map((offsetMs) => wallClockMs - offsetMs)
+    .filter((ms) => ms + zone.offsetMsAt(ms) === wallClockMs);
   const [first, second] = moments;
   if (first === undefined) return ", which the clocks of the schedule's zone skip; give only the day, or another time";
   if (second === undefined) return first;
@@ -78,7 +78,7 @@ function offsetsAround(ms: number, zone: Timetable['zone']): readonly number[] {
 }
 
 /** Returns the message that tells the user which scheduled time the run is for. */
-export function firingText(name: string, { time, previousTime, isOnSchedule }: Firing): string {
+export function describeScheduledTime(name: string, { time, previousTime, isOnSchedule }: ScheduledRunTimes): string {
   const unusual = isOnSchedule ? '' : ', which is not one of its times';
   return `${name}: runs for ${time}${unusual}; previousTime is ${previousTime}`;
 }

@@ -16,38 +16,38 @@ import { Unusable } from '../exit-code.ts';
 /** Parameter values, as the `NAME=VALUE` texts of `-p` options or as an object. */
 export type ParameterValues = readonly string[] | Readonly<Record<string, unknown>>;
 
-export interface FilledCall {
+export interface ResolvedTemplateCall {
   /** The template call with the user's values, which override the values it already had. */
   readonly call: TemplateCall;
   readonly resolved: WorkflowSpec;
 }
 
-const shownCharacters = 60;
+const maxValueLength = 60;
 
 /** Resolves a template with the user's parameter values. Throws `Unusable`, naming each invalid value. */
-export function withValues(template: TemplateSource, before: TemplateCall, given: ParameterValues): FilledCall {
+export function applyParameters(template: TemplateSource, before: TemplateCall, given: ParameterValues): ResolvedTemplateCall {
   const { name } = template.metadata;
   const parsed = parseTemplate(template.spec);
   if (!parsed.ok) throw new Unusable(`WorkflowTemplate ${name} is invalid: ${summariseProblems(parsed.error)}`);
   const { parameters } = parsed.value;
-  const values = { ...before.template.parameters, ...(isTexts(given) ? readTexts(given, parameters) : given) };
+  const values = { ...before.template.parameters, ...(isAssignmentList(given) ? parseAssignments(given, parameters) : given) };
   const call = { ...before, template: { name, ...(Object.keys(values).length === 0 ? {} : { parameters: values }) } };
   const resolved = resolveTemplate(template, call);
   if (resolved.ok) return { call, resolved: resolved.value };
-  const problems = resolved.error.map((problem) => problemText(problem, values));
+  const problems = resolved.error.map((problem) => formatProblem(problem, values));
   throw new Unusable(plainLine(`WorkflowTemplate ${name}: ${problems.join('. ')}`));
 }
 
 /** Throws `Unusable` if the user gave parameter values for an object that uses no template. */
-export function refuseValues(given: ParameterValues, what: string): void {
+export function assertNoParameters(given: ParameterValues, what: string): void {
   if (Object.keys(given).length > 0) throw new Unusable(`${what} names no template, so it takes no parameters`);
 }
 
-function isTexts(given: ParameterValues): given is readonly string[] {
+function isAssignmentList(given: ParameterValues): given is readonly string[] {
   return Array.isArray(given);
 }
 
-function readTexts(texts: readonly string[], parameters: readonly Parameter[]): Record<string, unknown> {
+function parseAssignments(texts: readonly string[], parameters: readonly Parameter[]): Record<string, unknown> {
   return Object.fromEntries(
     texts.map((text) => {
       const at = text.indexOf('=');
@@ -58,18 +58,18 @@ function readTexts(texts: readonly string[], parameters: readonly Parameter[]): 
   );
 }
 
-function problemText({ path, message }: SpecProblem, values: Readonly<Record<string, unknown>>): string {
+function formatProblem({ path, message }: SpecProblem, values: Readonly<Record<string, unknown>>): string {
   if (!path.startsWith(`${valuesPath}.`)) return `${path}: ${message}`;
   const name = path.slice(valuesPath.length + 1);
-  const value = Object.hasOwn(values, name) ? `=${textOfValue(values[name]).slice(0, shownCharacters)}` : '';
+  const value = Object.hasOwn(values, name) ? `=${textOfValue(values[name]).slice(0, maxValueLength)}` : '';
   return `parameter ${name}${value} ${message}`;
 }
 
 /** Describes a parameter in one line: `  rows (integer, default 240): How many rows to load.` */
-export function parameterText({ name, type, default: standard, enum: choices, description }: Parameter): string {
+export function describeParameter({ name, type, default: defaultValue, enum: choices, description }: Parameter): string {
   const facts = [
     choices === undefined ? type : choices.map(textOfValue).join(' | '),
-    standard === undefined ? 'required' : `default ${textOfValue(standard).slice(0, shownCharacters)}`,
+    defaultValue === undefined ? 'required' : `default ${textOfValue(defaultValue).slice(0, maxValueLength)}`,
   ];
   return plainLine(`  ${name} (${facts.join(', ')})${description === undefined ? '' : `: ${description}`}`);
 }

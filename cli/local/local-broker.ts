@@ -28,11 +28,11 @@ export class LocalBroker extends MemoryBroker {
   }
 
   override async find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
-    return both(await Promise.all([super.find(queue, ids), this.python.find(queue, ids)]));
+    return unionOf(await Promise.all([super.find(queue, ids), this.python.find(queue, ids)]));
   }
 
   override async withdraw(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
-    return both(await Promise.all([super.withdraw(queue, ids), this.python.withdraw(queue, ids)]));
+    return unionOf(await Promise.all([super.withdraw(queue, ids), this.python.withdraw(queue, ids)]));
   }
 
   override revoke(ids: ReadonlySet<string>, terminate = true): Promise<void> {
@@ -41,6 +41,6 @@ export class LocalBroker extends MemoryBroker {
   }
 }
 
-function both(sets: readonly ReadonlySet<string>[]): ReadonlySet<string> {
+function unionOf(sets: readonly ReadonlySet<string>[]): ReadonlySet<string> {
   return new Set(sets.flatMap((ids) => [...ids]));
 }

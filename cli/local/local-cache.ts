@@ -64,16 +64,16 @@ async function writeCacheFile(file: string, { entries, values }: LocalCache): Pr
   function* lines(): Generator<string> {
     yield `${headerLine}\n`;
     for (const entry of [...entries.values()].filter(({ expiresAtMs }) => nowMs < expiresAtMs)) {
-      const own = (byFolder.get(entry.folder) ?? []).map(valueInFile);
+      const entryValues = (byFolder.get(entry.folder) ?? []).map(valueInFile);
       // The items of a batch share one large value, which is written with the first of them.
       byFolder.delete(entry.folder);
-      yield `${JSON.stringify([entry, own] satisfies CacheFileLine)}\n`;
+      yield `${JSON.stringify([entry, entryValues] satisfies CacheFileLine)}\n`;
     }
   }
-  const unfinished = `${file}.${process.pid}`;
+  const temporaryFile = `${file}.${process.pid}`;
   try {
-    await writeFile(unfinished, lines());
-    await rename(unfinished, file);
+    await writeFile(temporaryFile, lines());
+    await rename(temporaryFile, file);
   } catch (error) {
     throw new Unusable(`--cache-file ${file} cannot be written: ${errorText(error)}`);
   }

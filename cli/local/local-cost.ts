@@ -12,8 +12,8 @@ export class LocalCost {
   readonly #charges = new Charges();
 
   /** Wraps the task runners of `modules`, so that the duration of each call is charged. */
-  counting(modules: TaskModules): TaskModules {
-    return { ...modules, threads: this.#timed(modules.threads), inline: this.#timed(modules.inline) };
+  withMetering(modules: TaskModules): TaskModules {
+    return { ...modules, threads: this.#metered(modules.threads), inline: this.#metered(modules.inline) };
   }
 
   charge(taskId: string, task: string, slotMs: number): void {
@@ -21,11 +21,11 @@ export class LocalCost {
   }
 
   /** Returns the cost of an ended run, in the format of `status.cost`. */
-  shownFor(run48: string): StatusCost {
+  statusCostOf(run48: string): StatusCost {
     return { ...showRunCost(withCharges(undefined, this.#charges.runs.get(run48) ?? new Map())), settled: true };
   }
 
-  #timed(runner: CallRunner): CallRunner {
+  #metered(runner: CallRunner): CallRunner {
     return {
       run: async (call, support) => {
         const beganAtMs = performance.now();

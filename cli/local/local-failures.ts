@@ -5,7 +5,7 @@ import { forEachSlot } from '#core/workflow/state/layout.ts';
 import { hasEnded, slotStateAt } from '#core/workflow/state/slots.ts';
 import { itemPathOf } from '#core/workflow/status/item-path.ts';
 import { itemsWithoutValues, itemsWithValues, type InMap } from '#core/workflow/status/member-items.ts';
-import { shownState } from '#core/workflow/status/step-rows.ts';
+import { displayState } from '#core/workflow/status/step-rows.ts';
 import { isUnavailable } from '#core/workflow/values/value-failure.ts';
 import { failureRows, type FailureRow } from '../show/failure-rows.ts';
 
@@ -17,13 +17,13 @@ export function localFailures(view: RunView): readonly FailureRow[] {
   const { plan, state, evaluation } = view;
   const rows: FailureRow[][] = [];
   forEachSlot(plan, state.maps, (step, member, at) => {
-    const [stands, own] = [evaluation.states[at], slotStateAt(state.slots, at)];
-    if ((stands !== 'Failed' && stands !== 'Continued') || !hasEnded(own)) return;
+    const [elementState, slotState] = [evaluation.states[at], slotStateAt(state.slots, at)];
+    if ((elementState !== 'Failed' && elementState !== 'Continued') || !hasEnded(slotState)) return;
     const position = { step: step.index, member };
     const { type: errorType, message: errorMessage } = readFailure(failureAt(view, position));
     rows.push(
       failureRows({
-        ...{ path: step.path, state: shownState(stands, own), errorType, errorMessage },
+        ...{ path: step.path, state: displayState(elementState, slotState), errorType, errorMessage },
         ...(step.kind === 'Task' ? { task: step.task } : {}),
         ...(step.map === -1 ? {} : { failedItems: itemsOf(view, { step, member }), ...itemPathOf(view, position) }),
       }),

@@ -5,7 +5,7 @@ import { buildRouteTable, resolveQueue, type RoutedQueue } from '#core/routing/r
 import type { Route, Router } from '#operator/runs/ports/route.ts';
 
 /** The queue for tasks that name no queue and match no route. */
-export const lastResort = 'default';
+export const fallbackQueue = 'default';
 
 /**
  * The queues of a local run: the TaskQueues in its file, plus an implicit queue for every other name that the spec
@@ -22,20 +22,20 @@ export class LocalQueues {
     defaultQueue: string | undefined,
     isPython: (task: string) => boolean = () => false,
   ) {
-    const names = [...new Set([...named, ...(defaultQueue === undefined ? [] : [defaultQueue]), lastResort])];
-    const made = names.filter((name) => declared.every((queue) => queue.name !== name)).map(bareQueue);
-    const queues = [...declared, ...made];
+    const names = [...new Set([...named, ...(defaultQueue === undefined ? [] : [defaultQueue]), fallbackQueue])];
+    const implicitQueues = names.filter((name) => declared.every((queue) => queue.name !== name)).map(implicitQueue);
+    const queues = [...declared, ...implicitQueues];
     const table = buildRouteTable(queues);
     this.names = [...new Set(queues.map(({ queueName }) => queueName))];
     this.router = (task, queue) => {
-      const asked = { task, ...(queue === undefined ? {} : { queue }) };
-      const found = resolveQueue(table, defaultQueue === undefined ? asked : { ...asked, defaultQueue });
+      const request = { task, ...(queue === undefined ? {} : { queue }) };
+      const found = resolveQueue(table, defaultQueue === undefined ? request : { ...request, defaultQueue });
       return found.ok ? routeTo(found.value, isPython(task)) : found.error;
     };
   }
 }
 
-function bareQueue(name: string): RoutedQueue {
+function implicitQueue(name: string): RoutedQueue {
   return { name, queueName: name, connection: defaultConnectionName, routes: [] };
 }
 

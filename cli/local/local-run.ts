@@ -5,7 +5,7 @@ import { nthIn } from '#core/workflow/state/begun-map.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { planOf } from '#core/canvas/compile.ts';
-import { asCopy } from '#core/from-celery/canvas-of-spec.ts';
+import { copyCanvasWithoutClientIds } from '#core/from-celery/canvas-of-spec.ts';
 import { canvasOfSpec } from '#io/compression/packed-canvas.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
@@ -21,7 +21,7 @@ import { localFailures } from './local-failures.ts';
 import { elementRows, type ElementRow } from './element-rows.ts';
 import type { LocalEngine } from './local-engine.ts';
 import type { LocalQueues } from './local-queues.ts';
-import { wholeResult } from './whole-result.ts';
+import { resolveRunResult } from './whole-result.ts';
 
 export interface LocalRunOptions {
   readonly local: LocalEngine;
@@ -54,7 +54,7 @@ export class LocalRun {
     if (!canvas.ok) throw new Error(canvas.error);
     const driver = await local.engine.begin({
       ...{ uid, onChange, router: queues.router, digest: 'local' },
-      plan: planOf(canvas.value.sent === undefined ? canvas.value : asCopy(canvas.value, uid)),
+      plan: planOf(canvas.value.sent === undefined ? canvas.value : copyCanvasWithoutClientIds(canvas.value, uid)),
       settings: runSettingsOf({ metadata: facts }, spec),
     });
     if (driver === undefined) throw new Error('the run was lost before it began');
@@ -64,11 +64,11 @@ export class LocalRun {
 
   /** Whether the run has concluded or stopped, and will not change any more. */
   get hasEnded(): boolean {
-    return !this.#driver.isGoingOn && (this.#driver.isConcluded || this.#driver.stopped !== undefined);
+    return !this.#driver.isActive && (this.#driver.isConcluded || this.#driver.stopped !== undefined);
   }
 
   /** The number of steps, including those of map members. */
-  get width(): number {
+  get stepCount(): number {
     return this.#driver.run.view.evaluation.states.length;
   }
 
@@ -105,14 +105,14 @@ export class LocalRun {
 
   /** Returns the JSON of the final result, however large. Returns undefined unless the run succeeded. */
   async resultText(): Promise<JsonText | undefined> {
-    const stored = await this.#stored(rootIdOf(this.#driver.run.identity));
+    const stored = await this.#readResult(rootIdOf(this.#driver.run.identity));
     if (stored?.status !== 'SUCCESS' || !this.#driver.isConcluded) return undefined;
-    return wholeResult(stored, this.#driver.run.key.uid, this.#options.local);
+    return resolveRunResult(stored, this.#driver.run.key.uid, this.#options.local);
   }
 
   /** Returns the traceback that the worker stored for a failed task. */
   async tracebackOf(taskId: string): Promise<string | undefined> {
-    return (await this.#stored(taskId))?.traceback ?? undefined;
+    return (await this.#readResult(taskId))?.traceback ?? undefined;
   }
 
   /**
@@ -125,7 +125,7 @@ export class LocalRun {
     return { path, item: map === -1 ? undefined : nthIn(plan, state.maps, { step: map, member }) };
   }
 
-  async #stored(id: string) {
+  async #readResult(id: string) {
     const [text] = await this.#options.local.results.read([id]);
     const decoded = text === undefined ? undefined : decodeResultMeta(text);
     return decoded?.ok === true ? decoded.value : undefined;

@@ -2,7 +2,7 @@
 // only if that language has tasks.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as after } from 'node:timers/promises';
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { mappedTask } from '#core/celery/map-call.ts';
 import { decodeMessage } from '#worker/runtime/inflate.ts';
@@ -12,8 +12,8 @@ import { Unusable } from '../exit-code.ts';
 import type { LocalCache } from './local-cache.ts';
 import { openLocalEngine, type LocalEngine } from './local-engine.ts';
 import { openLocalWorker } from './local-worker.ts';
-import { stepMemberKey, type OpenedRun } from './pulled-run.ts';
-import type { PythonChoice } from './python/python-choice.ts';
+import { stepMemberKey, type ParsedPulledRun } from './pulled-run.ts';
+import type { PythonTarget } from './python/python-choice.ts';
 import { PythonTasks, type PythonTasksOptions } from './python/python-tasks.ts';
 import { ReplayRunner } from './replay-runner.ts';
 import type { TaskModules } from './task-modules.ts';
@@ -22,16 +22,16 @@ import type { TaskModules } from './task-modules.ts';
  * After the Workflow has ended, the command still waits for tasks that other tasks have sent, if they are due within
  * this time.
  */
-const sentWithinMs = 60_000;
+const sentTaskHorizonMs = 60_000;
 const pollIntervalMs = 5;
-const sayAfterMs = 1_000;
+const noticeDelayMs = 1_000;
 
 export interface LocalWorkersOptions extends Omit<PythonTasksOptions, 'choice' | 'local' | 'replayed'> {
   readonly modules: TaskModules | undefined;
-  readonly choice: PythonChoice | undefined;
+  readonly choice: PythonTarget | undefined;
   readonly cache: LocalCache;
   /** The results to replay for tasks that already succeeded on a cluster (`--from`). */
-  readonly results: OpenedRun['results'] | undefined;
+  readonly results: ParsedPulledRun['results'] | undefined;
 }
 
 /** The engine of a local run, and its workers. */
@@ -51,13 +51,13 @@ export class LocalWorkers {
     };
     this.python = choice && new PythonTasks({ ...options, choice, local, replayed });
     this.#typeScript =
-      modules && openLocalWorker({ ...options, ...replaying(modules, options.results), local, newId: randomUUID });
+      modules && openLocalWorker({ ...options, ...withReplay(modules, options.results), local, newId: randomUUID });
   }
 
   static async open(options: LocalWorkersOptions): Promise<LocalWorkers> {
     const { clock, log, cache, concurrency, modules, choice } = options;
     const isForPython = (text: string): boolean =>
-      choice !== undefined && (modules === undefined || !modules.tasks.has(taskIn(text) ?? ''));
+      choice !== undefined && (modules === undefined || !modules.tasks.has(taskNameOf(text) ?? ''));
     const slots = concurrency * [modules, choice].filter((each) => each !== undefined).length;
     return new LocalWorkers(options, await openLocalEngine({ clock, log, slots, cache, isForPython }));
   }
@@ -65,11 +65,11 @@ export class LocalWorkers {
   /** Imports the Celery app, if there is one, and resolves to the names of all tasks. Throws `Unusable`. */
   async readTasks(): Promise<ReadonlySet<string>> {
     const exported = new Set(this.#options.modules?.tasks.keys());
-    const ofApp = (await this.python?.open()) ?? [];
-    const twice = ofApp.find((name) => exported.has(name));
-    if (twice !== undefined)
-      throw new Unusable(`the task ${twice} is both in the Celery app and in a module of --tasks; rename one of them`);
-    return new Set([...exported, ...ofApp]);
+    const appTasks = (await this.python?.open()) ?? [];
+    const duplicate = appTasks.find((name) => exported.has(name));
+    if (duplicate !== undefined)
+      throw new Unusable(`the task ${duplicate} is both in the Celery app and in a module of --tasks; rename one of them`);
+    return new Set([...exported, ...appTasks]);
   }
 
   start(): void {
@@ -81,19 +81,19 @@ export class LocalWorkers {
    * Waits until the Workflow has ended, and then for the tasks that Python tasks have sent. Resolves to an error
    * message if Python fails before that.
    */
-  async outlast(ended: Promise<unknown>, say: (text: string) => void): Promise<string | undefined> {
+  async waitUntilDone(ended: Promise<unknown>, say: (text: string) => void): Promise<string | undefined> {
     const { python } = this;
-    await Promise.race([ended, python?.broken ?? ended]);
+    await Promise.race([ended, python?.fatalError ?? ended]);
     if (python === undefined) return undefined;
-    const notice = setTimeout(() => say('waiting for the tasks that tasks have sent; Ctrl-C stops them'), sayAfterMs);
+    const notice = setTimeout(() => say('waiting for the tasks that tasks have sent; Ctrl-C stops them'), noticeDelayMs);
     let broken: string | undefined;
-    void python.broken.then((sentence) => (broken = sentence));
-    const goesOn = (): boolean => broken === undefined && this.#hasWork(python);
+    void python.fatalError.then((sentence) => (broken = sentence));
+    const shouldWait = (): boolean => broken === undefined && this.#hasWork(python);
     do await after(pollIntervalMs);
-    while (goesOn());
+    while (shouldWait());
     clearTimeout(notice);
-    for (const [task, calls] of Map.groupBy(this.#waiting(python), (each) => each.task)) {
-      const dueIn = durationText(calls.reduce((least, { inMs }) => Math.min(least, inMs), Infinity));
+    for (const [task, calls] of Map.groupBy(this.#delayedTasks(python), (each) => each.task)) {
+      const dueIn = formatDuration(calls.reduce((least, { inMs }) => Math.min(least, inMs), Infinity));
       say(`not run: ${task}, ${calls.length === 1 ? 'which is' : `${calls.length} calls, the first`} due in ${dueIn}`);
     }
     return broken;
@@ -108,27 +108,27 @@ export class LocalWorkers {
   #hasWork(python: PythonTasks): boolean {
     if (!python.worker.isIdle || (this.#typeScript?.busy ?? 0) > 0) return true;
     const hasQueued = this.#options.queues.names.some((queue) => this.local.broker.count(queue) > 0);
-    return hasQueued || this.#waiting(python).some(({ inMs }) => inMs <= sentWithinMs);
+    return hasQueued || this.#delayedTasks(python).some(({ inMs }) => inMs <= sentTaskHorizonMs);
   }
 
-  #waiting({ worker }: PythonTasks): readonly { readonly task: string; readonly inMs: number }[] {
+  #delayedTasks({ worker }: PythonTasks): readonly { readonly task: string; readonly inMs: number }[] {
     const nowMs = this.#options.clock.nowMs();
     const held = this.#typeScript?.delayed.held ?? [];
     return [
       ...worker.waiting.all.map(({ begin, dueMs }) => ({ task: begin.task, inMs: dueMs - nowMs })),
-      ...held.map(({ delivery, dueMs }) => ({ task: taskIn(delivery.text) ?? '', inMs: dueMs - nowMs })),
+      ...held.map(({ delivery, dueMs }) => ({ task: taskNameOf(delivery.text) ?? '', inMs: dueMs - nowMs })),
     ];
   }
 }
 
 /** Returns the task name of a message, or undefined if only Python can decode the message. */
-function taskIn(text: string): string | undefined {
+function taskNameOf(text: string): string | undefined {
   const message = decodeMessage(text);
   if (!message.ok) return undefined;
   return isMap(message.value.task) ? mappedTask(message.value.kwargsText) : message.value.task;
 }
 
-function replaying(modules: TaskModules, results: OpenedRun['results'] | undefined): TaskModules {
+function withReplay(modules: TaskModules, results: ParsedPulledRun['results'] | undefined): TaskModules {
   if (results === undefined) return modules;
   const { threads, inline } = modules;
   return { ...modules, threads: new ReplayRunner(threads, results), inline: new ReplayRunner(inline, results) };

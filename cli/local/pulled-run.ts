@@ -23,12 +23,12 @@ export interface PulledRun {
   readonly results: readonly PulledResult[];
 }
 
-export function pulledText(run: PulledRun): string {
+export function serializePulledRun(run: PulledRun): string {
   const results = run.results.map((result) => `    ${stringifyJson(result)}`);
   return `{\n  "workflow": ${stringifyJson(run.workflow)},\n  "results": [\n${results.join(',\n')}\n  ]\n}\n`;
 }
 
-export interface OpenedRun {
+export interface ParsedPulledRun {
   /** Only the Workflow, as a manifest file. */
   readonly source: SourceFile;
   /** The JSON of each result, keyed by `placeKey`. */
@@ -36,23 +36,23 @@ export interface OpenedRun {
 }
 
 /** Parses a pulled run. Throws `Unusable` for a file that `pull` did not write. */
-export function openPulled({ name, text }: SourceFile): OpenedRun {
+export function parsePulledRun({ name, text }: SourceFile): ParsedPulledRun {
   const { workflow, results } = fieldsOf(jsonIn(text, parseJson));
   if (typeof workflow !== 'object' || workflow === null || !Array.isArray(results))
     throw new Unusable(`${name} is no pulled run: kubectl arpeggio pull NAME writes one, and --from takes it`);
-  const kept = (results as readonly PulledResult[])
-    .filter(({ path }) => !isOfEachRound(path))
+  const replayable = (results as readonly PulledResult[])
+    .filter(({ path }) => !runsEveryRound(path))
     .map(({ step, member, result }) => [stepMemberKey({ step, member }), stringifyJson(result)] as const);
   const { spec, ...others } = workflow as { readonly spec?: unknown };
   const source = { name, text: stringifyJson({ ...others, spec: withoutTimers(spec) }) };
-  return { source, results: new Map(kept) };
+  return { source, results: new Map(replayable) };
 }
 
 /**
  * `linkError` and `finally` handlers run at the end of every round, even if they succeeded in the previous one, so
  * their results are not replayed.
  */
-function isOfEachRound(path: string): boolean {
+function runsEveryRound(path: string): boolean {
   return /\.(?:linkError|finally)\b/.test(path);
 }
 

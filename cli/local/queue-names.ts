@@ -1,7 +1,7 @@
 import { payloadKeys } from '#core/resources/empty-keys.ts';
 import { fieldsOf } from '../manifest/manifest.ts';
 
-const naming: ReadonlySet<string> = new Set(['queue', 'escalateTo']);
+const queueKeys: ReadonlySet<string> = new Set(['queue', 'escalateTo']);
 
 /**
  * Returns the name of every TaskQueue that a Workflow spec refers to, at any depth, so that a local run can create
@@ -11,6 +11,6 @@ export function queueNamesIn(value: unknown): readonly string[] {
   if (Array.isArray(value)) return value.flatMap(queueNamesIn);
   return Object.entries(fieldsOf(value)).flatMap(([key, each]) => {
     if (payloadKeys.has(key)) return [];
-    return naming.has(key) && typeof each === 'string' ? [each] : queueNamesIn(each);
+    return queueKeys.has(key) && typeof each === 'string' ? [each] : queueNamesIn(each);
   });
 }

@@ -4,35 +4,35 @@ import { systemClock, type SystemClock } from '#io/system-clock.ts';
 
 const maxBatchDelayMs = 50;
 /** `soon` delays by one millisecond for every 200 steps of the run. Smaller runs gain nothing from a delay. */
-const widthPerMs = 200;
+const stepsPerDelayMs = 200;
 
 /** The system clock, minus the time spent paused. */
 export class RunClock implements SystemClock {
-  readonly #width: () => number;
+  readonly #stepCount: () => number;
   #behindMs = 0;
-  #stoppedAtMs: number | undefined;
+  #pausedAtMs: number | undefined;
   #overdue: (() => void)[] = [];
 
   /** `stepCount` returns the current number of steps in the run. */
-  constructor(width: () => number) {
-    this.#width = width;
+  constructor(stepCount: () => number) {
+    this.#stepCount = stepCount;
   }
 
   /** Whether this clock is paused or lags behind the system clock. */
   get isBehind(): boolean {
-    return this.#behindMs > 0 || this.#stoppedAtMs !== undefined;
+    return this.#behindMs > 0 || this.#pausedAtMs !== undefined;
   }
 
-  readonly nowMs = (): number => this.#stoppedAtMs ?? systemClock.nowMs() - this.#behindMs;
+  readonly nowMs = (): number => this.#pausedAtMs ?? systemClock.nowMs() - this.#behindMs;
 
   readonly after = (delayMs: number, call: () => void): (() => void) => {
     const dueMs = this.nowMs() + delayMs;
     let isCancelled = false;
     const fireIfDue = (): void => {
       if (isCancelled) return;
-      const leftMs = this.isBehind ? dueMs - this.nowMs() : 0;
-      if (leftMs <= 0) call();
-      else if (this.#stoppedAtMs === undefined) cancel = systemClock.after(leftMs, fireIfDue);
+      const remainingMs = this.isBehind ? dueMs - this.nowMs() : 0;
+      if (remainingMs <= 0) call();
+      else if (this.#pausedAtMs === undefined) cancel = systemClock.after(remainingMs, fireIfDue);
       else this.#overdue.push(fireIfDue);
     };
     let cancel = systemClock.after(delayMs, fireIfDue);
@@ -47,18 +47,18 @@ export class RunClock implements SystemClock {
    * passes with more changes in each.
    */
   readonly soon = (call: () => void): void => {
-    const gatherMs = Math.min(maxBatchDelayMs, this.#width() / widthPerMs);
-    if (gatherMs < 1) systemClock.soon(call);
-    else systemClock.after(gatherMs, call);
+    const batchDelayMs = Math.min(maxBatchDelayMs, this.#stepCount() / stepsPerDelayMs);
+    if (batchDelayMs < 1) systemClock.soon(call);
+    else systemClock.after(batchDelayMs, call);
   };
 
   /** Pauses the clock, and returns a function that resumes it. */
-  stop(): () => void {
+  pause(): () => void {
     const atMs = this.nowMs();
-    this.#stoppedAtMs = atMs;
+    this.#pausedAtMs = atMs;
     return () => {
       this.#behindMs = systemClock.nowMs() - atMs;
-      this.#stoppedAtMs = undefined;
+      this.#pausedAtMs = undefined;
       for (const fireIfDue of this.#overdue.splice(0)) fireIfDue();
     };
   }

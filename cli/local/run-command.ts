@@ -2,15 +2,15 @@
 // TypeScript and Python tasks, starts an in-process engine and workers, shows progress, and reports the outcome.
 import { availableParallelism } from 'node:os';
 import { routedQueueOf } from '../check/routed-queue.ts';
-import { checkManifests, type Checked, type CheckedWorkflow } from '../check/check-manifests.ts';
+import { checkManifests, type CheckResult, type CheckedWorkflow } from '../check/check-manifests.ts';
 import { missingFromModules, type KnownTasks } from '../check/check-tasks.ts';
 import { showFindings } from '../check/show-findings.ts';
-import { claimUncaught } from '#worker/tasks/uncaught.ts';
+import { routeUncaughtErrors } from '#worker/tasks/uncaught.ts';
 import { systemClock } from '#io/system-clock.ts';
 import type { RunCommand } from '../command.ts';
 import { exitCodes, Unusable, type ExitCode } from '../exit-code.ts';
 import { graphOf } from '#core/canvas/graph-element.ts';
-import { errorsExplained, hasErrors, inOrder } from '../manifest/finding.ts';
+import { errorsWithRelatedWarnings, hasErrors, sortFindings } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { parseManifests } from '../manifest/parse-manifests.ts';
 import { maxPulledRunBytes } from '../manifest/file-sizes.ts';
@@ -18,45 +18,45 @@ import { readSource } from '../manifest/read-source.ts';
 import { LineDisplay } from '../show/line-display.ts';
 import { formatLogLine } from '../show/log-line.ts';
 import { quietDisplay } from '../show/quiet-display.ts';
-import type { RunDisplay, RunSight } from '../show/run-display.ts';
+import type { RunDisplay, RunSnapshot } from '../show/run-display.ts';
 import { shownStates } from '../show/shown-state.ts';
 import type { Terminal } from '../show/terminal.ts';
 import { TreeDisplay } from '../show/tree-display.ts';
-import { YieldingDisplay } from '../show/yielding-display.ts';
-import { Cancelling } from './cancelling.ts';
+import { PausableDisplay } from '../show/yielding-display.ts';
+import { RunCanceller } from './cancelling.ts';
 import { captureOutput } from './captured-output.ts';
 import { chooseWorkflow } from './choose-workflow.ts';
-import { firingText } from './firing.ts';
+import { describeScheduledTime } from './firing.ts';
 import { LocalCost } from './local-cost.ts';
 import { LocalQueues } from './local-queues.ts';
 import { LocalRun } from './local-run.ts';
 import { LocalWorkers } from './local-workers.ts';
-import { openPulled, type OpenedRun } from './pulled-run.ts';
-import { splitTasks, type SplitTasks } from './python/python-choice.ts';
+import { parsePulledRun, type ParsedPulledRun } from './pulled-run.ts';
+import { splitTaskSources, type TaskSources } from './python/python-choice.ts';
 import type { JobBegin } from './python/python-job.ts';
 import { queueNamesIn } from './queue-names.ts';
 import { RunClock } from './run-clock.ts';
-import { reportEnd } from './run-report.ts';
+import { reportRunOutcome } from './run-report.ts';
 import { openTaskModules } from './task-modules.ts';
 import { taskLog } from './task-log.ts';
 import { logBackgroundError } from './tell-left.ts';
 import { withCacheFile, type LocalCache } from './local-cache.ts';
 
-const realServices =
+const realServicesWarning =
   "arpeggio: the app's broker and result store are left alone. Its database and all other services are the real ones.";
 
 /** A validated Workflow from a file, with the TaskQueues of that file. */
-interface Prepared {
+interface PreparedRun {
   readonly workflow: CheckedWorkflow;
   readonly queues: readonly Manifest[];
-  readonly results: OpenedRun['results'] | undefined;
+  readonly results: ParsedPulledRun['results'] | undefined;
 }
 
 /**
  * A mutable holder for the run and its display. The log and the clock are created before the run, and read both from
  * here later.
  */
-interface Stage {
+interface RunRef {
   display: RunDisplay;
   run?: LocalRun;
 }
@@ -69,11 +69,11 @@ interface Session {
   readonly workers: LocalWorkers;
   readonly clock: RunClock;
   readonly cost: LocalCost;
-  readonly stage: Stage;
+  readonly stage: RunRef;
 }
 
 /** Runs `arpeggio run`. Throws `Unusable` if the run could not be started. */
-export function performRun(command: RunCommand, terminal: Terminal): Promise<ExitCode> {
+export function executeRunCommand(command: RunCommand, terminal: Terminal): Promise<ExitCode> {
   return withCacheFile(command.cacheFile, (cache) => runWith(cache, command, terminal));
 }
 
@@ -81,19 +81,19 @@ async function runWith(cache: LocalCache, command: RunCommand, terminal: Termina
   const prepared = await prepare(command, terminal);
   if (prepared === undefined) return exitCodes.Unusable;
   const { workflow, results } = prepared;
-  const stage: Stage = { display: displayOfImport(command, terminal) };
+  const stage: RunRef = { display: createImportDisplay(command, terminal) };
   const log = taskLog(
     (entry) => stage.display.log(entry),
     (taskId) => stage.run?.locateTask(taskId).path,
   );
-  claimUncaught();
-  const [cost, clock] = [new LocalCost(), new RunClock(() => stage.run?.width ?? 0)];
+  routeUncaughtErrors();
+  const [cost, clock] = [new LocalCost(), new RunClock(() => stage.run?.stepCount ?? 0)];
   const { modules: paths, python: choice } = tasksOf(command);
   const loaded = paths.length === 0 ? undefined : await openTaskModules(paths, (error) => logBackgroundError(log, error));
   const queues = queuesOf(prepared, (task) => choice !== undefined && loaded?.tasks.has(task) !== true);
   const workers = await LocalWorkers.open({
     ...{ choice, queues, results, cache, clock, cost, log },
-    modules: loaded && cost.counting(loaded),
+    modules: loaded && cost.withMetering(loaded),
     concurrency: command.concurrency ?? availableParallelism(),
     stopsAtExceptions: command.stopsAtExceptions === true,
     yieldTerminal: (task) => yieldTerminal({ stage, clock, terminal }, task),
@@ -103,18 +103,18 @@ async function runWith(cache: LocalCache, command: RunCommand, terminal: Termina
     const missing = choice === undefined ? missingFromModules : 'the Celery app does not have';
     if (lacksTasks(workflow, { known: await workers.readTasks(), severity: 'error', missing }, terminal))
       return exitCodes.Unusable;
-    if (choice !== undefined && !command.isQuiet) terminal.err(`${terminal.style('yellow', realServices)}\n`);
+    if (choice !== undefined && !command.isQuiet) terminal.err(`${terminal.style('yellow', realServicesWarning)}\n`);
     release = captureOutput((stream, line) => log[stream === 'stdout' ? 'info' : 'warn']({}, line));
-    return await follow({ command, terminal, workflow, queues, workers, clock, cost, stage });
+    return await runToEnd({ command, terminal, workflow, queues, workers, clock, cost, stage });
   } finally {
     stage.display.end();
-    stage.display = displayOfImport(command, terminal);
+    stage.display = createImportDisplay(command, terminal);
     release();
     await workers.close();
   }
 }
 
-async function follow(session: Session): Promise<ExitCode> {
+async function runToEnd(session: Session): Promise<ExitCode> {
   const { command, terminal, workflow, queues, workers, clock, cost, stage } = session;
   const ended = Promise.withResolvers<undefined>();
   const onChange = (): void => {
@@ -122,22 +122,22 @@ async function follow(session: Session): Promise<ExitCode> {
     if (stage.run?.hasEnded === true) ended.resolve(undefined);
   };
   const run = await LocalRun.begin({ local: workers.local, queues, workflow, nowMs: clock.nowMs, onChange });
-  const shown = { terminal, workflow, see: () => sightOf(run) };
-  const display = new YieldingDisplay(() => displayOf(command, shown), terminal.isLive);
+  const shown = { terminal, workflow, see: () => snapshotOf(run) };
+  const display = new PausableDisplay(() => createRunDisplay(command, shown), terminal.isLive);
   Object.assign(stage, { run, display });
   const onCancel = (): void => workers.python?.revokeSent();
-  const cancelling = new Cancelling({ run, display, terminal, timeoutMs: command.timeoutMs, onCancel });
+  const cancelling = new RunCanceller({ run, display, terminal, timeoutMs: command.timeoutMs, onCancel });
   workers.start();
   onChange();
-  const broken = await workers.outlast(ended.promise, (text) => display.say(text));
+  const pythonError = await workers.waitUntilDone(ended.promise, (text) => display.say(text));
   display.end();
   cancelling.end();
-  if (broken !== undefined) {
-    terminal.err(`arpeggio: ${broken}\n`);
+  if (pythonError !== undefined) {
+    terminal.err(`arpeggio: ${pythonError}\n`);
     return exitCodes.Failed;
   }
   const lastWordsOf = (taskId: string): string | undefined => workers.python?.lastWordsOf(taskId);
-  return reportEnd(run, { command, terminal, workflow, cost, cancelledBy: cancelling.by, lastWordsOf });
+  return reportRunOutcome(run, { command, terminal, workflow, cost, cancelledBy: cancelling.exitCode, lastWordsOf });
 }
 
 /** Hands the terminal to a debugger prompt, and pauses the clock of the run until it is taken back. */
@@ -145,40 +145,40 @@ async function yieldTerminal(
   { stage, clock, terminal }: Pick<Session, 'stage' | 'clock' | 'terminal'>,
   task: JobBegin | undefined,
 ): Promise<() => void> {
-  const goOn = clock.stop();
-  const display = stage.display instanceof YieldingDisplay ? stage.display : undefined;
-  await display?.yield();
+  const resumeClock = clock.pause();
+  const display = stage.display instanceof PausableDisplay ? stage.display : undefined;
+  await display?.pause();
   if (task !== undefined) {
     const path = stage.run?.locateTask(task.stepId ?? task.id).path ?? '';
     const message = 'has stopped in the debugger; c goes on';
     terminal.err(`${formatLogLine({ level: 'warn', message, task: task.task, path, fields: {} }, terminal)}\n`);
   }
   return () => {
-    goOn();
+    resumeClock();
     display?.resume();
   };
 }
 
-async function prepare(command: RunCommand, terminal: Terminal): Promise<Prepared | undefined> {
+async function prepare(command: RunCommand, terminal: Terminal): Promise<PreparedRun | undefined> {
   const file = await readSource(command.file, command.isPulled && maxPulledRunBytes);
-  const pulled = command.isPulled === true ? openPulled(file) : undefined;
+  const pulled = command.isPulled === true ? parsePulledRun(file) : undefined;
   const { manifests, findings } = parseManifests(pulled?.source ?? file);
   const before = checkManifests(manifests);
-  const unreadable = inOrder([...findings, ...before.findings]);
+  const unreadable = sortFindings([...findings, ...before.findings]);
   if (hasErrors(unreadable)) {
-    showFindings(errorsExplained(unreadable), terminal);
+    showFindings(errorsWithRelatedWarnings(unreadable), terminal);
     return undefined;
   }
   const workflow = workflowToRun(before, command, terminal);
-  return { workflow: asAsked(workflow, command), queues: before.queues, results: pulled?.results };
+  return { workflow: withNoCacheFlag(workflow, command), queues: before.queues, results: pulled?.results };
 }
 
-function tasksOf(command: RunCommand): SplitTasks {
+function tasksOf(command: RunCommand): TaskSources {
   if (command.tasks.length === 0 && command.app === undefined)
     throw new Unusable(
       'arpeggio run needs --tasks MODULE: where the functions are that the tasks name; or --app MODULE for a Celery app',
     );
-  const split = splitTasks(command);
+  const split = splitTaskSources(command);
   if (split.python === undefined && command.stopsAtExceptions === true)
     throw new Unusable('--pdb is for tasks in Python; for TypeScript, run node --inspect-brk $(which arpeggio) run …');
   return split;
@@ -186,41 +186,41 @@ function tasksOf(command: RunCommand): SplitTasks {
 
 function lacksTasks({ template, manifest }: CheckedWorkflow, tasks: KnownTasks, terminal: Terminal): boolean {
   const { findings } = checkManifests([template ?? manifest], tasks);
-  if (hasErrors(findings)) showFindings(errorsExplained(findings), terminal);
+  if (hasErrors(findings)) showFindings(errorsWithRelatedWarnings(findings), terminal);
   return hasErrors(findings);
 }
 
-function workflowToRun(checked: Checked, command: RunCommand, terminal: Terminal): CheckedWorkflow {
+function workflowToRun(checked: CheckResult, command: RunCommand, terminal: Terminal): CheckedWorkflow {
   const firing = { at: command.at, nowMs: systemClock.nowMs(), option: '--at' };
   const workflow = chooseWorkflow(checked, { ...command, option: '--name ', firing });
   const { name } = workflow.manifest;
   if (workflow.spec.suspend === true)
     throw new Unusable(`Workflow ${name} has suspend: true, and nobody here would resume it; take that away`);
-  if (workflow.firing !== undefined && !command.isQuiet) terminal.err(`${firingText(name, workflow.firing)}\n`);
+  if (workflow.firing !== undefined && !command.isQuiet) terminal.err(`${describeScheduledTime(name, workflow.firing)}\n`);
   return workflow;
 }
 
-function asAsked(workflow: CheckedWorkflow, { noCache }: RunCommand): CheckedWorkflow {
+function withNoCacheFlag(workflow: CheckedWorkflow, { noCache }: RunCommand): CheckedWorkflow {
   return noCache === true ? { ...workflow, spec: { ...workflow.spec, noCache } } : workflow;
 }
 
-function queuesOf({ queues, workflow: { spec } }: Prepared, isPython: (task: string) => boolean): LocalQueues {
+function queuesOf({ queues, workflow: { spec } }: PreparedRun, isPython: (task: string) => boolean): LocalQueues {
   return new LocalQueues(queues.map(routedQueueOf), queueNamesIn(spec), spec.defaultQueue, isPython);
 }
 
 /** The display for what an app writes while it is imported or shuts down, when there is no run to show. */
-function displayOfImport({ isQuiet }: RunCommand, terminal: Terminal): RunDisplay {
+function createImportDisplay({ isQuiet }: RunCommand, terminal: Terminal): RunDisplay {
   const quiet = quietDisplay(terminal);
   return isQuiet ? quiet : { ...quiet, log: (entry) => quiet.say(formatLogLine(entry, terminal)) };
 }
 
-function displayOf(
+function createRunDisplay(
   { isQuiet }: RunCommand,
   {
     terminal,
     workflow,
     see,
-  }: { readonly terminal: Terminal; readonly workflow: CheckedWorkflow; readonly see: () => RunSight },
+  }: { readonly terminal: Terminal; readonly workflow: CheckedWorkflow; readonly see: () => RunSnapshot },
 ): RunDisplay {
   if (isQuiet) return quietDisplay(terminal);
   const graph = graphOf(workflow.spec);
@@ -228,7 +228,7 @@ function displayOf(
   return new LineDisplay({ terminal, graph, see, nowMs: systemClock.nowMs });
 }
 
-function sightOf(run: LocalRun): RunSight {
+function snapshotOf(run: LocalRun): RunSnapshot {
   const status = run.status();
   return { status, states: shownStates(run.elementRows(), status) };
 }

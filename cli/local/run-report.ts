@@ -4,18 +4,18 @@ import { plainLine, plainText } from '#core/base/plain-text.ts';
 import { strictJson } from '#core/base/python-json.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { failedElement, failureText } from '#core/workflow/status/failure-text.ts';
-import { ownFrames } from '#worker/tasks/own-frames.ts';
+import { describeFailedElement, describeStepFailure } from '#core/workflow/status/failure-text.ts';
+import { userFramesOf } from '#worker/tasks/own-frames.ts';
 import { isTyped } from '#worker/tasks/typed-value.ts';
 import type { CheckedWorkflow } from '../check/check-manifests.ts';
 import type { Output, RunCommand } from '../command.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import type { Terminal } from '../show/terminal.ts';
 import type { LocalCost } from './local-cost.ts';
-import { lastResort } from './local-queues.ts';
+import { fallbackQueue } from './local-queues.ts';
 import type { LocalRun } from './local-run.ts';
 
-export interface EndOptions {
+export interface RunReportOptions {
   readonly command: RunCommand;
   readonly terminal: Terminal;
   readonly workflow: CheckedWorkflow;
@@ -30,12 +30,12 @@ export interface EndOptions {
  * Advice for a result that is too large. The engine's own message assumes a cluster, and a beginner's file has no
  * TaskQueue.
  */
-const largeValuesHere = `Here largeValues needs no store. Add this to the file, with the name of the step's queue if it has one:
+const largeValuesAdvice = `Here largeValues needs no store. Add this to the file, with the name of the step's queue if it has one:
 ---
-{ apiVersion: arpeggio.dev/v1alpha1, kind: TaskQueue, metadata: { name: ${lastResort} }, spec: { largeValues: { above: 256Ki } } }`;
+{ apiVersion: arpeggio.dev/v1alpha1, kind: TaskQueue, metadata: { name: ${fallbackQueue} }, spec: { largeValues: { above: 256Ki } } }`;
 
 /** Prints the outcome of an ended run, and returns the exit code. */
-export async function reportEnd(run: LocalRun, options: EndOptions): Promise<ExitCode> {
+export async function reportRunOutcome(run: LocalRun, options: RunReportOptions): Promise<ExitCode> {
   const { command, terminal, workflow, cost, cancelledBy } = options;
   const status = run.status();
   const result = await run.resultText();
@@ -44,7 +44,7 @@ export async function reportEnd(run: LocalRun, options: EndOptions): Promise<Exi
   const text =
     command.output === 'failures'
       ? JSON.stringify(run.failures(), undefined, 2)
-      : outputText(command.output, result, { ...status, cost: cost.shownFor(status.run ?? '') });
+      : outputText(command.output, result, { ...status, cost: cost.statusCostOf(status.run ?? '') });
   if (text !== undefined) terminal.out(`${text}\n`);
   return result !== undefined ? exitCodes.Succeeded : (cancelledBy ?? codeOf(status));
 }
@@ -68,29 +68,29 @@ function bareText(value: unknown): string | undefined {
   return typeof text === 'string' ? text : undefined;
 }
 
-interface Tale extends Pick<EndOptions, 'terminal' | 'lastWordsOf'> {
+interface SummaryContext extends Pick<RunReportOptions, 'terminal' | 'lastWordsOf'> {
   readonly name: string;
 }
 
-async function printSummary(run: LocalRun, status: WorkflowStatus, tale: Tale): Promise<void> {
-  const { terminal, name } = tale;
+async function printSummary(run: LocalRun, status: WorkflowStatus, context: SummaryContext): Promise<void> {
+  const { terminal, name } = context;
   const { failures = [], handlers = [] } = status;
-  terminal.err(`${plainLine(name)}: ${verdictText(status, terminal)}\n`);
+  terminal.err(`${plainLine(name)}: ${formatOutcome(status, terminal)}\n`);
   // Print each distinct traceback once for each step. Map items often fail the same way, and would push everything else
   // off the screen.
   const printed = new Set<string>();
   for (const failure of failures) {
-    const who = failedElement(failure);
-    terminal.err(`${terminal.style('red', plainLine(who))}${plainText(failureText(failure).slice(who.length))}\n`);
-    const details = await detailsOf(run, failure, tale);
+    const who = describeFailedElement(failure);
+    terminal.err(`${terminal.style('red', plainLine(who))}${plainText(describeStepFailure(failure).slice(who.length))}\n`);
+    const details = await detailsOf(run, failure, context);
     const key = `${failure.path} ${details}`;
     if (details !== '' && !printed.has(key)) terminal.err(`${terminal.style('dim', plainText(details))}\n`);
     printed.add(key);
   }
   terminal.err(moreFailuresText(status));
-  for (const { path, task, state: became, message: said } of handlers) {
-    const how = plainText(`${path}: ${task} ${became}${said === undefined ? '' : `: ${said}`}`);
-    if (became !== 'Succeeded') terminal.err(`${how}\n`);
+  for (const { path, task, state: handlerState, message: handlerMessage } of handlers) {
+    const how = plainText(`${path}: ${task} ${handlerState}${handlerMessage === undefined ? '' : `: ${handlerMessage}`}`);
+    if (handlerState !== 'Succeeded') terminal.err(`${how}\n`);
   }
 }
 
@@ -99,15 +99,15 @@ function moreFailuresText({ failed = 0, failures = [] }: WorkflowStatus): string
   return failed > failures.length ? `${failed} tasks failed in all; -o failures lists each with its items\n` : '';
 }
 
-function verdictText({ state = '', duration = '', conditions }: WorkflowStatus, terminal: Terminal): string {
+function formatOutcome({ state = '', duration = '', conditions }: WorkflowStatus, terminal: Terminal): string {
   const colour = state === 'Succeeded' ? 'green' : 'red';
   return `${terminal.style(colour, state)} in ${duration}: ${conditions?.[0]?.message ?? ''}`;
 }
 
 /** Returns the traceback of a failure, or advice on how to fix it. Empty if there is neither. */
-async function detailsOf(run: LocalRun, failure: StepFailure, { lastWordsOf }: Tale): Promise<string> {
+async function detailsOf(run: LocalRun, failure: StepFailure, { lastWordsOf }: SummaryContext): Promise<string> {
   const { taskId, type, message = '' } = failure;
-  if (type === 'ResultTooLarge' && message.includes('set largeValues')) return largeValuesHere;
+  if (type === 'ResultTooLarge' && message.includes('set largeValues')) return largeValuesAdvice;
   if (taskId === undefined) return '';
   return lastWordsOf(taskId) ?? framesIn((await run.tracebackOf(taskId)) ?? '').join('\n');
 }
@@ -123,5 +123,5 @@ function framesIn(traceback: string): readonly string[] {
 }
 
 function framesOf(stack: string): readonly string[] {
-  return ownFrames(stack.split('\n').filter((line) => /^\s+at /.test(line)));
+  return userFramesOf(stack.split('\n').filter((line) => /^\s+at /.test(line)));
 }

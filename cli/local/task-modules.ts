@@ -7,7 +7,7 @@ import { errorText } from '#core/base/error-text.ts';
 import { InlineRunner } from '#worker/runtime/inline-runner.ts';
 import type { CallRunner, TaskInfos } from '#worker/runtime/call-runner.ts';
 import { openIsolatedRunner } from '#worker/runtime/isolated-runner.ts';
-import type { LeftError } from '#worker/tasks/left-error.ts';
+import type { BackgroundError } from '#worker/tasks/left-error.ts';
 import { loadTasks } from '#worker/tasks/load-tasks.ts';
 import { captureOutput, type OutputStream } from './captured-output.ts';
 import { Unusable } from '../exit-code.ts';
@@ -31,17 +31,17 @@ const threadUrl = new URL(
  */
 export async function openTaskModules(
   paths: readonly string[],
-  onLeft: (error: LeftError) => void,
+  onBackgroundError: (error: BackgroundError) => void,
 ): Promise<TaskModules> {
-  const tasksPath = joined(paths);
-  const release = captureOutput(writeAside());
+  const tasksPath = toTasksPath(paths);
+  const release = captureOutput(stderrWriter());
   try {
-    const threads = await openIsolatedRunner({ url: threadUrl, tasksPath, onLeft, logsOutput: true });
+    const threads = await openIsolatedRunner({ url: threadUrl, tasksPath, onBackgroundError, logsOutput: true });
     // Under a debugger all tasks run inline, because breakpoints in the main thread work with every debugger.
     const isDebugged = debuggerUrl() !== undefined;
     const infos = threads.tasks.map((info) => (isDebugged ? { ...info, inline: true } : info));
     const hasInline = infos.some(({ inline }) => inline);
-    const inline = new InlineRunner(hasInline ? await loadTasks(tasksPath, onLeft) : new Map(), onLeft);
+    const inline = new InlineRunner(hasInline ? await loadTasks(tasksPath, onBackgroundError) : new Map(), onBackgroundError);
     return { tasks: new Map(infos.map((info) => [info.name, info])), threads, inline };
   } catch (error) {
     throw unusable(error);
@@ -52,9 +52,9 @@ export async function openTaskModules(
 
 /** Returns the names of all tasks that the modules export. Throws `Unusable`. */
 export async function readTaskNames(paths: readonly string[]): Promise<ReadonlySet<string>> {
-  const release = captureOutput(writeAside());
+  const release = captureOutput(stderrWriter());
   try {
-    return new Set((await loadTasks(joined(paths))).keys());
+    return new Set((await loadTasks(toTasksPath(paths))).keys());
   } catch (error) {
     throw unusable(error);
   } finally {
@@ -63,12 +63,12 @@ export async function readTaskNames(paths: readonly string[]): Promise<ReadonlyS
 }
 
 /** Sends what a module prints while it loads to stderr, because stdout is reserved for the result. */
-function writeAside(): (stream: OutputStream, line: string) => void {
+function stderrWriter(): (stream: OutputStream, line: string) => void {
   const write = process.stderr.write.bind(process.stderr);
   return (_stream, line) => void write(`${line}\n`);
 }
 
-function joined(paths: readonly string[]): string {
+function toTasksPath(paths: readonly string[]): string {
   for (const path of paths) {
     if (!existsSync(path))
       throw new Unusable(`--tasks: there is nothing at ${path}; give a module or a folder of modules`);

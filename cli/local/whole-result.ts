@@ -1,8 +1,8 @@
 import type { JsonText } from '#core/base/json-text.ts';
-import { keptResult } from '#core/celery/large-value.ts';
-import { resolvedText } from '#core/celery/list-parts.ts';
+import { toRunStateText } from '#core/celery/large-value.ts';
+import { resolveReferences } from '#core/celery/list-parts.ts';
 import type { StoredResult } from '#core/celery/result-meta.ts';
-import { textOfStored } from '#worker/tasks/tensors.ts';
+import { storedValueAsJson } from '#worker/tasks/tensors.ts';
 import { Unusable } from '../exit-code.ts';
 import type { LocalEngine } from './local-engine.ts';
 
@@ -10,20 +10,20 @@ import type { LocalEngine } from './local-engine.ts';
  * Returns the complete result of a local run as JSON. The stored result has only references to large values and long
  * lists, which this replaces with their contents.
  */
-export async function wholeResult(
+export async function resolveRunResult(
   { resultText, isReference }: StoredResult,
   uid: string,
   { values, joins }: Pick<LocalEngine, 'values' | 'joins'>,
 ): Promise<JsonText> {
   // A task's result is flagged as a reference by `isReference`. In the lists that the engine builds, references are
   // already marked.
-  const kept = isReference ? keptResult(resultText, true) : resultText;
+  const kept = isReference ? toRunStateText(resultText, true) : resultText;
   try {
-    return await resolvedText(kept, {
+    return await resolveReferences(kept, {
       kept: async (fields) => (await joins.kept(uid, fields)).map((text) => text ?? ('null' as JsonText)),
       stored: async ({ url }) => {
         const [run = '', digest = ''] = url.split('/').slice(-2);
-        return textOfStored((await values.get({ run, digest })) ?? Buffer.from('null'));
+        return storedValueAsJson((await values.get({ run, digest })) ?? Buffer.from('null'));
       },
     });
   } catch (error) {

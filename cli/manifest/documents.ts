@@ -23,7 +23,7 @@ const separator = /(?:^|\n)---([^\n]*)/g;
 /**
  * Reads JSON objects for as long as possible, and splits the rest into YAML documents at lines that start with `---`.
  */
-export function documentsIn(text: string): Documents {
+export function splitDocuments(text: string): Documents {
   const { objects: json, end } = text.trimStart().startsWith('{') ? readJsonObjects(text) : { objects: [], end: 0 };
   if (json.length === 0) return { json, ...yamlIn(text, 0) };
   const rest = text.slice(end).trimStart();
@@ -38,15 +38,15 @@ function yamlIn(text: string, from: number): Omit<Documents, 'json'> {
   const yaml: Document[] = [];
   const problems: OffsetMessage[] = [];
   let start = from;
-  for (const { 0: found, 1: behind = '', index } of text.slice(from).matchAll(separator)) {
+  for (const { 0: found, 1: trailing = '', index } of text.slice(from).matchAll(separator)) {
     const dashes = from + index + found.indexOf('---');
     const end = from + index + found.length;
     yaml.push({ text: text.slice(start, dashes), base: start });
     start = end + 1;
-    if (/^\s*(#|$)/.test(behind)) continue;
+    if (/^\s*(#|$)/.test(trailing)) continue;
     const message =
       'cannot stand behind ---, where kubectl takes a comment and nothing else; put it into the next line';
-    problems.push({ offset: end - behind.trimStart().length, message });
+    problems.push({ offset: end - trailing.trimStart().length, message });
   }
   yaml.push({ text: text.slice(start), base: start });
   return { yaml, problems };

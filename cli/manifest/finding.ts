@@ -4,7 +4,7 @@ import { plainLine } from '#core/base/plain-text.ts';
 import type { Position } from './position.ts';
 import { positionIn } from './position.ts';
 import type { Manifest, SourceFile } from './manifest.ts';
-import { findNode, stepsOf, type YamlNode } from './yaml-node.ts';
+import { findNode, parseFieldPath, type YamlNode } from './yaml-node.ts';
 
 export type Severity = 'error' | 'warning';
 
@@ -17,10 +17,10 @@ export interface Finding extends Position {
   readonly message: string;
 }
 
-const shownCharacters = 60;
+const maxValueLength = 60;
 
 /** Formats a finding on one line: `train.yaml:12:7: error: spec.chain[2].args: must be a list; it is 5`. */
-export function findingText({ file, line, column, severity, path, message }: Finding): string {
+export function formatFinding({ file, line, column, severity, path, message }: Finding): string {
   return plainLine(`${file}:${line}:${column}: ${severity}: ${path === undefined ? '' : `${path}: `}${message}`);
 }
 
@@ -38,17 +38,17 @@ export function findingOf(
   path: string,
   { severity, message }: Pick<Finding, 'severity' | 'message'>,
 ): Finding {
-  const found = findNode(root, stepsOf(path));
+  const found = findNode(root, parseFieldPath(path));
   const value = found.isWhole && !message.startsWith('unknown field') ? shownValue(found.node) : undefined;
-  const isSaid = value === undefined || message.includes(`is ${value}`);
-  const text = isSaid ? message : `${message}; it is ${value}`;
+  const omitsValue = value === undefined || message.includes(`is ${value}`);
+  const text = omitsValue ? message : `${message}; it is ${value}`;
   return { severity, file: file.name, ...positionIn(file, found.start), path, message: text };
 }
 
 function shownValue(node: YamlNode): string | undefined {
   if (node.kind !== 'Scalar') return undefined;
   const text = typeof node.value === 'string' ? JSON.stringify(node.text) : node.text === '' ? 'null' : node.text;
-  return text.length > shownCharacters ? `${text.slice(0, shownCharacters)}…` : text;
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text;
 }
 
 export function hasErrors(findings: readonly Finding[]): boolean {
@@ -59,17 +59,17 @@ export function hasErrors(findings: readonly Finding[]): boolean {
  * Returns the errors, and the warnings at the same positions. For example, the warning that YAML reads a key as `true`
  * explains the error about an unknown field.
  */
-export function errorsExplained(findings: readonly Finding[]): readonly Finding[] {
+export function errorsWithRelatedWarnings(findings: readonly Finding[]): readonly Finding[] {
   const positionKey = ({ file, line, column }: Finding): string => `${file}:${line}:${column}`;
-  const wrong = new Set(findings.filter(({ severity }) => severity === 'error').map(positionKey));
-  return findings.filter((finding) => wrong.has(positionKey(finding)));
+  const errorPositions = new Set(findings.filter(({ severity }) => severity === 'error').map(positionKey));
+  return findings.filter((finding) => errorPositions.has(positionKey(finding)));
 }
 
 /** Sorts findings by file, in the order given, and then by position. Removes duplicates. */
-export function inOrder(findings: readonly Finding[]): readonly Finding[] {
+export function sortFindings(findings: readonly Finding[]): readonly Finding[] {
   const files = [...new Set(findings.map(({ file }) => file))];
   const sorted = findings.toSorted(
     (a, b) => files.indexOf(a.file) - files.indexOf(b.file) || a.line - b.line || a.column - b.column,
   );
-  return [...new Map(sorted.map((finding) => [findingText(finding), finding])).values()];
+  return [...new Map(sorted.map((finding) => [formatFinding(finding), finding])).values()];
 }

@@ -1,6 +1,6 @@
 // A JSON parser for manifests that records the offset of every value, so that errors can point to a line and column. It
 // produces the same nodes as the YAML parser.
-import { deepest } from './yaml/parser.ts';
+import { maxNestingDepth } from './yaml/parser.ts';
 import type { OffsetMessage, ParsedYaml } from './parse-yaml.ts';
 import { readPlain } from './scalar.ts';
 import type { MappingEntry, YamlNode } from './yaml-node.ts';
@@ -24,10 +24,10 @@ export function readJsonObjects(text: string): JsonObjects {
   }
 }
 
-const blanks = /[ \t\n\r]*/y;
-const stringText = /"(?:[^"\\\0-\x1F]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y;
-const numberText = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?/y;
-const wordText = /true|false|null/y;
+const whitespace = /[ \t\n\r]*/y;
+const stringPattern = /"(?:[^"\\\0-\x1F]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y;
+const numberPattern = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?/y;
+const keywordPattern = /true|false|null/y;
 
 /** Thrown when the text is not JSON. It may still be valid YAML. */
 const noJson = new Error('no JSON');
@@ -62,7 +62,7 @@ class JsonReader {
 
   /** Skips whitespace, and returns the next character without consuming it. */
   #next(): string {
-    this.#take(blanks);
+    this.#take(whitespace);
     return this.#text.charAt(this.at);
   }
 
@@ -72,19 +72,19 @@ class JsonReader {
     if (next === '{') return this.#mapping(start);
     if (next === '[') {
       const items: YamlNode[] = [];
-      this.#within(']', () => items.push(this.#node()));
+      this.#parseItems(']', () => items.push(this.#node()));
       return { kind: 'Sequence', start, size: 1 + items.length, items };
     }
     if (next === '"') {
       const text = this.#string();
       return { kind: 'Scalar', start, size: 1, text, value: text };
     }
-    return this.#word(start);
+    return this.#literal(start);
   }
 
   #mapping(start: number): YamlNode {
     const entries = new Map<string, MappingEntry>();
-    this.#within('}', () => {
+    this.#parseItems('}', () => {
       this.#next();
       const keyStart = this.at;
       const key = this.#string();
@@ -98,10 +98,10 @@ class JsonReader {
   }
 
   /** Parses the comma-separated items between a pair of brackets. */
-  #within(close: string, takeItem: () => void): void {
+  #parseItems(close: string, takeItem: () => void): void {
     this.at += 1;
     this.#depth += 1;
-    if (this.#depth > deepest) throw noJson;
+    if (this.#depth > maxNestingDepth) throw noJson;
     for (let isFirst = true; this.#next() !== close || !isFirst; isFirst = false) {
       takeItem();
       const next = this.#next();
@@ -114,13 +114,13 @@ class JsonReader {
   }
 
   #string(): string {
-    const found = this.#take(stringText);
+    const found = this.#take(stringPattern);
     if (found === undefined) throw noJson;
     return (JSON.parse(found) as string).toWellFormed();
   }
 
-  #word(start: number): YamlNode {
-    const text = this.#take(numberText) ?? this.#take(wordText);
+  #literal(start: number): YamlNode {
+    const text = this.#take(numberPattern) ?? this.#take(keywordPattern);
     const read = text === undefined ? undefined : readPlain(text);
     if (text === undefined || read?.ok !== true || typeof read.value.value === 'string') throw noJson;
     const { value, change } = read.value;

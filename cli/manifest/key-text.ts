@@ -9,7 +9,7 @@ const shortFraction = /^-?(?=[0-9.]{1,7}$)[0-9]+(\.[0-9]+)?$/;
 const maxIntegerLength = 18;
 
 /** Returns the field name for a key, such as `true`, `5` or `1.5`, or an error that says why the key is not allowed. */
-export function keyText(key: YamlNode): Result<string, string> {
+export function fieldNameOfKey(key: YamlNode): Result<string, string> {
   if (key.kind === 'Mapping')
     return fail('{{ begins an object within an object: fill in the template, or put text that begins so in quotes');
   if (key.kind !== 'Scalar' || key.value === null)

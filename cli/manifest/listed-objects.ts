@@ -4,7 +4,7 @@ import { resourceKinds } from '#core/resources/api-group.ts';
 import type { MappingEntry, MappingNode, YamlNode } from './yaml-node.ts';
 
 /** An object and its range of offsets in the file. */
-interface Placed {
+interface ObjectSpan {
   readonly node: YamlNode;
   readonly from: number;
   readonly to: number;
@@ -14,33 +14,33 @@ interface Placed {
  * Returns the objects in a document. kubectl treats any object with `items` as a list, such as the `List` of `kubectl
  * get` or the API server's `WorkflowList`.
  */
-export function objectsIn(root: MappingNode, refuse: (offset: number, message: string) => void): readonly Placed[] {
+export function objectsIn(root: MappingNode, reportError: (offset: number, message: string) => void): readonly ObjectSpan[] {
   const items = root.entries.get('items')?.node;
   if (items === undefined) return [{ node: root, from: 0, to: Infinity }];
   if (items.kind !== 'Sequence') {
     if (items.kind !== 'Scalar' || items.value !== null)
-      refuse(items.start, 'items is no list; kubectl takes whatever has items for a list of objects');
+      reportError(items.start, 'items is no list; kubectl takes whatever has items for a list of objects');
     return [];
   }
   return items.items.flatMap((item, index) => {
-    const node = typedBy(root, item);
-    const misfit = node.kind === 'Mapping' ? misfitIn(root, node) : undefined;
-    if (misfit === undefined) return [{ node, from: item.start, to: items.items[index + 1]?.start ?? Infinity }];
-    refuse(item.start, misfit);
+    const node = withImpliedKind(root, item);
+    const error = node.kind === 'Mapping' ? listItemError(root, node) : undefined;
+    if (error === undefined) return [{ node, from: item.start, to: items.items[index + 1]?.start ?? Infinity }];
+    reportError(item.start, error);
     return [];
   });
 }
 
-function misfitIn(list: MappingNode, item: MappingNode): string | undefined {
+function listItemError(list: MappingNode, item: MappingNode): string | undefined {
   if (item.entries.get('items')?.node.kind === 'Sequence')
     return 'is a list within a list, which kubectl refuses; move its items into the outer one';
-  const wanted = resourceKinds.find((kind) => `${kind}List` === textOf(list, 'kind'));
-  if (wanted === undefined || wanted === textOf(item, 'kind')) return undefined;
-  return `is no ${wanted}, and kubectl checks each item of a ${wanted}List as one; give the list apiVersion: v1 and kind: List`;
+  const expectedKind = resourceKinds.find((kind) => `${kind}List` === textOf(list, 'kind'));
+  if (expectedKind === undefined || expectedKind === textOf(item, 'kind')) return undefined;
+  return `is no ${expectedKind}, and kubectl checks each item of a ${expectedKind}List as one; give the list apiVersion: v1 and kind: List`;
 }
 
 /** An item that has neither `kind` nor `apiVersion` inherits them from its list. */
-function typedBy(list: MappingNode, item: YamlNode): YamlNode {
+function withImpliedKind(list: MappingNode, item: YamlNode): YamlNode {
   if (item.kind !== 'Mapping' || textOf(item, 'kind') + textOf(item, 'apiVersion') !== '') return item;
   const implied = { kind: textOf(list, 'kind').replace(/List$/, ''), apiVersion: textOf(list, 'apiVersion') };
   if (implied.kind === '') return item;

@@ -2,7 +2,7 @@
 // their positions.
 import { findingAt, type Finding } from './finding.ts';
 import { manifestOf, type Manifest, type SourceFile } from './manifest.ts';
-import { documentsIn } from './documents.ts';
+import { splitDocuments } from './documents.ts';
 import { maxManifestBytes, tooLargeText } from './file-sizes.ts';
 import { objectsIn } from './listed-objects.ts';
 import { newAliasBudget, parseYaml, type ParsedYaml } from './parse-yaml.ts';
@@ -17,32 +17,32 @@ export interface ParsedFile {
 export function parseManifests(file: SourceFile): ParsedFile {
   const manifests: Manifest[] = [];
   const findings: Finding[] = [];
-  const refuse = (offset: number, message: string): void => {
+  const reportError = (offset: number, message: string): void => {
     findings.push(findingAt(file, offset, { severity: 'error', message }));
   };
   const add = ({ root, changes }: ParsedYaml): void => {
     if (root === undefined || (root.kind === 'Scalar' && root.value === null)) return;
-    if (root.kind !== 'Mapping') refuse(root.start, notAnObject(root.kind));
-    for (const { node, from, to } of root.kind === 'Mapping' ? objectsIn(root, refuse) : []) {
+    if (root.kind !== 'Mapping') reportError(root.start, notAnObject(root.kind));
+    for (const { node, from, to } of root.kind === 'Mapping' ? objectsIn(root, reportError) : []) {
       const within = changes.filter(({ offset }) => offset >= from && offset < to);
       manifests.push(manifestOf(file, node, within));
     }
   };
   if (file.text.length > maxManifestBytes) {
-    refuse(0, tooLargeText(maxManifestBytes));
+    reportError(0, tooLargeText(maxManifestBytes));
     return { manifests, findings };
   }
   const budget = newAliasBudget();
-  const { json, yaml, problems } = documentsIn(file.text);
+  const { json, yaml, problems } = splitDocuments(file.text);
   for (const object of json) add(object);
-  for (const { offset, message } of problems) refuse(offset, message);
+  for (const { offset, message } of problems) reportError(offset, message);
   for (const { text, base } of yaml) {
     const parsed = parseYaml(text, base, budget);
     if (parsed.ok) add(parsed.value);
-    else refuse(parsed.error.offset, parsed.error.message);
+    else reportError(parsed.error.offset, parsed.error.message);
   }
   if (manifests.length === 0 && findings.length === 0)
-    refuse(0, 'holds no object; a Workflow begins with apiVersion: arpeggio.dev/v1alpha1 and kind: Workflow');
+    reportError(0, 'holds no object; a Workflow begins with apiVersion: arpeggio.dev/v1alpha1 and kind: Workflow');
   return { manifests, findings };
 }
 

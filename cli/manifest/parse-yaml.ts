@@ -2,8 +2,8 @@
 // keys and scalar types, and limits the expansion of aliases.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { canonicalJson } from '#core/base/json-text.ts';
-import { keyText } from './key-text.ts';
-import { oddCharacter, readPlain, readTagged, type Scalar } from './scalar.ts';
+import { fieldNameOfKey } from './key-text.ts';
+import { oddCharacterWarning, readPlain, readTagged, type Scalar } from './scalar.ts';
 import { parseDocument } from './yaml/parser.ts';
 import { Refused } from './yaml/refused.ts';
 import type { SyntaxAlias, SyntaxMapping, SyntaxNode, SyntaxScalar } from './yaml/syntax-node.ts';
@@ -43,15 +43,15 @@ export function newAliasBudget(): AliasBudget {
 export function parseYaml(text: string, base: number, budget = newAliasBudget()): Result<ParsedYaml, OffsetMessage> {
   const control = controlCharacter.exec(text);
   if (control !== null) return fail({ offset: base + control.index, message: controlMessage(control[0]) });
-  let complaint = 'is not YAML: ';
+  let errorPrefix = 'is not YAML: ';
   try {
     const syntax = parseDocument(text);
-    complaint = '';
+    errorPrefix = '';
     const composer = new Composer(base, budget);
     return ok({ root: syntax === undefined ? undefined : composer.node(syntax), changes: composer.changes });
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
-    return fail({ offset: base + error.offset, message: complaint + error.message });
+    return fail({ offset: base + error.offset, message: errorPrefix + error.message });
   }
 }
 
@@ -72,7 +72,7 @@ class Composer {
   readonly #base: number;
   readonly #budget: AliasBudget;
   /** The value of each anchored node. It is undefined while that node is being built. */
-  readonly #named = new Map<SyntaxNode, YamlNode | undefined>();
+  readonly #anchored = new Map<SyntaxNode, YamlNode | undefined>();
 
   constructor(base: number, budget: AliasBudget) {
     this.#base = base;
@@ -81,9 +81,9 @@ class Composer {
 
   node(syntax: SyntaxNode): YamlNode {
     if (syntax.anchor === undefined) return this.#make(syntax);
-    this.#named.set(syntax, undefined);
+    this.#anchored.set(syntax, undefined);
     const node = this.#make(syntax);
-    this.#named.set(syntax, node);
+    this.#anchored.set(syntax, node);
     return node;
   }
 
@@ -104,7 +104,7 @@ class Composer {
   }
 
   #aliased({ name, start, target }: SyntaxAlias): YamlNode {
-    const node = this.#named.get(target);
+    const node = this.#anchored.get(target);
     if (node === undefined) throw new Refused(start, `*${name} stands within &${name}, which would never end`);
     this.#budget.left -= node.size;
     if (this.#budget.left < 0)
@@ -119,7 +119,7 @@ class Composer {
     if (!read.ok) throw new Refused(syntax.start, read.error);
     const { value, change } = read.value;
     if (change !== undefined) this.changes.push({ offset: start, message: change });
-    const odd = oddCharacter(text);
+    const odd = oddCharacterWarning(text);
     if (odd !== undefined) this.changes.push({ offset: start, message: odd });
     return { kind: 'Scalar', start, size: 1 + textSize(text), text, value };
   }
@@ -147,7 +147,7 @@ class Composer {
   }
 
   #nameOf(key: SyntaxNode): string {
-    const name = keyText(this.node(key));
+    const name = fieldNameOfKey(this.node(key));
     if (!name.ok) throw new Refused(key.start, name.error);
     return name.value;
   }
@@ -163,10 +163,10 @@ class Composer {
 
   #merge(merged: Entries, entries: Map<string, MappingEntry>, written: ReadonlySet<string>): void {
     for (const [name, entry] of merged) {
-      const own = written.has(name) ? entries.get(name) : undefined;
-      if (own !== undefined && canonicalJson(valueOf(own.node)) !== canonicalJson(valueOf(entry.node)))
+      const explicit = written.has(name) ? entries.get(name) : undefined;
+      if (explicit !== undefined && canonicalJson(valueOf(explicit.node)) !== canonicalJson(valueOf(entry.node)))
         this.changes.push({
-          offset: own.keyStart,
+          offset: explicit.keyStart,
           message: `kubectl replaces this ${name} by that of <<, which stands below; put << first to keep it`,
         });
       entries.set(name, entry);

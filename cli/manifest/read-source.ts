@@ -10,7 +10,7 @@ export async function readSource(path: string, maxBytes = maxManifestBytes): Pro
   const name = path === '-' ? 'stdin' : path;
   const bytes = await readBytes(path, maxBytes);
   if (bytes === undefined) throw new Unusable(`${name} ${tooLargeText(maxBytes)}`);
-  return { name, text: textOf(bytes) };
+  return { name, text: decodeText(bytes) };
 }
 
 /** Returns undefined as soon as the limit is exceeded. A pipe has no known size, and may never end. */
@@ -34,7 +34,7 @@ async function readBytes(path: string, maxBytes: number): Promise<Buffer | undef
 }
 
 /** Decodes UTF-8, or UTF-16 if there is a byte-order mark, as kubectl does. */
-export function textOf(bytes: Uint8Array): string {
+export function decodeText(bytes: Uint8Array): string {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return new TextDecoder('utf-16le').decode(bytes);
   if (first === 0xfe && second === 0xff) return new TextDecoder('utf-16be').decode(bytes);

@@ -11,7 +11,7 @@ export interface Scalar {
 }
 
 const nulls: ReadonlySet<string> = new Set(['', '~', 'null', 'Null', 'NULL']);
-const words: ReadonlyMap<string, boolean> = new Map(
+const booleanLiterals: ReadonlyMap<string, boolean> = new Map(
   [
     { value: true, texts: ['true', 'True', 'TRUE', 'y', 'Y', 'yes', 'Yes', 'YES', 'on', 'On', 'ON'] },
     { value: false, texts: ['false', 'False', 'FALSE', 'n', 'N', 'no', 'No', 'NO', 'off', 'Off', 'OFF'] },
@@ -31,14 +31,14 @@ const int64Min = -(2n ** 63n);
  */
 export function readPlain(text: string): Result<Scalar, string> {
   if (nulls.has(text)) return ok({ value: null });
-  const word = words.get(text);
-  if (word !== undefined) return ok(readWord(text, word));
+  const word = booleanLiterals.get(text);
+  if (word !== undefined) return ok(readBoolean(text, word));
   if (infinite.test(text)) return fail(`${text} is no number of JSON; quote it to pass the text`);
   if (!/^[-+.0-9]/.test(text)) return ok({ value: text });
   return ok(readNumber(text) ?? { value: text });
 }
 
-function readWord(text: string, value: boolean): Scalar {
+function readBoolean(text: string, value: boolean): Scalar {
   if (/^(true|false)$/i.test(text)) return { value };
   return { value, change: `kubectl reads ${text} as ${value}; quote it to pass the text` };
 }
@@ -49,7 +49,7 @@ function readNumber(text: string): Scalar | undefined {
   const whole = integer.exec(plain);
   if (whole !== null) return readInteger(text, whole[1] === '-' ? -1n : 1n, whole[2] ?? '0');
   if (!float.test(plain) || !Number.isFinite(Number(plain))) return undefined;
-  return shown(text, normalised(Number(plain)));
+  return withChangeWarning(text, normalised(Number(plain)));
 }
 
 function readInteger(text: string, sign: bigint, digits: string): Scalar {
@@ -60,7 +60,7 @@ function readInteger(text: string, sign: bigint, digits: string): Scalar {
     const change = `the API server keeps integers of 64 bits and would serve ${text} as ${textOf(served)}; pass it as text, in quotes`;
     return { value: served, change };
   }
-  return shown(text, parseJson(String(value)));
+  return withChangeWarning(text, parseJson(String(value)));
 }
 
 /** The API server keeps the value of a double, but not its notation. */
@@ -68,7 +68,7 @@ function normalised(value: number): unknown {
   return Object.is(value, -0) ? 0 : parseJson(String(value));
 }
 
-function shown(text: string, value: unknown): Scalar {
+function withChangeWarning(text: string, value: unknown): Scalar {
   const served = textOf(value);
   if (served === text) return { value };
   return {
@@ -100,12 +100,12 @@ export function readTagged(tag: string, text: string): Result<Scalar, string> {
         : fail(`${text} cannot be read as ${tag}`);
     }
     default:
-      return ok(tag.startsWith('!!') ? { value: text } : { value: text, change: ownTagChange(tag) });
+      return ok(tag.startsWith('!!') ? { value: text } : { value: text, change: customTagWarning(tag) });
   }
 }
 
 /** The warning for a custom tag. Users most often write one by accident, as in `when: !result.ok`. */
-function ownTagChange(tag: string): string {
+function customTagWarning(tag: string): string {
   return `YAML takes ${tag} for a tag, and kubectl leaves it out; put the whole text in quotes`;
 }
 
@@ -120,7 +120,7 @@ function isOfTag(tag: string, text: string, value: unknown): boolean {
  * Returns a warning if the text has a character that is surely unintended: a replacement character or a byte-order
  * mark.
  */
-export function oddCharacter(text: string): string | undefined {
+export function oddCharacterWarning(text: string): string | undefined {
   if (text.includes('\uFFFD'))
     return 'holds � in place of what is no UTF-8, and kubectl would pass �; save the file as UTF-8';
   if (text.includes('\uFEFF')) return 'holds a byte-order mark (U+FEFF), which nobody sees; type the text anew';

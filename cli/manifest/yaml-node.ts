@@ -52,7 +52,7 @@ export function valueOf(node: YamlNode): unknown {
 const segment = /^(?:\.?([\w$-]+)|\."((?:[^"\\]|\\.)*)"|\[(\d+)\])/;
 
 /** Splits a field path, such as `spec.chain[2]."odd key".args`, into its segments. */
-export function stepsOf(path: string): readonly (string | number)[] {
+export function parseFieldPath(path: string): readonly (string | number)[] {
   const steps: (string | number)[] = [];
   let rest = path;
   for (let found = segment.exec(rest); found !== null && rest !== ''; found = segment.exec(rest)) {
@@ -64,15 +64,15 @@ export function stepsOf(path: string): readonly (string | number)[] {
 }
 
 /** The node at a path, and the offset of its key or item. If the path does not exist, its nearest existing ancestor. */
-export interface Found {
+export interface FoundNode {
   readonly start: number;
   readonly node: YamlNode;
   /** Whether the complete path exists. */
   readonly isWhole: boolean;
 }
 
-export function findNode(root: YamlNode, steps: readonly (string | number)[]): Found {
-  let found: Found = { start: root.start, node: root, isWhole: true };
+export function findNode(root: YamlNode, steps: readonly (string | number)[]): FoundNode {
+  let found: FoundNode = { start: root.start, node: root, isWhole: true };
   for (const step of steps) {
     const next = childOf(found.node, step);
     if (next === undefined) return { ...found, isWhole: false };
@@ -81,7 +81,7 @@ export function findNode(root: YamlNode, steps: readonly (string | number)[]): F
   return found;
 }
 
-function childOf(node: YamlNode, step: string | number): Found | undefined {
+function childOf(node: YamlNode, step: string | number): FoundNode | undefined {
   if (node.kind === 'Sequence') {
     const item = typeof step === 'number' ? node.items[step] : undefined;
     return item === undefined ? undefined : { start: item.start, node: item, isWhole: true };

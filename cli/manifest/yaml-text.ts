@@ -9,7 +9,7 @@ const maxLineWidth = 110;
 const plain = /^[A-Za-z0-9_./*][A-Za-z0-9_./*@+-]*$/;
 
 /** Formats a value as YAML that kubectl reads back unchanged, in the style of the examples. */
-export function yamlText(value: object): string {
+export function formatYaml(value: object): string {
   return `${blockOf(value, 0)}\n`;
 }
 
@@ -28,27 +28,27 @@ function entryOf(item: unknown, indent: number): string {
   // The outer levels always use block style: `metadata`, `spec`, and the steps of a canvas.
   const isOuter = indent === 0 || holdsObjects(item);
   const line = isOuter ? undefined : oneLine(item, indent);
-  if (line !== undefined || !isFilled(item)) return ` ${line ?? flowOf(item)}`;
+  if (line !== undefined || !isNonEmptyCollection(item)) return ` ${line ?? flowOf(item)}`;
   const inner = indent + 2;
   return `\n${' '.repeat(inner)}${blockOf(item, inner)}`;
 }
 
 function nested(item: unknown, indent: number): string {
-  return oneLine(item, indent) ?? (isFilled(item) ? blockOf(item, indent) : flowOf(item));
+  return oneLine(item, indent) ?? (isNonEmptyCollection(item) ? blockOf(item, indent) : flowOf(item));
 }
 
 /** Returns the flow style of a value, or undefined if that is too long or the value has nested steps. */
 function oneLine(value: unknown, indent: number): string | undefined {
-  if (isFilled(value) && Object.values(value).some(holdsObjects)) return undefined;
+  if (isNonEmptyCollection(value) && Object.values(value).some(holdsObjects)) return undefined;
   const line = flowOf(value);
   return line.length + indent <= maxLineWidth ? line : undefined;
 }
 
 function holdsObjects(value: unknown): boolean {
-  return Array.isArray(value) && value.some((item) => isFilled(item) && !Array.isArray(item));
+  return Array.isArray(value) && value.some((item) => isNonEmptyCollection(item) && !Array.isArray(item));
 }
 
-function isFilled(value: unknown): value is object {
+function isNonEmptyCollection(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !isRawNumber(value) && Object.keys(value).length > 0;
 }
 

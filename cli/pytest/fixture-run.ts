@@ -7,25 +7,25 @@ import { decodeTaskId } from '#core/base/task-id.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
-import { namesText, nearestTask } from '../check/check-tasks.ts';
+import { formatTaskNames, nearestTask } from '../check/check-tasks.ts';
 import { routedQueueOf } from '../check/routed-queue.ts';
 import type { LocalCache } from '../local/local-cache.ts';
 import { openLocalEngine, type LocalEngine } from '../local/local-engine.ts';
 import { LocalQueues } from '../local/local-queues.ts';
 import { LocalRun } from '../local/local-run.ts';
-import type { Answers } from '../local/python/link-server.ts';
-import { storeAnswers } from '../local/python/store-answers.ts';
+import type { RequestHandlers } from '../local/python/link-server.ts';
+import { createStoreHandlers } from '../local/python/store-answers.ts';
 import { queueNamesIn } from '../local/queue-names.ts';
 import { fieldsOf } from '../manifest/manifest.ts';
 import { EngineRun } from '../testing/engine-run.ts';
-import { testSweepIntervalMs, silent, usualConcurrency, usualStart } from '../testing/test-defaults.ts';
+import { testSweepIntervalMs, silentLog, defaultTestConcurrency, defaultStartTime } from '../testing/test-defaults.ts';
 import { msOf } from '../testing/test-scope.ts';
 import { readWorkflow, type TestedWorkflow } from '../testing/tested-workflow.ts';
 import { VirtualClock } from '../testing/virtual-clock.ts';
 import { TestWorker } from './test-worker.ts';
 
 /** The arguments of `Workflows.start` in `python/arpeggio_cli/testing.py`. User values arrive as JSON text. */
-export interface RunOrder {
+export interface StartRunRequest {
   readonly workflow: { readonly path: string } | { readonly text: string } | { readonly json: string };
   readonly tasksOfApp: readonly string[];
   readonly standIns: readonly string[];
@@ -37,11 +37,11 @@ export interface RunOrder {
   readonly concurrency?: number;
 }
 
-export type Move =
+export type RunAction =
   | { readonly does: 'settle' | 'finish' | 'cancel' | 'suspend' | 'resume' | 'retryFailed' | 'retryItems' }
   | { readonly does: 'advance'; readonly by: string | number };
 
-interface Parts {
+interface FixtureRunParts {
   readonly local: LocalEngine;
   readonly queues: LocalQueues;
   readonly clock: VirtualClock;
@@ -51,18 +51,18 @@ interface Parts {
 
 /** A run under a virtual clock, whose tasks pytest executes. */
 export class FixtureRun {
-  readonly answers: Answers;
-  readonly #parts: Parts;
+  readonly answers: RequestHandlers;
+  readonly #parts: FixtureRunParts;
   readonly #tested: EngineRun;
   readonly #warnings: string[] = [];
   #error: string | undefined;
 
-  private constructor(parts: Parts) {
+  private constructor(parts: FixtureRunParts) {
     const { run, clock, worker } = parts;
     this.#parts = parts;
     this.#tested = new EngineRun({ run, clock, runner: worker });
     this.answers = {
-      ...storeAnswers({ ...parts, hasOwnTime: () => true }),
+      ...createStoreHandlers({ ...parts, differsFromSystemClock: () => true }),
       ...worker.answers,
       place: () => this.#describeCurrentCall(),
       log: ({ text }: { readonly text: string }) => this.#warnings.push(text),
@@ -70,14 +70,14 @@ export class FixtureRun {
   }
 
   /** Starts a run. `nth` is its index within the test, so that runs get distinct but reproducible task ids. */
-  static async begin(order: RunOrder, { nth, cache }: { nth: number; cache: LocalCache }): Promise<FixtureRun> {
-    const { concurrency = usualConcurrency, startAtMs = Date.parse(usualStart) } = order;
+  static async begin(request: StartRunRequest, { nth, cache }: { nth: number; cache: LocalCache }): Promise<FixtureRun> {
+    const { concurrency = defaultTestConcurrency, startAtMs = Date.parse(defaultStartTime) } = request;
     const clock = new VirtualClock(startAtMs);
-    const { workflow, queues: declared } = workflowOf(order, startAtMs);
+    const { workflow, queues: declared } = workflowOf(request, startAtMs);
     const { spec } = workflow;
-    const durationsMs = new Map(Object.entries(order.durations).map(([task, time]) => [task, msOf(time)]));
+    const durationsMs = new Map(Object.entries(request.durations).map(([task, time]) => [task, msOf(time)]));
     const queues = new LocalQueues(declared.map(routedQueueOf), queueNamesIn(spec), spec.defaultQueue, () => true);
-    const engine = { clock, cache, log: silent, slots: concurrency, sweepIntervalMs: testSweepIntervalMs };
+    const engine = { clock, cache, log: silentLog, slots: concurrency, sweepIntervalMs: testSweepIntervalMs };
     const local = await openLocalEngine({ ...engine, isForPython: () => true });
     const worker = new TestWorker({ local, queues, clock, concurrency, durationsMs });
     const uid = `a5e7a5e7-${nth.toString(16).padStart(4, '0')}-4000-8000-000000000000`;
@@ -86,11 +86,11 @@ export class FixtureRun {
   }
 
   /** Starts the action and returns immediately. pytest then polls for jobs until it gets none. */
-  move(move: Move): void {
-    const moving = async (): Promise<void> =>
-      move.does === 'advance' ? this.#tested.clock.advance(move.by) : this.#tested[move.does]();
+  applyAction(action: RunAction): void {
+    const perform = async (): Promise<void> =>
+      action.does === 'advance' ? this.#tested.clock.advance(action.by) : this.#tested[action.does]();
     this.#error = undefined;
-    void moving()
+    void perform()
       .catch((error: unknown) => (this.#error = errorText(error)))
       .then(() => this.#parts.worker.dismiss());
   }
@@ -121,20 +121,20 @@ export class FixtureRun {
   }
 }
 
-function workflowOf(order: RunOrder, nowMs: number): TestedWorkflow {
-  const { workflow: given, name, at, tasksOfApp, standIns } = order;
+function workflowOf(request: StartRunRequest, nowMs: number): TestedWorkflow {
+  const { workflow: given, name, at, tasksOfApp, standIns } = request;
   const source =
     'path' in given ? pathToFileURL(given.path) : 'text' in given ? given.text : fieldsOf(parseJson(given.json));
   const tested = readWorkflow(source, {
     name,
-    parameters: fieldsOf(parseJson(order.parameters)),
+    parameters: fieldsOf(parseJson(request.parameters)),
     firing: { at, nowMs, option: 'the option at' },
     known: new Set([...tasksOfApp, ...standIns]),
     missing: 'neither the app nor the option tasks has',
   });
-  const meant = new Set([...tasksOfApp, ...tasksIn(tested.workflow.spec)]);
-  for (const task of standIns) demandTask('tasks', task, meant);
-  for (const task of Object.keys(order.durations)) demandTask('durations', task, meant);
+  const validTasks = new Set([...tasksOfApp, ...tasksIn(tested.workflow.spec)]);
+  for (const task of standIns) assertKnownTask('tasks', task, validTasks);
+  for (const task of Object.keys(request.durations)) assertKnownTask('durations', task, validTasks);
   return tested;
 }
 
@@ -143,9 +143,9 @@ function tasksIn(spec: WorkflowSpec): readonly string[] {
 }
 
 /** Throws if an option names an unknown task. With a typo in the name of a stub, the real task would run. */
-function demandTask(option: string, task: string, known: ReadonlySet<string>): void {
+function assertKnownTask(option: string, task: string, known: ReadonlySet<string>): void {
   if (known.has(task)) return;
   const near = nearestTask(task, [...known]);
-  const wayOut = near === undefined ? `there are ${namesText(known)}` : `did you mean ${near}?`;
-  throw new Error(`the option ${option} names ${task}, which is no task of the app or the Workflow; ${wayOut}`);
+  const advice = near === undefined ? `there are ${formatTaskNames(known)}` : `did you mean ${near}?`;
+  throw new Error(`the option ${option} names ${task}, which is no task of the app or the Workflow; ${advice}`);
 }

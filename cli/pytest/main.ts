@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { openLink } from '../local/python/link-server.ts';
-import { fixtureAnswers } from './fixture-answers.ts';
+import { openLinkServer } from '../local/python/link-server.ts';
+import { createFixtureHandlers } from './fixture-answers.ts';
 
 /**
  * Entry point of the engine process that the pytest fixture starts (`python/arpeggio_cli/engine.py`). It serves the
@@ -9,7 +9,7 @@ import { fixtureAnswers } from './fixture-answers.ts';
  */
 
 const [, , socket = ''] = process.argv;
-await openLink(socket, fixtureAnswers());
+await openLinkServer(socket, createFixtureHandlers());
 // stdin closes when pytest exits, however it exits.
 process.stdin.resume().on('close', () => {
   rmSync(dirname(socket), { recursive: true, force: true });

@@ -1,8 +1,8 @@
 // The worker behind Arpeggio's pytest fixture. It passes task messages from the in-memory broker to the pytest process,
 // and simulates the durations of tasks on the virtual clock.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
-import type { Answers, Question } from '../local/python/link-server.ts';
-import type { BeginOrder, Fate, Job, JobBegin, JobProcesses } from '../local/python/python-job.ts';
+import type { RequestHandlers, PythonRequest } from '../local/python/link-server.ts';
+import type { BeginDecision, ExitCause, Job, JobBegin, JobProcesses } from '../local/python/python-job.ts';
 import { PythonWorker, type PythonWorkerOptions } from '../local/python/python-worker.ts';
 import { fieldsOf } from '../manifest/manifest.ts';
 
@@ -12,7 +12,7 @@ export interface TestWorkerOptions extends Pick<PythonWorkerOptions, 'local' | '
 }
 
 /** The task that pytest is running. */
-export interface Begun extends JobBegin {
+export interface StartedTask extends JobBegin {
   readonly queue: string;
   readonly atMs: number;
   /** The soft time limit expired before the simulated duration. */
@@ -20,13 +20,13 @@ export interface Begun extends JobBegin {
 }
 
 /** A job for pytest. If `fate` is set, pytest does not run the task, and only reports that outcome. */
-interface Handed {
+interface JobDelivery {
   readonly job: Job;
-  readonly fate?: Fate;
+  readonly fate?: ExitCause;
 }
 
 /** A job that is waiting for its simulated duration to pass. */
-interface Held {
+interface DelayedJob {
   readonly release: (isOverdue: boolean) => void;
   readonly stop: () => void;
 }
@@ -37,19 +37,19 @@ interface Held {
  * cancellation act.
  */
 export class TestWorker {
-  readonly answers: Answers;
+  readonly answers: RequestHandlers;
   readonly #options: TestWorkerOptions;
   readonly #worker: PythonWorker;
-  readonly #ready: Handed[] = [];
-  readonly #held = new Map<number, Held>();
+  readonly #ready: JobDelivery[] = [];
+  readonly #delayed = new Map<number, DelayedJob>();
   /** The jobs whose duration has passed, by job tag. */
-  readonly #released = new Map<string, Begun>();
+  readonly #released = new Map<string, StartedTask>();
   readonly #delivered = new Map<string, { readonly job: Job; readonly pid: number }>();
-  #begun: Begun | undefined;
+  #begun: StartedTask | undefined;
   #lastPid = 0;
   #hasIdleProcess = false;
-  #give: ((handed: Handed | null) => void) | undefined;
-  readonly #rested: (() => void)[] = [];
+  #resolveNext: ((delivery: JobDelivery | null) => void) | undefined;
+  readonly #idleWaiters: (() => void)[] = [];
 
   constructor(options: TestWorkerOptions) {
     this.#options = options;
@@ -62,66 +62,66 @@ export class TestWorker {
     this.#worker.start();
   }
 
-  get begun(): Begun | undefined {
+  get begun(): StartedTask | undefined {
     return this.#begun;
   }
 
   /** Whether pytest is waiting for a job and there is none. */
   get isIdle(): boolean {
-    return this.#give !== undefined;
+    return this.#resolveNext !== undefined;
   }
 
   async rest(): Promise<void> {
-    while (!this.isIdle) await new Promise<void>((resolve) => this.#rested.push(resolve));
+    while (!this.isIdle) await new Promise<void>((resolve) => this.#idleWaiters.push(resolve));
   }
 
   /** Returns control to the test once no job is left. */
   async dismiss(): Promise<void> {
     await this.rest();
-    this.#answer(null);
+    this.#reply(null);
   }
 
   close(): void {
     this.#worker.close();
   }
 
-  #next(): Handed | Promise<Handed | null> {
+  #next(): JobDelivery | Promise<JobDelivery | null> {
     const ready = this.#ready.shift();
     if (ready !== undefined) return ready;
-    const { promise, resolve } = Promise.withResolvers<Handed | null>();
-    this.#give = resolve;
+    const { promise, resolve } = Promise.withResolvers<JobDelivery | null>();
+    this.#resolveNext = resolve;
     if (!this.#hasIdleProcess) void this.#fetch();
-    for (const notify of this.#rested.splice(0)) notify();
+    for (const notify of this.#idleWaiters.splice(0)) notify();
     return promise;
   }
 
   async #fetch(): Promise<void> {
     const pid = (this.#lastPid += 1);
     this.#hasIdleProcess = true;
-    const job = (await this.#ask('next', { pid })) as Job | null;
+    const job = (await this.#callWorker('next', { pid })) as Job | null;
     this.#hasIdleProcess = false;
     if (job === null) return;
     this.#delivered.set(job.tag, { job, pid });
-    this.#hand({ job });
+    this.#deliver({ job });
   }
 
-  #hand(handed: Handed): void {
-    if (this.#give === undefined) this.#ready.push(handed);
-    else this.#answer(handed);
+  #deliver(delivery: JobDelivery): void {
+    if (this.#resolveNext === undefined) this.#ready.push(delivery);
+    else this.#reply(delivery);
   }
 
-  #answer(handed: Handed | null): void {
-    this.#give?.(handed);
-    this.#give = undefined;
+  #reply(delivery: JobDelivery | null): void {
+    this.#resolveNext?.(delivery);
+    this.#resolveNext = undefined;
   }
 
-  #begin(begin: JobBegin): BeginOrder {
+  #begin(begin: JobBegin): BeginDecision {
     const { clock, durationsMs } = this.#options;
     const given = this.#delivered.get(begin.tag);
     this.#delivered.delete(begin.tag);
     this.#begun = this.#released.get(begin.tag);
     if (this.#released.delete(begin.tag) || given === undefined) return { does: 'Run' };
-    const order = this.#ask('begin', begin) as BeginOrder;
+    const order = this.#callWorker('begin', begin) as BeginDecision;
     const begun = { ...begin, queue: given.job.queue, atMs: clock.nowMs(), isOverdue: false };
     this.#begun = begun;
     const durationMs = durationsMs.get(begin.task);
@@ -129,32 +129,32 @@ export class TestWorker {
     const release = (isOverdue: boolean): void => {
       this.#drop(given.pid);
       this.#released.set(begin.tag, { ...begun, isOverdue });
-      this.#hand({ job: withoutExpiry(given.job) });
+      this.#deliver({ job: withoutExpiry(given.job) });
     };
-    this.#held.set(given.pid, { release, stop: clock.after(durationMs, () => release(false)) });
+    this.#delayed.set(given.pid, { release, stop: clock.after(durationMs, () => release(false)) });
     return { does: 'Wait' };
   }
 
   /** Cancels the timer of a delayed job. Returns whether there was one. */
   #drop(pid: number): boolean {
-    this.#held.get(pid)?.stop();
-    return this.#held.delete(pid);
+    this.#delayed.get(pid)?.stop();
+    return this.#delayed.delete(pid);
   }
 
   #processes(): JobProcesses {
     return {
-      need: () => undefined,
-      greet: () => true,
-      warn: (pid) => this.#held.get(pid)?.release(true),
+      setDemand: () => undefined,
+      onJobRequest: () => true,
+      warn: (pid) => this.#delayed.get(pid)?.release(true),
       stop: (pid) => {
-        if (this.#drop(pid)) this.#worker.lose(pid, 'signal 9 (SIGKILL)');
+        if (this.#drop(pid)) this.#worker.onProcessExit(pid, 'signal 9 (SIGKILL)');
       },
-      announce: (job, fate) => this.#hand({ job: withoutExpiry(job), fate }),
+      reportDeadJob: (job, fate) => this.#deliver({ job: withoutExpiry(job), fate }),
     };
   }
 
-  #ask(name: string, question: Pick<Question, 'pid'> | JobBegin): unknown {
-    return this.#worker.answers[name]?.(question as never);
+  #callWorker(name: string, request: Pick<PythonRequest, 'pid'> | JobBegin): unknown {
+    return this.#worker.answers[name]?.(request as never);
   }
 }
 

@@ -1,11 +1,11 @@
 // Shows the progress of a run as plain lines, one for each state change. Used when the output is not an interactive
 // terminal.
 import { plainLine } from '#core/base/plain-text.ts';
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
-import { cacheWords } from '#core/cache/cache-words.ts';
+import { describeCacheUse } from '#core/cache/cache-words.ts';
 import { formatLogLine, type LogEntry } from './log-line.ts';
-import type { RunDisplay, RunSight } from './run-display.ts';
+import type { RunDisplay, RunSnapshot } from './run-display.ts';
 import { isEnded, markOf, type ShownState } from './shown-state.ts';
 import type { Terminal } from './terminal.ts';
 import { Throttle } from './throttle.ts';
@@ -13,13 +13,13 @@ import { Throttle } from './throttle.ts';
 export interface LineDisplayOptions {
   readonly terminal: Terminal;
   readonly graph: GraphElement;
-  readonly see: () => RunSight;
+  readonly see: () => RunSnapshot;
   readonly nowMs: () => number;
 }
 
 /** Transient states that are not printed, because the next state implies them. */
-const untold: ReadonlySet<string> = new Set(['Waiting', 'Queued', 'Held', 'Active']);
-const gatherMs = 20;
+const unprintedStates: ReadonlySet<string> = new Set(['Waiting', 'Queued', 'Held', 'Active']);
+const throttleMs = 20;
 
 /** Prints lines such as `   1.2s  Succeeded   add  spec.chain[0]  0.3s`. */
 export class LineDisplay implements RunDisplay {
@@ -28,7 +28,7 @@ export class LineDisplay implements RunDisplay {
   readonly #lastPrinted = new Map<string, string>();
   readonly #phases = new Map<string, { readonly phase: string; readonly sinceMs: number }>();
   readonly #begunAtMs: number;
-  readonly #throttle = new Throttle(gatherMs, () => this.#printChanges());
+  readonly #throttle = new Throttle(throttleMs, () => this.#printChanges());
 
   constructor(options: LineDisplayOptions) {
     this.#options = options;
@@ -37,7 +37,7 @@ export class LineDisplay implements RunDisplay {
   }
 
   show(): void {
-    this.#throttle.ask();
+    this.#throttle.schedule();
   }
 
   log(entry: LogEntry): void {
@@ -57,10 +57,10 @@ export class LineDisplay implements RunDisplay {
     const { states } = this.#options.see();
     for (const element of this.#elements) {
       const shown = states.get(element.path);
-      if (shown === undefined || untold.has(shown.state) || isUntriggeredHandler(element, shown)) continue;
-      const word = [shown.state, shown.attempt, shown.progress].join(' ');
-      if (this.#lastPrinted.get(element.path) === word) continue;
-      this.#lastPrinted.set(element.path, word);
+      if (shown === undefined || unprintedStates.has(shown.state) || isUntriggeredHandler(element, shown)) continue;
+      const stateKey = [shown.state, shown.attempt, shown.progress].join(' ');
+      if (this.#lastPrinted.get(element.path) === stateKey) continue;
+      this.#lastPrinted.set(element.path, stateKey);
       this.#options.terminal.err(`${this.#formatLine(element, shown)}\n`);
     }
   }
@@ -68,16 +68,16 @@ export class LineDisplay implements RunDisplay {
   #formatLine(element: GraphElement, shown: ShownState): string {
     const { terminal, nowMs } = this.#options;
     const now = nowMs();
-    const since = this.#enter(element, shown, now);
+    const since = this.#enterPhase(element, shown, now);
     const elapsed = `${((now - this.#begunAtMs) / 1_000).toFixed(2)}s`.padStart(8);
     const { colour } = markOf(shown.state);
     const parts = [
       `${elapsed}  ${terminal.style(colour, shown.state.padEnd(10))}`,
-      `${calledText(element)}  ${terminal.style('dim', element.path)}`,
+      `${formatLabel(element)}  ${terminal.style('dim', element.path)}`,
       ...(shown.attempt === undefined ? [] : [`attempt ${shown.attempt + 1}`]),
       ...(shown.progress === undefined ? [] : [shown.progress]),
-      ...[cacheWords(shown) ?? []].flat(),
-      ...(isEnded(shown.state) && since !== undefined ? [durationText(now - since)] : []),
+      ...[describeCacheUse(shown) ?? []].flat(),
+      ...(isEnded(shown.state) && since !== undefined ? [formatDuration(now - since)] : []),
       ...(shown.message === undefined ? [] : [shown.message]),
     ];
     return parts.join('  ');
@@ -87,7 +87,7 @@ export class LineDisplay implements RunDisplay {
    * Records the element's current phase, and returns when its previous one began. Neither progress nor a retry within a
    * map starts a new phase.
    */
-  #enter({ path, kind }: GraphElement, { state, attempt }: ShownState, nowMs: number): number | undefined {
+  #enterPhase({ path, kind }: GraphElement, { state, attempt }: ShownState, nowMs: number): number | undefined {
     const before = this.#phases.get(path);
     const phase = kind === 'map' ? kind : [state, attempt].join(' ');
     if (before?.phase !== phase) this.#phases.set(path, { phase, sinceMs: nowMs });
@@ -95,7 +95,7 @@ export class LineDisplay implements RunDisplay {
   }
 }
 
-function calledText({ name, label }: GraphElement): string {
+function formatLabel({ name, label }: GraphElement): string {
   return plainLine(name === undefined ? label : `${label} (${name})`);
 }
 

@@ -24,7 +24,7 @@ export class LiveArea {
     const { write, columns } = this.#options;
     const width = columns();
     const back = this.#drawnLines === 0 ? '' : `\x1b[${this.#drawnLines}A\x1b[0J`;
-    const drawn = lines.map((line) => cut(line, width));
+    const drawn = lines.map((line) => truncate(line, width));
     write(`${back}${above.map((line) => `${line}\n`).join('')}${drawn.join('\n')}\n`);
     this.#drawnLines = lines.length;
   }
@@ -39,7 +39,7 @@ export class LiveArea {
  * Truncates a line to the terminal's width, which drops its colours. A wrapped line would make the next redraw start
  * too low.
  */
-function cut(line: string, columns: number): string {
+function truncate(line: string, columns: number): string {
   const plain = stripVTControlCharacters(line);
   return plain.length <= columns ? line : `${plain.slice(0, columns - 1)}…`;
 }

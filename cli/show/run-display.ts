@@ -5,7 +5,7 @@ import type { LogEntry } from './log-line.ts';
 import type { ShownState } from './shown-state.ts';
 
 /** The current status of a run, and the state of each element by path. */
-export interface RunSight {
+export interface RunSnapshot {
   readonly status: WorkflowStatus;
   readonly states: ReadonlyMap<string, ShownState>;
 }

@@ -60,7 +60,7 @@ export function markOf(state: string): { readonly mark: string; readonly colour:
   return { mark, colour: colours[tone] };
 }
 
-const endings: ReadonlySet<string> = new Set([
+const finalStates: ReadonlySet<string> = new Set([
   'Succeeded',
   'Failed',
   'Lost',
@@ -71,5 +71,5 @@ const endings: ReadonlySet<string> = new Set([
 ]);
 
 export function isEnded(state: string): boolean {
-  return endings.has(state);
+  return finalStates.has(state);
 }

@@ -19,7 +19,7 @@ export class Throttle {
     this.#call = call;
   }
 
-  ask(): void {
+  schedule(): void {
     if (this.#hasEnded) return;
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;

@@ -1,10 +1,10 @@
 // Shows the progress of a run on an interactive terminal, as a tree of its elements that is redrawn in place.
-import { rowText, type GraphElement } from '#core/canvas/graph-element.ts';
-import { cacheWords } from '#core/cache/cache-words.ts';
+import { formatElementRow, type GraphElement } from '#core/canvas/graph-element.ts';
+import { describeCacheUse } from '#core/cache/cache-words.ts';
 import { fittingRows, type TreeRow } from '../graph/tree-rows.ts';
 import { LiveArea } from './live-area.ts';
 import { formatLogLine, type LogEntry } from './log-line.ts';
-import type { RunDisplay, RunSight } from './run-display.ts';
+import type { RunDisplay, RunSnapshot } from './run-display.ts';
 import { markOf, type ShownState } from './shown-state.ts';
 import type { Terminal } from './terminal.ts';
 import { Throttle } from './throttle.ts';
@@ -13,17 +13,17 @@ export interface TreeDisplayOptions {
   readonly terminal: Terminal;
   readonly title: string;
   readonly graph: GraphElement;
-  readonly see: () => RunSight;
+  readonly see: () => RunSnapshot;
   /** The minimum time between two redraws. Default: 80. */
   readonly pauseMs?: number;
 }
 
-const urgency: Readonly<Record<string, number>> = { Failed: 3, Lost: 3, Running: 2, Active: 2, Retrying: 2 };
+const priorityByState: Readonly<Record<string, number>> = { Failed: 3, Lost: 3, Running: 2, Active: 2, Retrying: 2 };
 
 /** Draws the tree within the terminal's height. Task logs scroll by above it. */
 export class TreeDisplay implements RunDisplay {
   readonly #options: TreeDisplayOptions;
-  readonly #above: string[] = [];
+  readonly #pendingLogLines: string[] = [];
   readonly #throttle: Throttle;
   readonly #area: LiveArea;
 
@@ -35,7 +35,7 @@ export class TreeDisplay implements RunDisplay {
   }
 
   show(): void {
-    this.#throttle.ask();
+    this.#throttle.schedule();
   }
 
   log(entry: LogEntry): void {
@@ -43,7 +43,7 @@ export class TreeDisplay implements RunDisplay {
   }
 
   say(text: string): void {
-    this.#above.push(text);
+    this.#pendingLogLines.push(text);
     this.show();
   }
 
@@ -54,7 +54,7 @@ export class TreeDisplay implements RunDisplay {
 
   #draw(): void {
     const { rows } = this.#options.terminal.size();
-    this.#area.draw(this.#lines(rows - 1), this.#above.splice(0));
+    this.#area.draw(this.#lines(rows - 1), this.#pendingLogLines.splice(0));
   }
 
   #lines(maxRows: number): readonly string[] {
@@ -62,7 +62,7 @@ export class TreeDisplay implements RunDisplay {
     const { status, states } = see();
     const { colour } = markOf(status.state ?? 'Waiting');
     const head = `${terminal.style('bold', title)}  ${terminal.style(colour, status.state ?? '')}  ${status.progress ?? ''}`;
-    const rows = fittingRows(graph, maxRows - 1, ({ path }) => urgency[states.get(path)?.state ?? ''] ?? 0);
+    const rows = fittingRows(graph, maxRows - 1, ({ path }) => priorityByState[states.get(path)?.state ?? ''] ?? 0);
     const shown = rows.length <= maxRows - 1 ? rows : rows.slice(0, maxRows - 2);
     const hidden = rows.length - shown.length;
     const rest = hidden === 0 ? [] : [terminal.style('dim', `… ${hidden} more lines`)];
@@ -80,10 +80,10 @@ function formatRow(
   const { mark, colour } = markOf(shown.state);
   const details = [
     ...(shown.progress === undefined ? [] : [shown.progress]),
-    ...[cacheWords(shown) ?? []].flat(),
+    ...[describeCacheUse(shown) ?? []].flat(),
     ...(shown.attempt === undefined ? [] : [`attempt ${shown.attempt + 1}`]),
     ...(shown.message === undefined ? [] : [terminal.style('red', shown.message)]),
   ];
-  const text = `${terminal.style('dim', lead)}${terminal.style(colour, mark)} ${rowText(element)}`;
+  const text = `${terminal.style('dim', lead)}${terminal.style(colour, mark)} ${formatElementRow(element)}`;
   return details.length === 0 ? text : `${text}  ${details.join('  ')}`;
 }

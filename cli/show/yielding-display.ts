@@ -8,12 +8,12 @@ import type { RunDisplay } from './run-display.ts';
 const flushDelayMs = 40;
 
 /** A display that buffers logs and messages while it is paused. */
-export class YieldingDisplay implements RunDisplay {
+export class PausableDisplay implements RunDisplay {
   readonly #make: () => RunDisplay;
   readonly #isLive: boolean;
   #display: RunDisplay;
-  #held: LogEntry[] | undefined;
-  #said: string[] = [];
+  #bufferedLogs: LogEntry[] | undefined;
+  #bufferedMessages: string[] = [];
 
   /** `isLive` means that the display redraws in place, so it has to be recreated below the debugger's output. */
   constructor(make: () => RunDisplay, isLive: boolean) {
@@ -23,17 +23,17 @@ export class YieldingDisplay implements RunDisplay {
   }
 
   show(): void {
-    if (this.#held === undefined) this.#display.show();
+    if (this.#bufferedLogs === undefined) this.#display.show();
   }
 
   log(entry: LogEntry): void {
-    if (this.#held === undefined) this.#display.log(entry);
-    else this.#held.push(entry);
+    if (this.#bufferedLogs === undefined) this.#display.log(entry);
+    else this.#bufferedLogs.push(entry);
   }
 
   say(text: string): void {
-    if (this.#held === undefined) this.#display.say(text);
-    else this.#said.push(text);
+    if (this.#bufferedLogs === undefined) this.#display.say(text);
+    else this.#bufferedMessages.push(text);
   }
 
   end(): void {
@@ -42,19 +42,19 @@ export class YieldingDisplay implements RunDisplay {
   }
 
   /** Pauses the display. Resolves once it has stopped writing. */
-  async yield(): Promise<void> {
-    this.#held = [];
+  async pause(): Promise<void> {
+    this.#bufferedLogs = [];
     if (this.#isLive) this.#display.end();
     else await after(flushDelayMs);
   }
 
   resume(): void {
-    const held = this.#held;
-    if (held === undefined) return;
-    this.#held = undefined;
+    const buffered = this.#bufferedLogs;
+    if (buffered === undefined) return;
+    this.#bufferedLogs = undefined;
     if (this.#isLive) this.#display = this.#make();
-    for (const entry of held) this.log(entry);
-    for (const text of this.#said.splice(0)) this.say(text);
+    for (const entry of buffered) this.log(entry);
+    for (const text of this.#bufferedMessages.splice(0)) this.say(text);
     this.show();
   }
 }

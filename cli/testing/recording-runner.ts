@@ -6,11 +6,11 @@ import { InlineRunner } from '#worker/runtime/inline-runner.ts';
 import type { CallRunner, CallSupport } from '#worker/runtime/call-runner.ts';
 import type { CallArguments, TaskCall } from '#worker/tasks/call.ts';
 import { copyOf } from '#worker/tasks/copy-value.ts';
-import type { LeftError } from '#worker/tasks/left-error.ts';
+import type { BackgroundError } from '#worker/tasks/left-error.ts';
 import type { Registry } from '#worker/tasks/registry.ts';
-import { isFinal } from '#worker/tasks/stop-error.ts';
-import { decodeStored } from '#worker/tasks/tensors.ts';
-import { claimUncaught } from '#worker/tasks/uncaught.ts';
+import { isHardStop } from '#worker/tasks/stop-error.ts';
+import { decodeStoredValue } from '#worker/tasks/tensors.ts';
+import { routeUncaughtErrors } from '#worker/tasks/uncaught.ts';
 import { decodeValue } from '#worker/tasks/typed-value.ts';
 import { withinCall } from './test-scope.ts';
 import type { TestedCall } from './tested-run.ts';
@@ -22,35 +22,35 @@ import type { VirtualClock } from './virtual-clock.ts';
  */
 export type RecordedCall = Omit<TestedCall, 'path' | 'item'> & { readonly id: string };
 
-type Open = { -readonly [K in keyof RecordedCall]: RecordedCall[K] };
+type MutableCall = { -readonly [K in keyof RecordedCall]: RecordedCall[K] };
 
 /** Runs tasks in the test's own thread, and records each call. */
 export class RecordingRunner implements CallRunner {
   readonly calls: RecordedCall[] = [];
   readonly #inline: InlineRunner;
   readonly #clock: VirtualClock;
-  #atWork = 0;
-  #rested: (() => void)[] = [];
+  #busyCount = 0;
+  #idleWaiters: (() => void)[] = [];
 
   constructor(registry: Registry, clock: VirtualClock) {
-    claimUncaught();
+    routeUncaughtErrors();
     this.#inline = new InlineRunner(registry, logBackgroundError);
     this.#clock = clock;
   }
 
   /** Resolves when no task is busy: each has either ended or is waiting for virtual time. */
   async rest(): Promise<void> {
-    while (this.#atWork > 0) await new Promise<void>((resolve) => this.#rested.push(resolve));
+    while (this.#busyCount > 0) await new Promise<void>((resolve) => this.#idleWaiters.push(resolve));
   }
 
   get isIdle(): boolean {
-    return this.#atWork === 0;
+    return this.#busyCount === 0;
   }
 
   async run(call: TaskCall, support: CallSupport): Promise<Outcome> {
-    const recorded = opened(call, this.#clock.nowMs());
+    const recorded = newCallRecord(call, this.#clock.nowMs());
     this.calls.push(recorded);
-    const work = this.#begin();
+    const work = this.#trackBusy();
     const scope = { clock: this.#clock, signal: support.signal(), nap: work.rest, wake: work.resume };
     const hasValues = (given?: CallArguments): void => {
       if (given !== undefined) Object.assign(recorded, copyOf({ args: given.args, kwargs: given.named }));
@@ -59,7 +59,7 @@ export class RecordingRunner implements CallRunner {
     const outcome = await withinCall(scope, () => this.#inline.run(call, { ...support, hasValues }));
     work.end();
     // The worker ignores what a task returns or throws after it has been stopped for good.
-    if (isFinal(scope.signal.reason)) recorded.outcome = 'Stopped';
+    if (isHardStop(scope.signal.reason)) recorded.outcome = 'Stopped';
     else close(recorded, outcome);
     return outcome;
   }
@@ -69,21 +69,21 @@ export class RecordingRunner implements CallRunner {
   }
 
   /** Counts one call as busy. After `end`, code that the task left running no longer holds up the clock. */
-  #begin() {
-    let isAtWork = true;
+  #trackBusy() {
+    let isBusy = true;
     let hasEnded = false;
-    this.#atWork += 1;
+    this.#busyCount += 1;
     const rest = (): void => {
-      if (!isAtWork) return;
-      isAtWork = false;
-      this.#atWork -= 1;
-      if (this.#atWork > 0) return;
-      for (const resolve of this.#rested.splice(0)) resolve();
+      if (!isBusy) return;
+      isBusy = false;
+      this.#busyCount -= 1;
+      if (this.#busyCount > 0) return;
+      for (const resolve of this.#idleWaiters.splice(0)) resolve();
     };
     const resume = (): void => {
-      if (isAtWork || hasEnded) return;
-      isAtWork = true;
-      this.#atWork += 1;
+      if (isBusy || hasEnded) return;
+      isBusy = true;
+      this.#busyCount += 1;
     };
     const end = (): void => {
       hasEnded = true;
@@ -94,12 +94,12 @@ export class RecordingRunner implements CallRunner {
 }
 
 /** Logs an error that a task left uncaught after it ended. No run can report it, and the test may be over. */
-function logBackgroundError({ request, exception, traceback }: LeftError): void {
-  const whose = request === undefined ? 'a task module' : `task ${request.task} (${request.id})`;
-  console.error(`${whose} left an error after its end that nobody caught: ${traceback ?? exception.messageText}`);
+function logBackgroundError({ request, exception, traceback }: BackgroundError): void {
+  const source = request === undefined ? 'a task module' : `task ${request.task} (${request.id})`;
+  console.error(`${source} left an error after its end that nobody caught: ${traceback ?? exception.messageText}`);
 }
 
-function opened({ request, argsText, kwargsText }: TaskCall, nowMs: number): Open {
+function newCallRecord({ request, argsText, kwargsText }: TaskCall, nowMs: number): MutableCall {
   const { attempt = 0 } = decodeTaskId(request.id) ?? {};
   return {
     id: request.id,
@@ -115,11 +115,11 @@ function opened({ request, argsText, kwargsText }: TaskCall, nowMs: number): Ope
   };
 }
 
-function close(recorded: Open, outcome: Outcome): void {
+function close(recorded: MutableCall, outcome: Outcome): void {
   switch (outcome.kind) {
     case 'Succeeded':
       recorded.outcome = 'Succeeded';
-      recorded.result = outcome.binary ? decodeStored(outcome.binary.content) : decodeValue(outcome.resultText);
+      recorded.result = outcome.binary ? decodeStoredValue(outcome.binary.content) : decodeValue(outcome.resultText);
       return;
     case 'Failed':
     case 'Retried': {

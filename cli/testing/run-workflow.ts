@@ -9,7 +9,7 @@ import { routedQueueOf } from '../check/routed-queue.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
 import { EngineRun } from './engine-run.ts';
 import { RecordingRunner } from './recording-runner.ts';
-import { testSweepIntervalMs, silent, usualConcurrency, usualStart } from './test-defaults.ts';
+import { testSweepIntervalMs, silentLog, defaultTestConcurrency, defaultStartTime } from './test-defaults.ts';
 import { readWorkflow } from './tested-workflow.ts';
 import type { GivenWorkflow, TestedRun, TestOptions } from './tested-run.ts';
 import { VirtualClock } from './virtual-clock.ts';
@@ -32,7 +32,7 @@ export async function runWorkflow(workflow: GivenWorkflow, options: TestOptions)
 /** Starts a workflow like `runWorkflow`, but the clock stands still until `clock.advance` or `finish` is called. */
 export async function startWorkflow(workflow: GivenWorkflow, options: TestOptions): Promise<TestedRun> {
   const registry = registryOf([{ name: 'tasks', exports: tasksOf(options) }]);
-  const { name, startAt = usualStart, concurrency = usualConcurrency } = options;
+  const { name, startAt = defaultStartTime, concurrency = defaultTestConcurrency } = options;
   const infos = new Map([...registry].map(([task, { info }]) => [task, { ...info, inline: true }]));
   const clock = new VirtualClock(startMsOf(startAt));
   const { nowMs } = clock;
@@ -43,7 +43,7 @@ export async function startWorkflow(workflow: GivenWorkflow, options: TestOption
   const runner = new RecordingRunner(registry, clock);
   const queues = new LocalQueues(tested.queues.map(routedQueueOf), queueNamesIn(spec), spec.defaultQueue);
   const cache = contentsOf(options.cache);
-  const local = await openLocalEngine({ clock, cache, log: silent, slots: concurrency, sweepIntervalMs: testSweepIntervalMs });
+  const local = await openLocalEngine({ clock, cache, log: silentLog, slots: concurrency, sweepIntervalMs: testSweepIntervalMs });
   const worker = {
     local,
     queues,
@@ -52,7 +52,7 @@ export async function startWorkflow(workflow: GivenWorkflow, options: TestOption
     tasks: infos,
     concurrency,
     clock,
-    log: silent,
+    log: silentLog,
   };
   let ids = 0;
   openLocalWorker({
@@ -77,6 +77,6 @@ function tasksOf(options: { readonly tasks?: object | null } | undefined): objec
 function startMsOf(startAt: Date | string): number {
   const ms = new Date(startAt).getTime();
   if (Number.isNaN(ms))
-    throw new RangeError(`startAt is ${String(startAt)}; give a Date, or text such as ${usualStart}`);
+    throw new RangeError(`startAt is ${String(startAt)}; give a Date, or text such as ${defaultStartTime}`);
   return ms;
 }

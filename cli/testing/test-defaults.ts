@@ -2,11 +2,11 @@
 
 /** The time at which the virtual clock starts. */
 
-export const usualStart = '2026-01-01T00:00:00Z';
-export const usualConcurrency = 1_000;
+export const defaultStartTime = '2026-01-01T00:00:00Z';
+export const defaultTestConcurrency = 1_000;
 /**
  * The interval of the engine's sweep for lost results. It is very long, because tests lose nothing and skip whole days.
  * The sweep only ensures that the clock always has a timer.
  */
 export const testSweepIntervalMs = 30 * 24 * 3_600_000;
-export const silent = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+export const silentLog = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };

@@ -4,32 +4,32 @@ import { readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import { checkManifests, type Checked, type CheckedWorkflow } from '../check/check-manifests.ts';
+import { checkManifests, type CheckResult, type CheckedWorkflow } from '../check/check-manifests.ts';
 import type { KnownTasks } from '../check/check-tasks.ts';
-import { chooseWorkflow, type Choice } from '../local/choose-workflow.ts';
-import { findingText, inOrder, type Finding } from '../manifest/finding.ts';
+import { chooseWorkflow, type WorkflowSelector } from '../local/choose-workflow.ts';
+import { formatFinding, sortFindings, type Finding } from '../manifest/finding.ts';
 import { maxManifestBytes, tooLargeText } from '../manifest/file-sizes.ts';
 import type { SourceFile } from '../manifest/manifest.ts';
 import type { GivenWorkflow } from './tested-run.ts';
 import { parseManifests } from '../manifest/parse-manifests.ts';
-import { textOf } from '../manifest/read-source.ts';
+import { decodeText } from '../manifest/read-source.ts';
 
 export interface TestedWorkflow {
   readonly workflow: CheckedWorkflow;
-  readonly queues: Checked['queues'];
+  readonly queues: CheckResult['queues'];
 }
 
 /** Throws an Error that lists every mistake in the workflow, including unknown tasks. */
 export function readWorkflow(
   given: GivenWorkflow,
-  { known, missing, ...choice }: Pick<Choice, 'name' | 'parameters' | 'firing'> & Pick<KnownTasks, 'known' | 'missing'>,
+  { known, missing, ...choice }: Pick<WorkflowSelector, 'name' | 'parameters' | 'firing'> & Pick<KnownTasks, 'known' | 'missing'>,
 ): TestedWorkflow {
   const file = sourceOf(given);
   const { manifests, findings } = parseManifests(file);
   const checked = checkManifests(manifests, { known, severity: 'error', missing });
-  const wrong = inOrder([...findings, ...checked.findings]).filter(({ severity }) => severity === 'error');
-  if (wrong.length > 0)
-    throw new Error(wrong.map(given instanceof URL || typeof given === 'string' ? findingText : objectText).join('\n'));
+  const errors = sortFindings([...findings, ...checked.findings]).filter(({ severity }) => severity === 'error');
+  if (errors.length > 0)
+    throw new Error(errors.map(given instanceof URL || typeof given === 'string' ? formatFinding : formatWithoutPosition).join('\n'));
   return {
     workflow: chooseWorkflow(checked, { ...choice, file: file.name, option: 'the option name: ' }),
     queues: checked.queues,
@@ -52,7 +52,7 @@ function sourceOf(given: GivenWorkflow): SourceFile {
 
 function fileAt(path: string): SourceFile {
   if (statSync(path).size > maxManifestBytes) throw new Error(`${path} ${tooLargeText(maxManifestBytes)}`);
-  return { name: path, text: textOf(readFileSync(path)) };
+  return { name: path, text: decodeText(readFileSync(path)) };
 }
 
 /** Throws if the string looks like a path, because a string is always read as YAML text. */
@@ -62,6 +62,6 @@ function yamlOf(given: string): string {
 }
 
 /** Formats a finding without line and column, which an object does not have. */
-function objectText({ path, message }: Finding): string {
+function formatWithoutPosition({ path, message }: Finding): string {
   return path === undefined ? message : `${path}: ${message}`;
 }

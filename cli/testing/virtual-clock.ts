@@ -8,7 +8,7 @@ interface Timer {
 }
 
 /** The real `setImmediate`, saved before a test can install fake timers. */
-const realSoon = setImmediate;
+const realSetImmediate = setImmediate;
 
 /** A clock whose timers fire only in `moveTo`. Callbacks passed to `soon` run on the real event loop. */
 export class VirtualClock implements Clock {
@@ -36,7 +36,7 @@ export class VirtualClock implements Clock {
 
   readonly soon = (call: () => void): void => {
     this.#events += 1;
-    realSoon(call);
+    realSetImmediate(call);
   };
 
   /** Returns when the next timer is due, or undefined if there is none. */
@@ -59,5 +59,5 @@ export class VirtualClock implements Clock {
 
 /** Resolves after one iteration of the real event loop. */
 export function yieldToEventLoop(): Promise<void> {
-  return new Promise((resolve) => realSoon(resolve));
+  return new Promise((resolve) => realSetImmediate(resolve));
 }

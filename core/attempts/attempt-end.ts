@@ -1,7 +1,7 @@
 // Converts the outcome of a task into the fields of the attempt event with which the TypeScript worker reports that the
 // attempt has ended.
 import { celeryException, exceptionRepr } from '../celery/exception.ts';
-import { poisonText } from '../celery/poison.ts';
+import { describePoison } from '../celery/poison.ts';
 import type { Outcome } from '../execution/outcome.ts';
 import { eventLimits, type AttemptEvent } from './attempt-note.ts';
 
@@ -10,7 +10,7 @@ export type AttemptEnd = Pick<AttemptEvent, 'attempt' | 'error' | 'untilMs'>;
 /**
  * `isRetried` says whether the worker has published the task again, which it does not do after the last allowed retry.
  */
-export function endOf(outcome: Outcome, { isRetried, nowMs }: { isRetried: boolean; nowMs: number }): AttemptEnd {
+export function attemptEndOf(outcome: Outcome, { isRetried, nowMs }: { isRetried: boolean; nowMs: number }): AttemptEnd {
   if (outcome.kind === 'Succeeded') return { attempt: 'Returned' };
   if (outcome.kind === 'Ignored' || outcome.kind === 'Requeued') return { attempt: outcome.kind };
   if (outcome.kind === 'Revoked') return { attempt: 'Stopped', error: outcome.reason };
@@ -23,6 +23,6 @@ export function endOf(outcome: Outcome, { isRetried, nowMs }: { isRetried: boole
 function errorOf(outcome: Exclude<Outcome, { kind: 'Succeeded' | 'Ignored' | 'Requeued' | 'Revoked' }>): string {
   if ('exception' in outcome) return exceptionRepr(outcome.exception);
   if (outcome.kind === 'Lost') return exceptionRepr(celeryException('WorkerLostError', outcome.message));
-  if (outcome.kind === 'Poisonous') return exceptionRepr(celeryException('PoisonMessage', poisonText(outcome)));
+  if (outcome.kind === 'Poisonous') return exceptionRepr(celeryException('PoisonMessage', describePoison(outcome)));
   return outcome.kind === 'TimedOut' ? 'TimeLimitExceeded()' : 'NotRegistered()';
 }

@@ -44,9 +44,9 @@ export interface AttemptEvent {
  * - `Stopped`: the task was revoked or had expired.
  * - `Broken`: the task raised within the replacement of a step, so the replacement cannot continue.
  */
-export type AttemptState = keyof typeof keptMs;
+export type AttemptState = keyof typeof eventTtlMs;
 
-const briefMs = 15_000;
+const shortTtlMs = 15_000;
 const dayMs = 86_400_000;
 
 /**
@@ -54,12 +54,12 @@ const dayMs = 86_400_000;
  * while the task runs, so that event exists exactly as long as the worker is alive. Events that decide a step's outcome
  * are retained much longer.
  */
-export const keptMs = {
-  Begun: briefMs,
-  Returned: briefMs,
-  Raised: briefMs,
-  Retrying: briefMs,
-  Requeued: briefMs,
+export const eventTtlMs = {
+  Begun: shortTtlMs,
+  Returned: shortTtlMs,
+  Raised: shortTtlMs,
+  Retrying: shortTtlMs,
+  Requeued: shortTtlMs,
   Unstored: dayMs,
   Ignored: dayMs,
   Rejected: dayMs,
@@ -113,9 +113,9 @@ export function decodeAttemptEvent(text: string | undefined): AttemptEvent | und
   if (text === undefined || !isAttemptEventText(text)) return undefined;
   try {
     const event = JSON.parse(text) as Partial<Record<keyof AttemptEvent, unknown>>;
-    const isKnown = typeof event.attempt === 'string' && Object.hasOwn(keptMs, event.attempt);
-    const isWhole = typeof event.worker === 'string' && ['string', 'undefined'].includes(typeof event.error);
-    return isKnown && isWhole ? (event as AttemptEvent) : undefined;
+    const isKnown = typeof event.attempt === 'string' && Object.hasOwn(eventTtlMs, event.attempt);
+    const isWellFormed = typeof event.worker === 'string' && ['string', 'undefined'].includes(typeof event.error);
+    return isKnown && isWellFormed ? (event as AttemptEvent) : undefined;
   } catch {
     return undefined;
   }

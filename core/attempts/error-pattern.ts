@@ -11,7 +11,7 @@ const varying =
 const mailAddress = /[\w.+-]+@[\w-]+(?:\.[\w-]+)+/g;
 
 /** Replaces the varying parts of an error with `…`. */
-export function patternOf(error: string): string {
+export function errorPatternOf(error: string): string {
   return error.replaceAll(mailAddress, '…').replaceAll(varying, '…');
 }
 
@@ -19,7 +19,7 @@ export function patternOf(error: string): string {
  * The catch-all pattern for errors of a class. It has no parentheses, because `KeyError(…)` is already the pattern of
  * `KeyError(7)`.
  */
-export function anyErrorOf(type: string): string {
+export function catchAllPatternOf(type: string): string {
   return `${type}…`;
 }
 
@@ -29,6 +29,6 @@ export function typeOfError(error: string): string {
 }
 
 /** Whether an error belongs to the failure group that displays `shown`, which is an error or a pattern. */
-export function fitsPattern(error: string, shown: string): boolean {
-  return patternOf(error) === patternOf(shown) || shown === anyErrorOf(typeOfError(error));
+export function matchesErrorPattern(error: string, shown: string): boolean {
+  return errorPatternOf(error) === errorPatternOf(shown) || shown === catchAllPatternOf(typeOfError(error));
 }

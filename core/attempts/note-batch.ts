@@ -1,9 +1,9 @@
 // The format of the batches in which workers write attempt events to the attempt record (a Redis list), and the
 // defensive parser with which the operator reads them.
-import { cutText } from '../base/cut-text.ts';
+import { truncateText } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
 import { fieldsOf, jsonIn } from '../base/json-fields.ts';
-import { keptMs, eventLimits, type AttemptEvent } from './attempt-note.ts';
+import { eventTtlMs, eventLimits, type AttemptEvent } from './attempt-note.ts';
 
 /** The worker process that wrote a batch. */
 export interface EventBatchWriter {
@@ -36,25 +36,25 @@ export interface AttemptEventBatch extends EventBatchWriter {
   readonly notes: readonly AttemptEvent[];
 }
 
-const nameCharacters = 253;
+const maxNameLength = 253;
 /** The year 5000. Every time up to this one can be formatted as a date. */
-const latestMs = 95_617_584_000_000;
+const maxTimeMs = 95_617_584_000_000;
 
 /**
  * Parses a batch and skips invalid parts, because whoever owns the Redis may have written anything. Returns undefined
  * if the text is not a batch.
  */
-export function decodeBatch(text: string): AttemptEventBatch | undefined {
+export function decodeEventBatch(text: string): AttemptEventBatch | undefined {
   const parsed = jsonIn(text);
   const fields = Array.isArray(parsed) ? { notes: parsed } : fieldsOf(parsed);
   const notes = parseEvents(fields['notes']);
   const worker = textOf(fields['worker']) || notes?.[0]?.worker;
   if (notes === undefined || worker === undefined) return undefined;
-  const number = (key: string): number => wholeOf(fields[key]) ?? 0;
+  const number = (key: string): number => integerOf(fields[key]) ?? 0;
   return {
     ...{ worker, namespace: textOf(fields['namespace']), podUid: textOf(fields['podUid']), notes },
     ...{ atMs: number('atMs'), startedAtMs: number('startedAtMs'), serial: number('serial') },
-    ...defined({ lostSinceMs: wholeOf(fields['lostSinceMs']), running: parseEvents(fields['running']) }),
+    ...defined({ lostSinceMs: integerOf(fields['lostSinceMs']), running: parseEvents(fields['running']) }),
     tracebacks: Object.fromEntries(
       Object.entries(fieldsOf(fields['tracebacks'])).map(([id, each]) => [
         id,
@@ -65,7 +65,7 @@ export function decodeBatch(text: string): AttemptEventBatch | undefined {
 }
 
 /** Extracts the name of the pod from a Celery nodename. */
-export function podOf(worker: string): string {
+export function podNameOf(worker: string): string {
   return worker.slice(worker.lastIndexOf('@') + 1);
 }
 
@@ -75,19 +75,19 @@ function parseEvents(list: unknown): readonly AttemptEvent[] | undefined {
 
 function parseEvent(value: unknown): AttemptEvent | undefined {
   const fields = fieldsOf(value);
-  const [attempt, beganAtMs] = [textOf(fields['attempt']), wholeOf(fields['beganAtMs'])];
-  if (!Object.hasOwn(keptMs, attempt) || beganAtMs === undefined) return undefined;
+  const [attempt, beganAtMs] = [textOf(fields['attempt']), integerOf(fields['beganAtMs'])];
+  if (!Object.hasOwn(eventTtlMs, attempt) || beganAtMs === undefined) return undefined;
   const event: { -readonly [Key in keyof AttemptEvent]: AttemptEvent[Key] } = {
     attempt: attempt as AttemptEvent['attempt'],
     id: textOf(fields['id']),
     task: textOf(fields['task']),
     queue: textOf(fields['queue']),
     worker: textOf(fields['worker']),
-    retries: wholeOf(fields['retries']) ?? 0,
+    retries: integerOf(fields['retries']) ?? 0,
     beganAtMs,
   };
   for (const key of ['endedAtMs', 'dueAtMs', 'untilMs'] as const) {
-    const atMs = wholeOf(fields[key]);
+    const atMs = integerOf(fields[key]);
     if (atMs !== undefined) event[key] = atMs;
   }
   for (const key of ['stepId', 'mergedInto'] as const) if (fields[key] !== undefined) event[key] = textOf(fields[key]);
@@ -95,10 +95,10 @@ function parseEvent(value: unknown): AttemptEvent | undefined {
   return event;
 }
 
-function textOf(value: unknown, characters = nameCharacters): string {
-  return typeof value === 'string' ? cutText(value, characters).toWellFormed() : '';
+function textOf(value: unknown, characters = maxNameLength): string {
+  return typeof value === 'string' ? truncateText(value, characters).toWellFormed() : '';
 }
 
-function wholeOf(value: unknown): number | undefined {
-  return typeof value === 'number' && value >= 0 && value <= latestMs ? Math.floor(value) : undefined;
+function integerOf(value: unknown): number | undefined {
+  return typeof value === 'number' && value >= 0 && value <= maxTimeMs ? Math.floor(value) : undefined;
 }

@@ -2,7 +2,7 @@
  * Hashes a string to a number in [0, 1) (FNV-1a, 32 bits). Used for deterministic jitter: two operators that decide on
  * the same attempt choose the same delay.
  */
-export function chanceOf(text: string): number {
+export function hashFraction(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i += 1) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   // The finalizer of murmur3. Without it, strings that differ only at their end hash to nearby numbers.

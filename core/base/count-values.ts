@@ -11,7 +11,7 @@ const needsParsing = /[^ -[\]-\uffff]/;
  * Counts the values in JSON text, which may contain Python's `NaN`. Returns undefined if the text is invalid. Allocates
  * nothing for the values, whereas `JSON.parse` can need twenty times the length of the text and cannot be interrupted.
  */
-export function countValues(text: string): number | undefined {
+export function countJsonValues(text: string): number | undefined {
   /** Stack of the closing brackets that are still expected. */
   const open: string[] = [];
   let count = 0;
@@ -30,7 +30,7 @@ export function countValues(text: string): number | undefined {
 
 /** Whether the text has few enough values to be parsed safely (`limits.parsedValues`). */
 export function isParseable(text: string): boolean {
-  return text.length <= limits.parsedValues || (countValues(text) ?? Infinity) <= limits.parsedValues;
+  return text.length <= limits.parsedValues || (countJsonValues(text) ?? Infinity) <= limits.parsedValues;
 }
 
 const closers: Readonly<Record<string, string>> = { '[': ']', '{': '}' };

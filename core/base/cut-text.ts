@@ -1,5 +1,5 @@
 /** Keeps the first `characters` UTF-16 code units of a string, or one fewer to avoid splitting a surrogate pair. */
-export function cutText(text: string, characters: number): string {
+export function truncateText(text: string, characters: number): string {
   if (text.length <= characters) return text;
   const last = text.charCodeAt(characters - 1);
   const isHalf = last >= 0xd800 && last <= 0xdbff;
@@ -7,7 +7,7 @@ export function cutText(text: string, characters: number): string {
 }
 
 /** Keeps the last `characters` UTF-16 code units of a string, or one fewer to avoid splitting a surrogate pair. */
-export function cutBefore(text: string, characters: number): string {
+export function truncateStart(text: string, characters: number): string {
   if (text.length <= characters) return text;
   const first = text.charCodeAt(text.length - characters);
   const isHalf = first >= 0xdc00 && first <= 0xdfff;
@@ -16,5 +16,5 @@ export function cutBefore(text: string, characters: number): string {
 
 /** Like `cutText`, with an ellipsis after a text that was cut. */
 export function shorten(text: string, characters: number): string {
-  return text.length <= characters ? text : `${cutText(text, characters)}…`;
+  return text.length <= characters ? text : `${truncateText(text, characters)}…`;
 }

@@ -2,7 +2,7 @@
  * Formats a duration for display: `420ms`, `3.2s`, `1m3s`, `2h5m`, `3d4h`. A negative duration, which clock skew can
  * cause, gives `0ms`.
  */
-export function durationText(spanMs: number): string {
+export function formatDuration(spanMs: number): string {
   const ms = Math.max(0, Math.round(spanMs));
   if (ms < 1_000) return `${ms}ms`;
   if (ms < 60_000) return `${Math.floor(ms / 100) / 10}s`;

@@ -3,7 +3,7 @@ const warning = /\b299 \S+ ("(?:[^"\\]|\\.)*")/g;
 /**
  * Extracts the messages from an HTTP `Warning` header, which the Kubernetes API uses to report an incomplete response.
  */
-export function warningsIn(header: string | readonly string[] | undefined): readonly string[] {
+export function parseWarningHeader(header: string | readonly string[] | undefined): readonly string[] {
   const text = [header ?? []].flat().join(', ');
   return [...text.matchAll(warning)].map(([, quoted = '']) => unquoted(quoted));
 }

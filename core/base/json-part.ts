@@ -8,7 +8,7 @@ import { parsePythonJson } from './python-json.ts';
 /**
  * Arrays and objects of at least this length have their end position indexed. Shorter ones are rescanned when skipped.
  */
-const longFrom = 512;
+const minIndexedLength = 512;
 /** Maximum nesting depth. Python's encoder fails long before it. */
 const maxDepth = 20_000;
 
@@ -37,9 +37,9 @@ export class JsonPart {
   }
 
   /** Throws RangeError for a text that is nested too deeply. */
-  static of(whole: string): JsonPart {
-    const text = whole.trim();
-    return new JsonPart({ text, ends: text.length < longFrom ? noEnds : longEnds(text) }, 0, text.length);
+  static of(json: string): JsonPart {
+    const text = json.trim();
+    return new JsonPart({ text, ends: text.length < minIndexedLength ? noEnds : indexLongValues(text) }, 0, text.length);
   }
 
   get text(): JsonText {
@@ -95,7 +95,7 @@ export class JsonPart {
  * Parses JSON as Python writes it. Numbers keep their original text, unless the input contains `NaN` or `Infinity`.
  * Throws SyntaxError for invalid input, and RangeError if it has too many values to parse safely.
  */
-export function parseSpelled(text: string): unknown {
+export function parseLosslessJson(text: string): unknown {
   if (!isParseable(text)) throw new RangeError('the text has too many values');
   try {
     return parseJson(text);
@@ -104,7 +104,7 @@ export function parseSpelled(text: string): unknown {
   }
 }
 
-function longEnds(text: string): ReadonlyMap<number, number> {
+function indexLongValues(text: string): ReadonlyMap<number, number> {
   const ends = new Map<number, number>();
   const open: number[] = [];
   for (let at = 0; at < text.length; at += 1) {
@@ -113,7 +113,7 @@ function longEnds(text: string): ReadonlyMap<number, number> {
     else if (char === '[' || char === '{') open.push(at);
     else if (char === ']' || char === '}') {
       const start = open.pop() ?? at;
-      if (at - start >= longFrom) ends.set(start, at + 1);
+      if (at - start >= minIndexedLength) ends.set(start, at + 1);
     }
     if (open.length > maxDepth) throw new RangeError(`the text is more than ${maxDepth} levels deep`);
   }

@@ -36,13 +36,13 @@ export function topLevelSpan(text: string, key: string): Span | undefined {
  */
 export function entries(text: string): Map<string, JsonText> | undefined {
   const found = new Map<string, JsonText>();
-  const whole = walkObject(text, (keyStart, keyEnd, start, end) => {
+  const isComplete = walkObject(text, (keyStart, keyEnd, start, end) => {
     const key = unquote(text.slice(keyStart, keyEnd));
     if (key === undefined) return false;
     found.set(key, text.slice(start, end) as JsonText);
     return true;
   });
-  return whole ? found : undefined;
+  return isComplete ? found : undefined;
 }
 
 /** Splits a JSON array into the texts of its elements. Returns undefined when the text is not one complete array. */

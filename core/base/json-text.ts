@@ -28,7 +28,7 @@ const json = JSON as unknown as {
  * plain parser, which is ten times as fast. A match must begin and end where a value can, so that times and UUIDs in
  * strings do not match.
  */
-const delicateNumber = /(?:^|[:[,])\s*(?:-0|-?[0-9]{16}|-?[0-9]+[.eE])[0-9.eE+-]*\s*(?:[,\]}]|$)/;
+const lossyNumber = /(?:^|[:[,])\s*(?:-0|-?[0-9]{16}|-?[0-9]+[.eE])[0-9.eE+-]*\s*(?:[,\]}]|$)/;
 
 export const nullText = 'null' as JsonText;
 
@@ -37,7 +37,7 @@ export const nullText = 'null' as JsonText;
  * that is not JSON.
  */
 export function parseJson(text: string): unknown {
-  return delicateNumber.test(text) ? json.parse(text, keepNumberText) : json.parse(text);
+  return lossyNumber.test(text) ? json.parse(text, keepNumberText) : json.parse(text);
 }
 
 /** Writes a value as JSON. Numbers kept by `parseJson` come back as they were written, and keys keep their order. */

@@ -91,16 +91,16 @@ export const limits = {
    * Approximate size of the results that an operator has received from one Redis and not yet processed, over all runs.
    * Further results stay in Redis until memory is available.
    */
-  seenBytes: 64 * 1024 * 1024,
+  unprocessedResultBytes: 64 * 1024 * 1024,
   /**
    * Total size of the failures that a run stores in full. For further failures it stores only the type and the message.
    */
-  wholeFailuresBytes: 1024 * 1024,
+  fullFailuresBytes: 1024 * 1024,
   /**
    * Size of the metadata stored with a result, such as the ids of its children. Above it, the result counts as too
    * large.
    */
-  besideResultBytes: 16 * 1024 * 1024,
+  resultMetadataBytes: 16 * 1024 * 1024,
   /** How long a draining worker keeps retrying a Redis that rejects its password or has an untrusted certificate. */
   lockedOutMs: 30_000,
   /** Size of one reply from Redis to an operator, and of one published message that the operator receives. */

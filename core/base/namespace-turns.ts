@@ -13,8 +13,8 @@ export class NamespaceFairQueue<T> {
   readonly #maxPerNamespace: number;
   /** Waiting items by namespace, in round-robin order. No set is empty. */
   readonly #waiting = new Map<string, Set<T>>();
-  readonly #working = new Map<string, number>();
-  #allWorking = 0;
+  readonly #active = new Map<string, number>();
+  #totalActive = 0;
 
   /** One namespace holds at most `maxPerNamespace` of the permits. */
   constructor(permits: number, maxPerNamespace = permits) {
@@ -29,26 +29,26 @@ export class NamespaceFairQueue<T> {
 
   /** Takes the next item that may begin now. Call `end` with its namespace when its work is done. */
   begin(): T | undefined {
-    if (this.#allWorking >= this.#permits + sparePermits) return undefined;
+    if (this.#totalActive >= this.#permits + sparePermits) return undefined;
     for (const [namespace, items] of this.#waiting) {
-      const working = this.#working.get(namespace) ?? 0;
-      if (working >= this.#maxPerNamespace || (working > 0 && this.#allWorking >= this.#permits)) continue;
+      const active = this.#active.get(namespace) ?? 0;
+      if (active >= this.#maxPerNamespace || (active > 0 && this.#totalActive >= this.#permits)) continue;
       const item = items.values().next().value as T;
       items.delete(item);
       this.#waiting.delete(namespace);
       if (items.size > 0) this.#waiting.set(namespace, items);
-      this.#working.set(namespace, working + 1);
-      this.#allWorking += 1;
+      this.#active.set(namespace, active + 1);
+      this.#totalActive += 1;
       return item;
     }
     return undefined;
   }
 
   end(namespace: string): void {
-    const working = (this.#working.get(namespace) ?? 0) - 1;
-    if (working > 0) this.#working.set(namespace, working);
-    else this.#working.delete(namespace);
-    this.#allWorking -= 1;
+    const active = (this.#active.get(namespace) ?? 0) - 1;
+    if (active > 0) this.#active.set(namespace, active);
+    else this.#active.delete(namespace);
+    this.#totalActive -= 1;
   }
 
   /** Drops the items that wait. */

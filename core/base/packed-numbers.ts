@@ -2,7 +2,7 @@
  * Writes non-negative integers as varints (LEB128): seven bits per byte, least significant first, with the top bit set
  * if more bytes follow. This keeps the checkpoint of a run small.
  */
-export class PackedNumbers {
+export class VarintWriter {
   readonly bytes: number[] = [];
 
   /** Throws RangeError for anything but an integer from 0 to 2^53 - 1. */
@@ -26,7 +26,7 @@ export class UnpackError extends Error {
  * Reads varints in the order in which they were written. The input may be corrupt: reading always terminates, and every
  * method throws `UnpackError` if it finds nothing valid.
  */
-export class UnpackedNumbers {
+export class VarintReader {
   readonly #bytes: Uint8Array;
   #at = 0;
 

@@ -8,7 +8,7 @@ export type Parents = readonly (readonly number[])[];
  * with a cycle, in which each node has the next as a parent and the last has the first. Iterative, because a chain may
  * have thousands of nodes.
  */
-export function parentsFirst(parents: Parents): Result<readonly number[], readonly number[]> {
+export function topologicalSort(parents: Parents): Result<readonly number[], readonly number[]> {
   const depths = new Map<number, number>();
   const depthOf = (node: number): number => depths.get(node) ?? 0;
   /** For each node on the path, how many of its parents have been visited. */
@@ -19,10 +19,10 @@ export function parentsFirst(parents: Parents): Result<readonly number[], readon
     for (let node = path.at(-1); node !== undefined; node = path.at(-1)) {
       const nth = visitedParents.get(node) ?? 0;
       visitedParents.set(node, nth + 1);
-      const own = parents[node] ?? [];
-      const parent = own[nth];
+      const nodeParents = parents[node] ?? [];
+      const parent = nodeParents[nth];
       if (parent === undefined) {
-        depths.set(node, Math.max(-1, ...own.map(depthOf)) + 1);
+        depths.set(node, Math.max(-1, ...nodeParents.map(depthOf)) + 1);
         path.pop();
       } else if (!visitedParents.has(parent)) path.push(parent);
       else if (!depths.has(parent)) return fail(path.slice(path.indexOf(parent)));

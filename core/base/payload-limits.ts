@@ -32,13 +32,13 @@ const settings = {
 } as const;
 
 /** The advice that ends an error message about a value that is too large. */
-export function wayToRaise(limit: keyof typeof settings): string {
+export function raiseLimitHint(limit: keyof typeof settings): string {
   return `the administrator may raise ${settings[limit]}`;
 }
 
 /** Advice for a list that is too large when no value store is configured. */
-export const wayToStore = 'name a value store as values in the connection Secret';
+export const valueStoreHint = 'name a value store as values in the connection Secret';
 
-export function wayOutOfList(hasValueStore: boolean): string {
-  return `${hasValueStore ? '' : `${wayToStore}, or `}return references instead of values; ${wayToRaise('listBytes')}`;
+export function listTooLargeHint(hasValueStore: boolean): string {
+  return `${hasValueStore ? '' : `${valueStoreHint}, or `}return references instead of values; ${raiseLimitHint('listBytes')}`;
 }

@@ -1,7 +1,7 @@
 // Sanitizes untrusted text, such as task errors and logs, so that it cannot control a terminal or hide characters.
 
 /** Terminal escape sequences: colours, links, titles, cursor movements. */
-const orders =
+const escapeSequences =
   /(?:\x1b\[|\x9b)[0-?]*[ -/]*[@-~]|(?:\x1b[\]PX^_]|[\x9d\x90\x98\x9e\x9f])[^\x07\x1b\x9c]*(?:\x07|\x1b\\|\x9c)?|\x1b[ -/]*[0-~]/g;
 const lineBreaks = /\r\n?|[\x0b\x0c\x85\u2028\u2029]/g;
 /** Other control characters, and characters that reverse the direction of text or hide in it. */
@@ -14,7 +14,7 @@ const suspicious = /[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]/;
  */
 export function plainText(text: string): string {
   if (!suspicious.test(text)) return text;
-  return text.replace(orders, '').replace(lineBreaks, '\n').replace(hidden, numberOf);
+  return text.replace(escapeSequences, '').replace(lineBreaks, '\n').replace(hidden, unicodeEscape);
 }
 
 /** Like `plainText`, but in one line. */
@@ -27,9 +27,9 @@ export function plainLine(text: string): string {
  * same.
  */
 export function plainJson(text: string): string {
-  return text.replace(/[\x7f-\x9f\u2028-\u202e\u2066-\u2069]/g, numberOf);
+  return text.replace(/[\x7f-\x9f\u2028-\u202e\u2066-\u2069]/g, unicodeEscape);
 }
 
-function numberOf(character: string): string {
+function unicodeEscape(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }

@@ -80,7 +80,7 @@ export function noResultMarkerIdOf(id: string): TaskId | undefined {
 }
 
 /** The id under which this message's latest attempt event is stored. Undefined if `id` is not that of a `Message`. */
-export function recordIdOf(id: string): TaskId | undefined {
+export function latestAttemptEventIdOf(id: string): TaskId | undefined {
   const fields = decodeTaskId(id);
   return fields?.kind === 'Message' ? encodeTaskId({ ...fields, kind: 'Record' }) : undefined;
 }

@@ -2,10 +2,10 @@
 // calls can reuse them.
 import type { JsonText } from '#core/base/json-text.ts';
 import { utf8Length } from '#core/base/utf8-length.ts';
-import { folderOf, isCacheFolder, keptReferences } from '#core/celery/large-value.ts';
+import { folderOf, isCacheFolder, storedReferences } from '#core/celery/large-value.ts';
 
 /** Limits on the cache of one namespace. Above any of them, the least recently used entries are evicted. */
-export interface CacheBounds {
+export interface CacheLimits {
   readonly maxEntries: number;
   /** Total size in Redis. */
   readonly maxBytes: number;
@@ -13,7 +13,7 @@ export interface CacheBounds {
   readonly maxLargeBytes: number;
 }
 
-export const defaultCacheBounds: CacheBounds = {
+export const defaultCacheLimits: CacheLimits = {
   maxEntries: 200_000,
   maxBytes: 128 * 1024 ** 2,
   maxLargeBytes: 100 * 1024 ** 3,
@@ -26,10 +26,10 @@ const overheadBytes = 640;
  * Whether one entry per item would certainly overflow the cache, for a map with `members` chunks or batches. Such
  * entries would evict all others and then each other, so that map is cached per call instead of per item.
  */
-export function areTooManyItems(
+export function itemsExceedCache(
   members: number,
   chunk: number,
-  { maxEntries, maxBytes } = defaultCacheBounds,
+  { maxEntries, maxBytes } = defaultCacheLimits,
 ): boolean {
   return (members - 1) * chunk >= Math.min(maxEntries, maxBytes / overheadBytes);
 }
@@ -62,14 +62,14 @@ export interface NewEntry extends EntrySize {
 }
 
 /** An entry without its result. Times are by the clock of its store. */
-export interface EntryFacts extends EntrySize {
+export interface CacheEntryMetadata extends EntrySize {
   readonly key: string;
   readonly origin: CacheOrigin;
   readonly storedAtMs: number;
   readonly expiresAtMs: number;
 }
 
-export interface CacheEntry extends EntryFacts {
+export interface CacheEntry extends CacheEntryMetadata {
   readonly result: JsonText;
 }
 
@@ -78,7 +78,7 @@ export interface CacheEntry extends EntryFacts {
  * large value in the folder of its run, which is deleted with the Workflow.
  */
 export function sizeOfResult(result: JsonText): EntrySize | undefined {
-  const [reference] = keptReferences(result);
+  const [reference] = storedReferences(result);
   const bytes = utf8Length(result) + overheadBytes;
   if (reference === undefined) return { bytes, largeBytes: 0, folder: '' };
   const folder = folderOf(reference.url);

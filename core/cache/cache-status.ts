@@ -10,11 +10,11 @@ import { isCachedAt, isOfOtherImageAt } from '#core/workflow/state/slots.ts';
 import { failureOfValue } from '#core/workflow/values/value-failure.ts';
 import { itemsOfMember, mapAt } from '#core/workflow/values/value.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { otherImageWords } from './cache-words.ts';
+import { describeOtherImageHits } from './cache-words.ts';
 import { usesCache } from './uses-cache.ts';
 
 /** What the operator that drives a run has observed about its cached tasks. The maps are keyed by step index. */
-export interface CacheFacts {
+export interface CacheObservations {
   /** The name of the Workflow that produced the latest hit. */
   readonly hitsFrom: ReadonlyMap<number, string>;
   /** The latest image that produced a hit and differs from the images that would have run the task. */
@@ -60,18 +60,18 @@ function itemsOf({ plan, state }: RunView, index: number, member: number): numbe
 }
 
 /** The cache fields of a status row. `before` is the existing row, with what earlier operators observed. */
-function hitFields(hits: Hits, named: Named, before: Partial<StepStatus> = {}) {
+function hitFields(hits: Hits, source: HitSource, before: Partial<StepStatus> = {}) {
   const items = Number.isNaN(hits.items) ? before.cachedItems : hits.items;
-  const image = (named.otherImage ?? before.otherImage)?.slice(0, imageCharacters);
+  const image = (source.otherImage ?? before.otherImage)?.slice(0, imageCharacters);
   return defined({
     cached: hits.tasks,
-    cachedFrom: named.cachedFrom ?? before.cachedFrom,
+    cachedFrom: source.cachedFrom ?? before.cachedFrom,
     cachedItems: items === 0 ? undefined : items,
     ...(hits.ofOtherImage === 0 ? {} : { cachedByOtherImage: hits.ofOtherImage, otherImage: image }),
   });
 }
 
-interface Named {
+interface HitSource {
   readonly cachedFrom: string | undefined;
   readonly otherImage: string | undefined;
 }
@@ -79,12 +79,12 @@ interface Named {
 const imageCharacters = 512;
 
 /** Workflow states whose condition message includes task counts. */
-const counting: ReadonlySet<string | undefined> = new Set(['Running', 'Succeeded']);
+const statesWithTaskCounts: ReadonlySet<string | undefined> = new Set(['Running', 'Succeeded']);
 
 /** Adds cache hits and waits to a status. `shown` is the current status, with what earlier operators observed. */
 export function withCacheStatus(
   status: WorkflowStatus,
-  { view, cache }: { readonly view: RunView; readonly cache?: CacheFacts | undefined },
+  { view, cache }: { readonly view: RunView; readonly cache?: CacheObservations | undefined },
   shown: WorkflowStatus | undefined,
 ): WorkflowStatus {
   if (!usesCache(view.plan)) return status;
@@ -97,12 +97,12 @@ export function withCacheStatus(
   const waitOf = ({ id, state }: StepStatus) =>
     waits.get(id) ?? earlier.find((row) => row.id === id && row.state === state)?.waitsFor;
   const steps = (status.steps ?? []).map((row) => {
-    const own = hits.get(row.id);
-    const named = { cachedFrom: from.get(row.id), otherImage: images.get(row.id) };
-    return { ...row, ...(own && hitFields(own, named, before.get(row.id))), ...defined({ waitsFor: waitOf(row) }) };
+    const rowHits = hits.get(row.id);
+    const source = { cachedFrom: from.get(row.id), otherImage: images.get(row.id) };
+    return { ...row, ...(rowHits && hitFields(rowHits, source, before.get(row.id))), ...defined({ waitsFor: waitOf(row) }) };
   });
   const totals = totalsOf(view.plan, hits);
-  const added = counting.has(status.state) ? cacheText(totals, steps) : '';
+  const added = statesWithTaskCounts.has(status.state) ? formatCacheSuffix(totals, steps) : '';
   const conditions = (status.conditions ?? []).map((each) => ({ ...each, message: each.message + added }));
   return { ...status, steps, conditions, ...totals };
 }
@@ -119,16 +119,16 @@ function totalsOf(plan: Plan, hits: ReadonlyMap<number, Hits>): Totals {
 /**
  * The rows of the current status that wait for an equal call. They are kept until this operator knows the waits itself.
  */
-function unconfirmedWaits(next: WorkflowStatus, shown?: WorkflowStatus, cache?: CacheFacts): readonly StepStatus[] {
+function unconfirmedWaits(next: WorkflowStatus, shown?: WorkflowStatus, cache?: CacheObservations): readonly StepStatus[] {
   if (cache?.knowsWaits !== false || next.finishedAt !== undefined) return [];
   return shown?.steps?.filter(({ waitsFor }) => waitsFor !== undefined) ?? [];
 }
 
 /** The text about the cache that is appended to the condition message, including its separator. */
-function cacheText({ cached, cachedByOtherImage }: Totals, steps: readonly StepStatus[]): string {
+function formatCacheSuffix({ cached, cachedByOtherImage }: Totals, steps: readonly StepStatus[]): string {
   const waiting = steps.find(({ waitsFor }) => waitsFor !== undefined);
   const image = steps.findLast(({ otherImage }) => otherImage !== undefined)?.otherImage;
-  const hits = cached === undefined ? '' : `; ${cached} from the cache${otherImageWords(cachedByOtherImage, image)}`;
+  const hits = cached === undefined ? '' : `; ${cached} from the cache${describeOtherImageHits(cachedByOtherImage, image)}`;
   if (waiting === undefined) return hits;
   const { name, task, path, waitsFor = '' } = waiting;
   return `${hits}; ${plainLine(name ?? task ?? path)} waits for the same call in Workflow ${waitsFor}`;

@@ -9,24 +9,24 @@ export type CacheFields = Pick<
 >;
 
 /** Describes a step's cache hits and the call that it waits for. Undefined if there is neither. */
-export function cacheWords(row: CacheFields): string | undefined {
-  const words = [
-    ...(row.cached === undefined ? [] : [hitWords(row)]),
+export function describeCacheUse(row: CacheFields): string | undefined {
+  const parts = [
+    ...(row.cached === undefined ? [] : [describeHits(row)]),
     ...(row.waitsFor === undefined ? [] : [`waits for the same call in ${row.waitsFor}`]),
   ];
-  return words.length === 0 ? undefined : words.join(', ');
+  return parts.length === 0 ? undefined : parts.join(', ');
 }
 
-function hitWords({ cached, cachedFrom, cachedItems, cachedByOtherImage, otherImage, progress }: CacheFields): string {
+function describeHits({ cached, cachedFrom, cachedItems, cachedByOtherImage, otherImage, progress }: CacheFields): string {
   const items = cachedItems === undefined ? '' : ` (${cachedItems} ${cachedItems === 1 ? 'item' : 'items'})`;
   const from = cachedFrom === undefined ? '' : ` from ${cachedFrom}`;
   // Only the row of a map has both hits and progress, and so needs a count.
   const count = progress === undefined ? '' : `${cached} `;
-  return `${count}cached${items}${from}${otherImageWords(cachedByOtherImage, otherImage)}`;
+  return `${count}cached${items}${from}${describeOtherImageHits(cachedByOtherImage, otherImage)}`;
 }
 
 /** Says how many hits came from another image. Includes a leading separator, to follow the number of hits. */
-export function otherImageWords(count: number | undefined, image: string | undefined): string {
+export function describeOtherImageHits(count: number | undefined, image: string | undefined): string {
   if (count === undefined) return '';
   if (image === unknownImage) return `, ${count} made by ${image}`;
   return `, ${count} made by another image${image === undefined ? '' : ` (${plainLine(image)})`}`;

@@ -6,18 +6,18 @@ import type { CacheOrigin } from './cache-entry.ts';
 export const unknownImage = 'an unknown image';
 
 /** Whether an entry was certainly produced by one of the expected images. A task that no pool runs has no image. */
-export function isOfImages({ images = [] }: CacheOrigin, wanted: readonly string[]): boolean {
-  return images.length === 0 ? wanted.length === 0 : images.every((image) => wanted.includes(image));
+export function isProducedByImages({ images = [] }: CacheOrigin, expected: readonly string[]): boolean {
+  return images.length === 0 ? expected.length === 0 : images.every((image) => expected.includes(image));
 }
 
 /**
  * The image that produced an entry, for display. Undefined if it is an expected image, or no expected image is known.
  */
-export function otherImageOf(origin: CacheOrigin, wanted: readonly string[]): string | undefined {
-  if (wanted.length === 0 || isOfImages(origin, wanted)) return undefined;
-  return imageText(origin) ?? unknownImage;
+export function otherImageOf(origin: CacheOrigin, expected: readonly string[]): string | undefined {
+  if (expected.length === 0 || isProducedByImages(origin, expected)) return undefined;
+  return formatOriginImages(origin) ?? unknownImage;
 }
 
-export function imageText({ images }: CacheOrigin): string | undefined {
+export function formatOriginImages({ images }: CacheOrigin): string | undefined {
   return images?.join(' or ');
 }

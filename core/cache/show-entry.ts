@@ -6,13 +6,13 @@ import { apiObject, type ApiObject } from '#core/queue-contents/api-object.ts';
 import { markLength } from '#core/queue-contents/content-name.ts';
 import { ageText, type Column } from '#core/queue-contents/table.ts';
 import type { CacheEntryFields } from '#core/resources/queue-contents/cache-entry.ts';
-import type { EntryFacts } from './cache-entry.ts';
-import { imageText } from './entry-images.ts';
+import type { CacheEntryMetadata } from './cache-entry.ts';
+import { formatOriginImages } from './entry-images.ts';
 
-export type ShownEntry = ApiObject<'CacheEntry'> & CacheEntryFields;
+export type CacheEntryObject = ApiObject<'CacheEntry'> & CacheEntryFields;
 
 /** Builds the API object for an entry. It exposes neither the arguments nor the result. */
-export function showEntry(entry: EntryFacts, namespace: string): ShownEntry {
+export function toCacheEntryObject(entry: CacheEntryMetadata, namespace: string): CacheEntryObject {
   const { key, origin, storedAtMs, expiresAtMs, bytes, largeBytes } = entry;
   const { task, version, workflow } = origin;
   const { metadata, ...type } = apiObject('CacheEntry', {
@@ -22,12 +22,12 @@ export function showEntry(entry: EntryFacts, namespace: string): ShownEntry {
   return {
     ...{ ...type, metadata: { ...metadata, name: key }, task, version, workflow, bytes },
     expiresAt: isoOf(expiresAtMs).replace(/[.+].*$/, 'Z'),
-    ...defined({ image: imageText(origin) }),
+    ...defined({ image: formatOriginImages(origin) }),
     ...(largeBytes === 0 ? {} : { largeBytes }),
   };
 }
 
-export const entryColumns: readonly Column<ShownEntry>[] = [
+export const cacheEntryColumns: readonly Column<CacheEntryObject>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
   { name: 'Version', description: 'Its cache.version.', cell: ({ version }) => version },
   { name: 'Workflow', description: 'Where it ran.', cell: ({ workflow }) => workflow },

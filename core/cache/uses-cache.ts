@@ -2,12 +2,12 @@
 import type { CachePolicy } from '#core/canvas/element.ts';
 import type { MapStep, Plan, TaskStep } from '#core/canvas/plan.ts';
 
-const known = new WeakMap<Plan, boolean>();
+const memo = new WeakMap<Plan, boolean>();
 
 /** Whether any task of the plan has `cache`. */
 export function usesCache(plan: Plan): boolean {
-  const found = known.get(plan) ?? plan.steps.some((step) => step.kind === 'Task' && step.cache !== undefined);
-  known.set(plan, found);
+  const found = memo.get(plan) ?? plan.steps.some((step) => step.kind === 'Task' && step.cache !== undefined);
+  memo.set(plan, found);
   return found;
 }
 

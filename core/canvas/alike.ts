@@ -2,29 +2,29 @@
 // thousands.
 import type { Plan, TaskStep } from './plan.ts';
 
-const known = new WeakMap<Plan, readonly number[]>();
+const memo = new WeakMap<Plan, readonly number[]>();
 
 /**
  * For each step, the index of the first task with the same name, role, queue, priority, retry queue and use of the
  * cache. -1 for a step that is not a task.
  */
-export function alikeOf(plan: Plan): readonly number[] {
-  const found = known.get(plan) ?? computeAlike(plan);
-  known.set(plan, found);
+export function routingRepresentativesOf(plan: Plan): readonly number[] {
+  const found = memo.get(plan) ?? computeRepresentatives(plan);
+  memo.set(plan, found);
   return found;
 }
 
-function computeAlike({ steps }: Plan): readonly number[] {
+function computeRepresentatives({ steps }: Plan): readonly number[] {
   const firsts = new Map<string, number>();
   return steps.map((step) => {
     if (step.kind !== 'Task') return -1;
-    const way = wayOf(step);
-    const first = firsts.get(way) ?? step.index;
-    firsts.set(way, first);
+    const signature = routingSignatureOf(step);
+    const first = firsts.get(signature) ?? step.index;
+    firsts.set(signature, first);
     return first;
   });
 }
 
-function wayOf({ task, queue, priority, role, retry, cache }: TaskStep): string {
+function routingSignatureOf({ task, queue, priority, role, retry, cache }: TaskStep): string {
   return JSON.stringify([task, queue, priority, role, retry?.escalateTo, cache !== undefined]);
 }

@@ -4,15 +4,15 @@ import { membersOf } from './members.ts';
 import { namedValuesOf, stepAt, type Plan, type PlanStep } from './plan.ts';
 import { takesInput, type PlannedJoin } from './joins.ts';
 
-const known = new WeakMap<Plan, ReadonlyMap<number, PlannedJoin>>();
+const memo = new WeakMap<Plan, ReadonlyMap<number, PlannedJoin>>();
 
 /**
  * For each task, a join that certainly contains its result and certainly fails the run if it is too large: no condition
  * and no `onFailure: Continue` lies between the list and its consumer.
  */
 export function certainJoinsOf(plan: Plan): ReadonlyMap<number, PlannedJoin> {
-  const found = known.get(plan) ?? findJoins(plan);
-  known.set(plan, found);
+  const found = memo.get(plan) ?? findJoins(plan);
+  memo.set(plan, found);
   return found;
 }
 
@@ -20,8 +20,8 @@ function findJoins(plan: Plan): ReadonlyMap<number, PlannedJoin> {
   const lists = new Map<number, PlannedJoin>();
   for (const taker of plan.steps) {
     const isWhole = taker.kind === 'Task';
-    for (const list of listsTakenBy(plan, taker)) {
-      if (lists.get(list.index)?.isWhole === true || !failsWith(plan, list, taker)) continue;
+    for (const list of listsConsumedBy(plan, taker)) {
+      if (lists.get(list.index)?.isWhole === true || !failureEndsCommonAncestor(plan, list, taker)) continue;
       lists.set(list.index, { list: list.index, taker: taker.index, isWhole });
     }
   }
@@ -33,7 +33,7 @@ function findJoins(plan: Plan): ReadonlyMap<number, PlannedJoin> {
   return joins;
 }
 
-function listsTakenBy(plan: Plan, taker: PlanStep): readonly PlanStep[] {
+function listsConsumedBy(plan: Plan, taker: PlanStep): readonly PlanStep[] {
   const { input } = taker;
   const named = namedValuesOf(taker).flatMap(({ step, field }) =>
     field === undefined ? listAtEnd(plan, stepAt(plan, step)) : [],
@@ -56,19 +56,19 @@ function lastOf(plan: Plan, step: PlanStep): readonly PlanStep[] {
 }
 
 /** Whether the consumer is certain to run after the list, and a failure of either ends their common ancestor. */
-function failsWith(plan: Plan, list: PlanStep, taker: PlanStep): boolean {
-  const [ofList, ofTaker] = [outwardFrom(plan, list), outwardFrom(plan, taker)];
-  const passesOn = ({ onFailure, role }: PlanStep): boolean => onFailure === 'Fail' && role === 'Member';
+function failureEndsCommonAncestor(plan: Plan, list: PlanStep, taker: PlanStep): boolean {
+  const [ofList, ofTaker] = [selfAndAncestors(plan, list), selfAndAncestors(plan, taker)];
+  const propagatesFailure = ({ onFailure, role }: PlanStep): boolean => onFailure === 'Fail' && role === 'Member';
   // A map that encloses the consumer may have no items.
   const isReached = (step: PlanStep): boolean => step.when === undefined && (step.kind !== 'Map' || step === taker);
   return (
-    ofList.every((step) => ofTaker.includes(step) || passesOn(step)) &&
-    ofTaker.every((step) => ofList.includes(step) || (passesOn(step) && isReached(step)))
+    ofList.every((step) => ofTaker.includes(step) || propagatesFailure(step)) &&
+    ofTaker.every((step) => ofList.includes(step) || (propagatesFailure(step) && isReached(step)))
   );
 }
 
-function outwardFrom(plan: Plan, step: PlanStep): readonly PlanStep[] {
-  return step.parent === -1 ? [step] : [step, ...outwardFrom(plan, stepAt(plan, step.parent))];
+function selfAndAncestors(plan: Plan, step: PlanStep): readonly PlanStep[] {
+  return step.parent === -1 ? [step] : [step, ...selfAndAncestors(plan, stepAt(plan, step.parent))];
 }
 
 function tasksIn(plan: Plan, list: PlanStep): readonly number[] {
@@ -80,9 +80,9 @@ function tasksIn(plan: Plan, list: PlanStep): readonly number[] {
  * The tasks whose results are certain to be in the value of a step. `isCertain`: no failure within the step can turn
  * that value into null.
  */
-function certainTasks(plan: Plan, step: PlanStep, isSure: boolean): readonly number[] {
+function certainTasks(plan: Plan, step: PlanStep, isCertain: boolean): readonly number[] {
   if (step.kind === 'Task') return [step.index];
-  const staysSure = isSure && step.onFailure === 'Fail';
-  if (step.kind === 'Group' || step.kind === 'Map') return staysSure ? tasksIn(plan, step) : [];
-  return lastOf(plan, step).flatMap((last) => certainTasks(plan, last, staysSure));
+  const staysCertain = isCertain && step.onFailure === 'Fail';
+  if (step.kind === 'Group' || step.kind === 'Map') return staysCertain ? tasksIn(plan, step) : [];
+  return lastOf(plan, step).flatMap((last) => certainTasks(plan, last, staysCertain));
 }

@@ -8,7 +8,7 @@ import { withCountedMembers } from './counted-members.ts';
 import type { ArgumentText, Canvas, Element, MapSource, TaskElement } from './element.ts';
 import { referredNames } from './referred-names.ts';
 import { isOverInput } from './plan.ts';
-import type { Argument, NamedValue, Plan, PlanStep, SideBySide, StepCondition, StepInput, StepRole } from './plan.ts';
+import type { Argument, NamedValue, Plan, PlanStep, ParallelMembers, StepCondition, StepInput, StepRole } from './plan.ts';
 
 interface StepContext {
   readonly path: string;
@@ -52,14 +52,14 @@ function addElement(draft: Draft, element: Element, context: StepContext, depend
   if (element.name !== undefined) draft.names.set(element.name, index);
   const when = element.when === undefined ? undefined : conditionOf(draft, element.when, context.path);
   const isReferred = element.name !== undefined && draft.referred.has(element.name);
-  const wanted = context.valueWanted || isReferred || element.link.some(takesInput);
-  const inner = addMembers(draft, element, { ...context, valueWanted: wanted }, index);
+  const isValueUsed = context.valueWanted || isReferred || element.link.some(takesInput);
+  const inner = addMembers(draft, element, { ...context, valueWanted: isValueUsed }, index);
   const links = addHandlers(draft, element.link, { ...context, role: 'Link' }, index);
   const linkErrors = addHandlers(draft, element.linkError, { ...context, role: 'LinkError' }, index);
   const { path, role, parent, map, input } = context;
-  const own = { index, path, role, parent, map, input, links, linkErrors, valueWanted: wanted };
+  const common = { index, path, role, parent, map, input, links, linkErrors, valueWanted: isValueUsed };
   draft.steps[index] = {
-    ...own,
+    ...common,
     onFailure: element.onFailure,
     ...(element.name === undefined ? {} : { name: element.name }),
     ...(when === undefined ? {} : { when }),
@@ -83,8 +83,8 @@ function referredStep(draft: Draft, name: string, path: string): number {
   return step;
 }
 
-type OwnKeys = 'index' | 'path' | 'role' | 'parent' | 'map' | 'input' | 'links' | 'linkErrors' | 'valueWanted';
-type InnerOf<S> = S extends PlanStep ? Omit<S, OwnKeys | 'onFailure' | 'name' | 'when' | 'dependsOn'> : never;
+type CommonKeys = 'index' | 'path' | 'role' | 'parent' | 'map' | 'input' | 'links' | 'linkErrors' | 'valueWanted';
+type InnerOf<S> = S extends PlanStep ? Omit<S, CommonKeys | 'onFailure' | 'name' | 'when' | 'dependsOn'> : never;
 type Inner = InnerOf<PlanStep>;
 
 function addMembers(draft: Draft, element: Element, context: StepContext, index: number): Inner {
@@ -97,7 +97,7 @@ function addMembers(draft: Draft, element: Element, context: StepContext, index:
       return {
         kind: 'Group',
         ...defined({ maxFailures: element.maxFailures }),
-        ...addSideBySide(draft, element.members, { ...context, parent: index, path: `${context.path}.group` }),
+        ...addParallelMembers(draft, element.members, { ...context, parent: index, path: `${context.path}.group` }),
       };
     case 'Chord':
       return addChord(draft, element, context, index);
@@ -107,19 +107,19 @@ function addMembers(draft: Draft, element: Element, context: StepContext, index:
 }
 
 /** Adds the members of a group or chord header. `context.path` is the path of their list. */
-function addSideBySide(draft: Draft, all: readonly Element[], context: StepContext): SideBySide & { members: number[] } {
+function addParallelMembers(draft: Draft, all: readonly Element[], context: StepContext): ParallelMembers & { members: number[] } {
   const pathOf = (i: number): string => `${context.path}[${i}]`;
   const graph = memberGraphOf(all, draft.steps.length);
   if (graph === undefined)
     return { members: all.map((each, i) => addElement(draft, each, { ...context, path: pathOf(i) })) };
   for (const [name, index] of graph.names) draft.names.set(name, index);
-  const taken = new Set(all.flatMap((each, i) => (takesInput(each) ? (graph.parents[i] ?? []) : [])));
+  const consumed = new Set(all.flatMap((each, i) => (takesInput(each) ? (graph.parents[i] ?? []) : [])));
   const members = all.map((each, i) => {
-    const own = { ...context, path: pathOf(i), valueWanted: context.valueWanted || taken.has(draft.steps.length) };
+    const memberContext = { ...context, path: pathOf(i), valueWanted: context.valueWanted || consumed.has(draft.steps.length) };
     const parents = graph.parents[i] ?? [];
     return parents.length === 0
-      ? addElement(draft, each, own)
-      : addElement(draft, each, { ...own, input: inputFrom(parents) }, parents);
+      ? addElement(draft, each, memberContext)
+      : addElement(draft, each, { ...memberContext, input: inputFrom(parents) }, parents);
   });
   return { members, order: graph.order };
 }
@@ -157,7 +157,7 @@ function sourceOf(draft: Draft, over: MapSource, path: string): MapSource<NamedV
 
 function addChord(draft: Draft, element: Extract<Element, { kind: 'Chord' }>, context: StepContext, index: number): Inner {
   const within = { ...context, parent: index };
-  const { members: header, ...graph } = addSideBySide(draft, element.header, {
+  const { members: header, ...graph } = addParallelMembers(draft, element.header, {
     ...within,
     path: `${context.path}.chord.header`,
     valueWanted: takesInput(element.body),

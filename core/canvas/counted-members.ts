@@ -1,6 +1,6 @@
 // Applies `maxFailures` to a compiled plan, by marking the members whose failures count towards that limit.
 import type { MaxFailures } from '#core/resources/max-failures.ts';
-import { sideBySideOf } from './members.ts';
+import { parallelMembersOf } from './members.ts';
 import type { Plan, PlanStep } from './plan.ts';
 
 export function maxFailuresOf(step: PlanStep): MaxFailures | undefined {
@@ -12,11 +12,11 @@ export function maxFailuresOf(step: PlanStep): MaxFailures | undefined {
  * member that sets `onFailure: Continue` itself may fail anyway, so it is not counted.
  */
 export function withCountedMembers(plan: Plan): Plan {
-  const bounded = plan.steps.filter((step) => maxFailuresOf(step) !== undefined);
-  if (bounded.length === 0) return plan;
-  const members = new Set(bounded.flatMap(sideBySideOf));
+  const limited = plan.steps.filter((step) => maxFailuresOf(step) !== undefined);
+  if (limited.length === 0) return plan;
+  const members = new Set(limited.flatMap(parallelMembersOf));
   const steps = plan.steps.map((step): PlanStep =>
     members.has(step.index) && step.onFailure === 'Fail' ? { ...step, onFailure: 'Continue', isCounted: true } : step,
   );
-  return { ...plan, steps, hasFailureBounds: true };
+  return { ...plan, steps, hasFailureLimits: true };
 }

@@ -1,6 +1,6 @@
 // Resolves `dependsOn` among the members of a group or chord header into a dependency graph (DAG) of step indexes, for
 // the plan compiler.
-import { parentsFirst } from '#core/base/parents-first.ts';
+import { topologicalSort } from '#core/base/parents-first.ts';
 import type { Element } from './element.ts';
 import { elementsIn } from './inner-elements.ts';
 import type { StepInput } from './plan.ts';
@@ -34,7 +34,7 @@ export function memberGraphOf(members: readonly Element[], first: number): Membe
     }
   }
   const parents = parentsAmong(members);
-  const order = parentsFirst(parents);
+  const order = topologicalSort(parents);
   if (!order.ok || parents.some((each) => each.includes(-1))) throw new RangeError('dependsOn was not checked');
   const stepsAt = (positions: readonly number[]): readonly number[] => positions.map((at) => steps[at] ?? -1);
   return { names, parents: parents.map(stepsAt), order: stepsAt(order.value) };

@@ -97,17 +97,17 @@ export interface ChainElement extends ElementBase {
 }
 
 /** For elements whose members run in parallel. In a chord, these are the members of the header. */
-export interface FailureBound {
+export interface FailureLimit {
   /** Absent: all members run, and one failure fails the element. */
   readonly maxFailures?: MaxFailures;
 }
 
-export interface GroupElement extends ElementBase, FailureBound {
+export interface GroupElement extends ElementBase, FailureLimit {
   readonly kind: 'Group';
   readonly members: readonly Element[];
 }
 
-export interface ChordElement extends ElementBase, FailureBound {
+export interface ChordElement extends ElementBase, FailureLimit {
   readonly kind: 'Chord';
   readonly header: readonly Element[];
   readonly body: Element;
@@ -122,7 +122,7 @@ export type MapSource<Named = ResultReference> =
   | { readonly from: 'Range'; readonly start: number; readonly stop: number; readonly step: number }
   | { readonly from: 'Input'; readonly named?: Named };
 
-export interface MapElement extends ElementBase, FailureBound {
+export interface MapElement extends ElementBase, FailureLimit {
   readonly kind: 'Map';
   readonly each: Element;
   readonly over: MapSource;

@@ -3,7 +3,7 @@
 import type { Element, MapSpec } from '#core/resources/element.ts';
 import { isNamedResult } from '#core/resources/named-result.ts';
 import { retryDefaults } from '#core/resources/retry-defaults.ts';
-import type { CachedSignature, Signature } from '#core/resources/signature.ts';
+import type { StepSignature, Signature } from '#core/resources/signature.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
@@ -12,7 +12,7 @@ import { stringifyJson } from '#core/base/json-text.ts';
 /** The role of an element within its parent. */
 export type GraphRole = 'member' | 'header' | 'body' | 'each' | 'link' | 'linkError' | 'finally';
 
-export type Bounds = Pick<MapSpec, 'batch' | 'chunk' | 'maxParallel' | 'maxFailures'>;
+export type ElementLimits = Pick<MapSpec, 'batch' | 'chunk' | 'maxParallel' | 'maxFailures'>;
 
 /** An element of a canvas as it is displayed. */
 export interface GraphElement {
@@ -29,7 +29,7 @@ export interface GraphElement {
   /** Set if its members, or those of its header, may fail as long as status reports no `TooManyFailures` for it. */
   readonly hasMaxFailures?: true;
   /** Present for a map, group or chord that has any of these fields. */
-  readonly bounds?: Bounds;
+  readonly bounds?: ElementLimits;
   /** The options that the spec sets for it, such as `queue=gpu` or `retry=3`. */
   readonly details: readonly string[];
   readonly children: readonly GraphElement[];
@@ -42,9 +42,9 @@ interface TreePosition {
 
 /** Builds the tree for a spec that `parseWorkflowSpec` has accepted. */
 export function graphOf(spec: WorkflowSpec): GraphElement {
-  const root = shownElement(spec, { path: 'spec', role: 'member' });
+  const root = toGraphElement(spec, { path: 'spec', role: 'member' });
   const last = (spec.finally ?? []).map((task, index) =>
-    shownTask(task, { path: `spec.finally[${index}]`, role: 'finally' }),
+    taskGraphElement(task, { path: `spec.finally[${index}]`, role: 'finally' }),
   );
   return { ...root, children: [...root.children, ...last] };
 }
@@ -55,21 +55,21 @@ export function numberedElements(element: GraphElement): readonly GraphElement[]
   return [element, ...(hasOwnTask ? [element] : []), ...element.children.flatMap(numberedElements)];
 }
 
-function shownElement(element: Element, position: TreePosition): GraphElement {
+function toGraphElement(element: Element, position: TreePosition): GraphElement {
   const { path } = position;
   const { dependsOn = [] } = element;
   const body = { ...bodyOf(element, position), ...(element.name === undefined ? {} : { name: element.name }) };
-  const bounds = boundsOf(element);
+  const bounds = limitsOf(element);
   const details = [
     ...body.details,
-    ...boundDetails(bounds),
+    ...limitDetails(bounds),
     ...(element.when === undefined ? [] : [`when ${element.when}`]),
     ...(element.onFailure === 'Continue' ? ['onFailure=Continue'] : []),
   ];
   return {
     ...body,
     ...(dependsOn.length === 0 ? {} : { dependsOn: [...dependsOn] }),
-    ...failureBoundOf(element),
+    ...failureLimitOf(element),
     ...bounds,
     details,
     children: [
@@ -80,17 +80,17 @@ function shownElement(element: Element, position: TreePosition): GraphElement {
   };
 }
 
-function failureBoundOf({ chord, maxFailures = chord?.maxFailures }: Element): Pick<GraphElement, 'hasMaxFailures'> {
+function failureLimitOf({ chord, maxFailures = chord?.maxFailures }: Element): Pick<GraphElement, 'hasMaxFailures'> {
   return maxFailures === undefined ? {} : { hasMaxFailures: true };
 }
 
-function boundsOf({ map, chord, maxFailures = (map ?? chord)?.maxFailures }: Element): Pick<GraphElement, 'bounds'> {
+function limitsOf({ map, chord, maxFailures = (map ?? chord)?.maxFailures }: Element): Pick<GraphElement, 'bounds'> {
   const bounds = defined({ batch: map?.batch, chunk: map?.chunk, maxParallel: map?.maxParallel, maxFailures });
   return Object.keys(bounds).length === 0 ? {} : { bounds };
 }
 
 /** Omits `chunk`, which the description of a map's items already includes. */
-function boundDetails({ bounds = {} }: Pick<GraphElement, 'bounds'>): readonly string[] {
+function limitDetails({ bounds = {} }: Pick<GraphElement, 'bounds'>): readonly string[] {
   return Object.entries(bounds).flatMap(([key, value]) => (key === 'chunk' ? [] : [`${key}=${value}`]));
 }
 
@@ -105,25 +105,25 @@ function bodyOf(element: Element, position: TreePosition): GraphElement {
     const { header, body } = element.chord;
     const children = [
       ...members(header, `${path}.chord.header`, 'header'),
-      shownElement(body, { path: `${path}.chord.body`, role: 'body' }),
+      toGraphElement(body, { path: `${path}.chord.body`, role: 'body' }),
     ];
     return { ...bare, kind: 'chord', label: 'chord', children };
   }
-  if (element.map !== undefined) return shownMap(element.map, position);
-  return shownTask(element as Signature, position);
+  if (element.map !== undefined) return mapGraphElement(element.map, position);
+  return taskGraphElement(element as Signature, position);
 }
 
-function shownMap(map: MapSpec, position: TreePosition): GraphElement {
-  const base = { ...position, kind: 'map' as const, details: [itemsText(map), ...taskDetails(map)] };
+function mapGraphElement(map: MapSpec, position: TreePosition): GraphElement {
+  const base = { ...position, kind: 'map' as const, details: [describeItems(map), ...taskDetails(map)] };
   if (map.each === undefined) return { ...base, label: `map ${map.task ?? ''}`, children: [] };
   return {
     ...base,
     label: 'map',
-    children: [shownElement(map.each, { path: `${position.path}.map.each`, role: 'each' })],
+    children: [toGraphElement(map.each, { path: `${position.path}.map.each`, role: 'each' })],
   };
 }
 
-function itemsText({ over, range, unpack, chunk }: MapSpec): string {
+function describeItems({ over, range, unpack, chunk }: MapSpec): string {
   const items =
     over !== undefined
       ? `over ${isNamedResult(over) ? over.$result : `${over.length} items`}`
@@ -133,17 +133,17 @@ function itemsText({ over, range, unpack, chunk }: MapSpec): string {
   return [items, ...(unpack === true ? ['unpack'] : []), ...(chunk === undefined ? [] : [`chunk=${chunk}`])].join(' ');
 }
 
-function shownTask(task: Signature, position: TreePosition): GraphElement {
+function taskGraphElement(task: Signature, position: TreePosition): GraphElement {
   return { ...position, kind: 'task', label: task.task, details: taskDetails(task), children: [] };
 }
 
-const shown = ['queue', 'priority', 'countdown', 'eta', 'expires', 'timeLimit', 'softTimeLimit', 'waitLimit'] as const;
+const displayedOptions = ['queue', 'priority', 'countdown', 'eta', 'expires', 'timeLimit', 'softTimeLimit', 'waitLimit'] as const;
 
-function taskDetails(task: Partial<CachedSignature>): readonly string[] {
+function taskDetails(task: Partial<StepSignature>): readonly string[] {
   const { retry, cache } = task;
   return [
     ...(['immutable', 'stream', 'binary'] as const).filter((key) => task[key] === true),
-    ...shown.flatMap((key) => (task[key] === undefined ? [] : [`${key}=${task[key]}`])),
+    ...displayedOptions.flatMap((key) => (task[key] === undefined ? [] : [`${key}=${task[key]}`])),
     ...(retry === undefined ? [] : [`retry=${retry.maxRetries ?? retryDefaults.maxRetries}`]),
     ...(cache === undefined ? [] : [`cache=${cache.ttl}`]),
     ...(cache?.version === undefined ? [] : [`version=${cache.version}`]),
@@ -152,11 +152,11 @@ function taskDetails(task: Partial<CachedSignature>): readonly string[] {
 }
 
 function members(elements: readonly Element[], path: string, role: GraphRole): readonly GraphElement[] {
-  return elements.map((element, index) => shownElement(element, { path: `${path}[${index}]`, role }));
+  return elements.map((element, index) => toGraphElement(element, { path: `${path}[${index}]`, role }));
 }
 
 /** The text of an element's row, without its state: `join (both) after users, orders [queue=gpu]`. */
-export function rowText({ role, label, name, dependsOn = [], details }: GraphElement): string {
+export function formatElementRow({ role, label, name, dependsOn = [], details }: GraphElement): string {
   const prefix = role === 'member' || role === 'header' ? '' : `${role}: `;
   const called = name === undefined ? '' : ` (${name})`;
   const after = dependsOn.length === 0 ? '' : ` after ${dependsOn.join(', ')}`;

@@ -2,7 +2,7 @@
 import type { Element, TaskElement } from './element.ts';
 
 /** The element with each member and each handler replaced. */
-export function withInner(element: Element, change: (inner: Element) => Element): Element {
+export function withChildren(element: Element, change: (inner: Element) => Element): Element {
   const changed = withMembers(element, change);
   if (element.link.length + element.linkError.length === 0) return changed;
   return { ...changed, link: element.link.map(change), linkError: element.linkError.map(change) };
@@ -24,7 +24,7 @@ export function withMembers(element: Element, change: (inner: Element) => Elemen
 
 /** The element with each task replaced, in the order of the plan. */
 export function withTasks(element: Element, change: (task: TaskElement) => TaskElement): Element {
-  return withInner(element.kind === 'Task' ? change(element) : element, (inner) => withTasks(inner, change));
+  return withChildren(element.kind === 'Task' ? change(element) : element, (inner) => withTasks(inner, change));
 }
 
 /** An element and all its descendants, in the order of the plan. */

@@ -1,7 +1,7 @@
 // Finds the joins of a plan: the points where the engine collects several results into one list for a later step, such
 // as the body of a chord. Used to check such lists against their size limit.
 import { limits } from '#core/base/limits.ts';
-import { inputSteps, madeOf } from './read-values.ts';
+import { inputSteps, valueSourcesOf } from './read-values.ts';
 import { isOverInput, namedValuesOf, stepAt, type Plan, type PlanStep } from './plan.ts';
 
 /** A list that the engine builds from several results, for a later step. */
@@ -22,15 +22,15 @@ export function maxJoinBytes({ isWhole }: PlannedJoin, listBytes: number): numbe
   return isWhole ? listBytes : limits.itemsBytes;
 }
 
-const known = new WeakMap<Plan, ReadonlyMap<number, PlannedJoin>>();
+const memo = new WeakMap<Plan, ReadonlyMap<number, PlannedJoin>>();
 
 /**
  * For each task, the join that its result becomes part of. Of several, the last one that a single message must carry is
  * preferred.
  */
 export function joinsOf(plan: Plan): ReadonlyMap<number, PlannedJoin> {
-  const found = known.get(plan) ?? findJoins(plan);
-  known.set(plan, found);
+  const found = memo.get(plan) ?? findJoins(plan);
+  memo.set(plan, found);
   return found;
 }
 
@@ -39,9 +39,9 @@ type Reached = readonly [step: number, list: number | undefined];
 function findJoins(plan: Plan): ReadonlyMap<number, PlannedJoin> {
   const joins = new Map<number, PlannedJoin>();
   const seen = new Set<number>();
-  const takers = plan.steps.toReversed();
+  const consumers = plan.steps.toReversed();
   for (const isWhole of [true, false])
-    for (const taker of takers) {
+    for (const taker of consumers) {
       if (taker.kind === (isWhole ? 'Task' : 'Map')) follow(plan, { taker, isWhole }, { joins, seen });
     }
   return joins;
@@ -56,14 +56,14 @@ function follow(
   { taker, isWhole }: { readonly taker: PlanStep; readonly isWhole: boolean },
   { joins, seen }: { readonly joins: Map<number, PlannedJoin>; readonly seen: Set<number> },
 ): void {
-  const left = [...takenBy(plan, taker, seen)];
-  for (let next = left.pop(); next !== undefined; next = left.pop()) {
+  const pending = [...consumedBy(plan, taker, seen)];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     const [step, outer] = [stepAt(plan, next[0]), next[1]];
     if (!isNew(seen, step.index * 2 + (outer === undefined ? 0 : 1))) continue;
     const list = outer ?? listOf(step);
-    if (step.kind === 'Task' && list !== undefined && isInReach(plan, step, list))
+    if (step.kind === 'Task' && list !== undefined && isListPerResult(plan, step, list))
       joins.set(step.index, { list, taker: taker.index, isWhole });
-    for (const each of madeOf(plan, step)) left.push([each, list]);
+    for (const each of valueSourcesOf(plan, step)) pending.push([each, list]);
   }
 }
 
@@ -75,7 +75,7 @@ function listOf({ kind, index }: PlanStep): number | undefined {
   return kind === 'Group' || kind === 'Map' ? index : undefined;
 }
 
-function takenBy(plan: Plan, step: PlanStep, seen: Set<number>): readonly Reached[] {
+function consumedBy(plan: Plan, step: PlanStep, seen: Set<number>): readonly Reached[] {
   const { input } = step;
   const named = namedValuesOf(step).map((each): Reached => [each.step, undefined]);
   // Visit each chord header once. Otherwise every task of a wide body would traverse the entire header.
@@ -93,6 +93,6 @@ export function takesInput(step: PlanStep): boolean {
  * Whether the list exists once for each result of the task. It does not if a step inside a map only passes that result
  * on.
  */
-function isInReach(plan: Plan, { map }: PlanStep, list: number): boolean {
-  return map === stepAt(plan, list).map || (map !== -1 && isInReach(plan, stepAt(plan, map), list));
+function isListPerResult(plan: Plan, { map }: PlanStep, list: number): boolean {
+  return map === stepAt(plan, list).map || (map !== -1 && isListPerResult(plan, stepAt(plan, map), list));
 }

@@ -16,7 +16,7 @@ export function membersOf(step: PlanStep): readonly number[] {
 }
 
 /** The members that run in parallel, which `maxFailures` counts: all but the body of a chord. */
-export function sideBySideOf(step: PlanStep): readonly number[] {
+export function parallelMembersOf(step: PlanStep): readonly number[] {
   return step.kind === 'Chord' ? step.header : membersOf(step);
 }
 

@@ -2,26 +2,26 @@
 import { isHandler } from './members.ts';
 import { stepAt, type Plan, type PlanStep } from './plan.ts';
 
-const known = new WeakMap<Plan, ReadonlyMap<number, readonly number[]>>();
+const memo = new WeakMap<Plan, ReadonlyMap<number, readonly number[]>>();
 
 /** The elements that must have ended before a step begins. Empty for a step that begins with its parent. */
-export function needsOf(plan: Plan, step: PlanStep): readonly number[] {
+export function prerequisitesOf(plan: Plan, step: PlanStep): readonly number[] {
   if (step.dependsOn !== undefined) return step.dependsOn;
   if (step.role === 'Finally' && step.parent === -1) return [0];
   if (isHandler(plan, step)) return [step.parent];
-  const needs = known.get(plan) ?? needsOfMembers(plan);
-  known.set(plan, needs);
-  return needs.get(step.index) ?? [];
+  const prerequisites = memo.get(plan) ?? prerequisitesOfMembers(plan);
+  memo.set(plan, prerequisites);
+  return prerequisites.get(step.index) ?? [];
 }
 
-function needsOfMembers({ steps }: Plan): ReadonlyMap<number, readonly number[]> {
-  const needs = new Map<number, readonly number[]>();
+function prerequisitesOfMembers({ steps }: Plan): ReadonlyMap<number, readonly number[]> {
+  const prerequisites = new Map<number, readonly number[]>();
   for (const step of steps) {
-    if (step.kind === 'Chord') needs.set(step.body, step.header);
+    if (step.kind === 'Chord') prerequisites.set(step.body, step.header);
     if (step.kind !== 'Chain') continue;
-    step.members.forEach((member, at) => needs.set(member, at === 0 ? [] : step.members.slice(at - 1, at)));
+    step.members.forEach((member, at) => prerequisites.set(member, at === 0 ? [] : step.members.slice(at - 1, at)));
   }
-  return needs;
+  return prerequisites;
 }
 
 /** The outermost map that contains a step, or the step itself if it is not inside a map. */

@@ -7,7 +7,7 @@ import { isRawNumber, plainNumber, stringifyJson, type JsonText } from '#core/ba
 import type { Element as SpecElement, MapSpec } from '#core/resources/element.ts';
 import { isNamedResult, resultReferenceOf } from '#core/resources/named-result.ts';
 import { retryDefaults } from '#core/resources/retry-defaults.ts';
-import type { CachedSignature, Signature } from '#core/resources/signature.ts';
+import type { StepSignature, Signature } from '#core/resources/signature.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { argumentText } from './argument-text.ts';
 import type {
@@ -15,7 +15,7 @@ import type {
   Canvas,
   Element,
   Expiry,
-  FailureBound,
+  FailureLimit,
   MapSource,
   RetryPolicy,
   TaskElement,
@@ -38,10 +38,10 @@ function elementOf(spec: SpecElement): Element {
   };
   if (spec.chain !== undefined) return { kind: 'Chain', members: spec.chain.map(elementOf), ...common };
   if (spec.group !== undefined)
-    return { kind: 'Group', members: spec.group.map(elementOf), ...boundOf(spec), ...common };
+    return { kind: 'Group', members: spec.group.map(elementOf), ...failureLimitOf(spec), ...common };
   if (spec.chord !== undefined) {
     const { header, body } = spec.chord;
-    return { kind: 'Chord', header: header.map(elementOf), body: elementOf(body), ...boundOf(spec.chord), ...common };
+    return { kind: 'Chord', header: header.map(elementOf), body: elementOf(body), ...failureLimitOf(spec.chord), ...common };
   }
   if (spec.map !== undefined) return { ...mapOf(spec.map), ...common };
   return { ...taskOf(spec), ...common };
@@ -55,7 +55,7 @@ function stepOf({ name, when, dependsOn }: SpecElement): Pick<Element, 'name' | 
   };
 }
 
-function boundOf({ maxFailures }: FailureBound): FailureBound {
+function failureLimitOf({ maxFailures }: FailureLimit): FailureLimit {
   return defined({ maxFailures });
 }
 
@@ -67,7 +67,7 @@ function mapOf(map: MapSpec) {
     unpack: map.unpack ?? false,
     ...(map.chunk === undefined ? {} : { chunk: plainNumber(map.chunk) }),
     ...defined({ batch: map.batch, maxParallel: map.maxParallel }),
-    ...boundOf(map),
+    ...failureLimitOf(map),
   };
 }
 
@@ -85,7 +85,7 @@ function sourceOf({ over, range }: MapSpec): MapSource {
   };
 }
 
-function taskOf(signature: Readonly<Partial<CachedSignature>>): TaskElement {
+function taskOf(signature: Readonly<Partial<StepSignature>>): TaskElement {
   const { task, args, kwargs, immutable } = signature;
   return {
     kind: 'Task',
@@ -100,7 +100,7 @@ function taskOf(signature: Readonly<Partial<CachedSignature>>): TaskElement {
   };
 }
 
-function optionsOf(signature: Readonly<Partial<CachedSignature>>): TaskOptions {
+function optionsOf(signature: Readonly<Partial<StepSignature>>): TaskOptions {
   const { queue, priority, countdown, eta, expires, retry, timeLimit, softTimeLimit, waitLimit, cache } = signature;
   return defined({
     queue,
@@ -118,7 +118,7 @@ function optionsOf(signature: Readonly<Partial<CachedSignature>>): TaskOptions {
   });
 }
 
-function policyOf({ ttl, version = '', sameImage }: NonNullable<CachedSignature['cache']>): CachePolicy {
+function policyOf({ ttl, version = '', sameImage }: NonNullable<StepSignature['cache']>): CachePolicy {
   return { ttlMs: msOfDuration(ttl) ?? 0, version, ...(sameImage === true ? { sameImage } : {}) };
 }
 

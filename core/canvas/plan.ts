@@ -5,7 +5,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { ResultExpiry } from '#core/celery/result-expiry.ts';
 import type { Condition } from '#core/expressions/condition.ts';
 import type { ResultReference } from '#core/resources/named-result.ts';
-import type { FailureBound, MapSource, TaskOptions } from './element.ts';
+import type { FailureLimit, MapSource, TaskOptions } from './element.ts';
 import { memberMessage, type SentMessage, type SentRun, type TemplateCaller } from './sent.ts';
 
 /**
@@ -91,24 +91,24 @@ export interface ChainStep extends StepBase {
 }
 
 /** An element whose members run in parallel. */
-export interface SideBySide extends FailureBound {
+export interface ParallelMembers extends FailureLimit {
   /** Present if any of these members has `dependsOn`: all members, in topological order. */
   readonly order?: readonly number[];
 }
 
-export interface GroupStep extends StepBase, SideBySide {
+export interface GroupStep extends StepBase, ParallelMembers {
   readonly kind: 'Group';
   readonly members: readonly number[];
 }
 
-export interface ChordStep extends StepBase, SideBySide {
+export interface ChordStep extends StepBase, ParallelMembers {
   readonly kind: 'Chord';
   readonly header: readonly number[];
   readonly body: number;
 }
 
 /** A map has the same steps for every item: `each` to `each + width - 1`. */
-export interface MapStep extends StepBase, FailureBound {
+export interface MapStep extends StepBase, FailureLimit {
   readonly kind: 'Map';
   readonly each: number;
   /** The number of steps that run for each item, with handlers and with the steps of inner maps. */
@@ -129,7 +129,7 @@ export interface Plan {
   /** Steps by the names that their author gave. */
   readonly names: ReadonlyMap<string, number>;
   /** Set if any step has `maxFailures`. Otherwise failed members need not be counted. */
-  readonly hasFailureBounds?: true;
+  readonly hasFailureLimits?: true;
   /** Only for a sent canvas. Absent for a Workflow that a user applied. */
   readonly sent?: SentRun;
   /** Present instead of `sent` if a client called the Workflow's template. */

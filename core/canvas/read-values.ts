@@ -10,17 +10,17 @@ interface ReadTasks {
   readonly byConditions: ReadonlySet<number>;
 }
 
-const known = new WeakMap<Plan, ReadTasks>();
+const memo = new WeakMap<Plan, ReadTasks>();
 
 /**
  * The tasks whose results a condition reads, or whose items a map needs. Such a result cannot be passed as a reference.
  */
-export function tasksReadHere(plan: Plan): ReadonlySet<number> {
+export function tasksReadByOperator(plan: Plan): ReadonlySet<number> {
   return readTasks(plan).all;
 }
 
 /** The tasks whose results the operator splits into items, whatever their size. */
-export function tasksSplitHere(plan: Plan): ReadonlySet<number> {
+export function tasksSplitByOperator(plan: Plan): ReadonlySet<number> {
   return readTasks(plan).split;
 }
 
@@ -30,12 +30,12 @@ export function tasksReadByConditions(plan: Plan): ReadonlySet<number> {
 }
 
 function readTasks(plan: Plan): ReadTasks {
-  const found = known.get(plan) ?? findTasks(plan);
-  known.set(plan, found);
+  const found = memo.get(plan) ?? findTasks(plan);
+  memo.set(plan, found);
   return found;
 }
 
-const knownFinal = new WeakMap<Plan, FinalTasks>();
+const finalTasksMemo = new WeakMap<Plan, FinalTasks>();
 
 export interface FinalTasks {
   readonly steps: ReadonlySet<number>;
@@ -45,13 +45,13 @@ export interface FinalTasks {
 
 /** The tasks whose results make up the result of the run. */
 export function finalTasks(plan: Plan): FinalTasks {
-  const found = knownFinal.get(plan) ?? findFinal(plan);
-  knownFinal.set(plan, found);
+  const found = finalTasksMemo.get(plan) ?? findFinal(plan);
+  finalTasksMemo.set(plan, found);
   return found;
 }
 
 function findFinal(plan: Plan): FinalTasks {
-  const tasks = reached(plan, [0], (step) => madeOf(plan, step)).filter(({ kind }) => kind === 'Task');
+  const tasks = reachableSteps(plan, [0], (step) => valueSourcesOf(plan, step)).filter(({ kind }) => kind === 'Task');
   const timesOf = ({ map }: PlanStep): number => {
     const step = plan.steps[map];
     return step?.kind === 'Map' ? (step.over.from === 'Range' ? step.over.stop : 1) * timesOf(step) : 1;
@@ -64,7 +64,7 @@ function findFinal(plan: Plan): FinalTasks {
 
 function findTasks(plan: Plan): ReadTasks {
   const tasksIn = (read: (step: PlanStep) => readonly number[]): ReadonlySet<number> => {
-    const made = reached(plan, plan.steps.flatMap(read), (step) => madeOf(plan, step));
+    const made = reachableSteps(plan, plan.steps.flatMap(read), (step) => valueSourcesOf(plan, step));
     return new Set(made.filter(({ kind }) => kind === 'Task').map(({ index }) => index));
   };
   const byConditions = tasksIn((step) => readByCondition(plan, step));
@@ -77,18 +77,18 @@ function findTasks(plan: Plan): ReadTasks {
 /**
  * All steps reachable from `from`. Iterative, because a long chain of conditional elements would overflow the stack.
  */
-function reached(
+function reachableSteps(
   plan: Plan,
   from: readonly number[],
   next: (step: PlanStep) => readonly number[],
 ): readonly PlanStep[] {
   const seen = new Map<number, PlanStep>();
-  const left = [...from];
-  for (let index = left.pop(); index !== undefined; index = left.pop()) {
+  const pending = [...from];
+  for (let index = pending.pop(); index !== undefined; index = pending.pop()) {
     if (seen.has(index)) continue;
     const step = stepAt(plan, index);
     seen.set(index, step);
-    for (const each of next(step)) left.push(each);
+    for (const each of next(step)) pending.push(each);
   }
   return [...seen.values()];
 }
@@ -117,8 +117,8 @@ type Split = readonly [step: number, levels: number];
 function splitFor(plan: Plan, map: MapStep): readonly number[] {
   const tasks: number[] = [];
   const seen = new Set<string>();
-  const left = [...splitInput(plan, listInputOf(map), map.unpack ? Infinity : 1)];
-  for (let split = left.pop(); split !== undefined; split = left.pop()) {
+  const pending = [...splitInput(plan, listInputOf(map), map.unpack ? Infinity : 1)];
+  for (let split = pending.pop(); split !== undefined; split = pending.pop()) {
     if (seen.has(split.join())) continue;
     seen.add(split.join());
     const [step, levels] = [stepAt(plan, split[0]), split[1]];
@@ -128,7 +128,7 @@ function splitFor(plan: Plan, map: MapStep): readonly number[] {
       : membersOf(step)
           .slice(-1)
           .map((last): Split => [last, levels]);
-    for (const each of [...inner, ...(mayPassOn(step) ? splitInput(plan, step.input, levels) : [])]) left.push(each);
+    for (const each of [...inner, ...(mayPassInputThrough(step) ? splitInput(plan, step.input, levels) : [])]) pending.push(each);
   }
   return tasks;
 }
@@ -154,14 +154,14 @@ function isList({ kind }: PlanStep): boolean {
 }
 
 /** The steps whose values make up the value of this one. */
-export function madeOf(plan: Plan, step: PlanStep): readonly number[] {
+export function valueSourcesOf(plan: Plan, step: PlanStep): readonly number[] {
   const members = membersOf(step);
   const parts = step.kind === 'Chain' || step.kind === 'Chord' ? members.slice(-1) : members;
-  return [...parts, ...(mayPassOn(step) ? inputSteps(plan, step.input) : [])];
+  return [...parts, ...(mayPassInputThrough(step) ? inputSteps(plan, step.input) : [])];
 }
 
 /** An element that `when` skips passes its input on, and so does an empty chain. */
-function mayPassOn(step: PlanStep): boolean {
+function mayPassInputThrough(step: PlanStep): boolean {
   return step.when !== undefined || (step.kind === 'Chain' && step.members.length === 0);
 }
 

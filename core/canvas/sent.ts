@@ -67,10 +67,10 @@ export interface ByMember {
 export function memberMessage(shared: SentMessage | undefined, by: ByMember, member: number): SentMessage | undefined {
   if ((by.ids ?? by.rootIds ?? by.parentIds ?? by.headers) === undefined) return shared;
   const [id, rootId, parentId] = [by.ids, by.rootIds, by.parentIds].map((list) => list?.[member] ?? undefined);
-  const own = Object.entries(by.headers ?? {}).flatMap(([name, texts]) => {
+  const memberHeaders = Object.entries(by.headers ?? {}).flatMap(([name, texts]) => {
     const text = texts[member] ?? null;
     return text === null ? [] : [[name, text] as const];
   });
-  const headers = own.length === 0 ? undefined : { ...shared?.headers, ...Object.fromEntries(own) };
+  const headers = memberHeaders.length === 0 ? undefined : { ...shared?.headers, ...Object.fromEntries(memberHeaders) };
   return { ...shared, ...defined({ id, rootId, parentId, headers }) };
 }

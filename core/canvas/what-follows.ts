@@ -4,7 +4,7 @@ import { isHandler } from './members.ts';
 import { stepAt, type Plan, type PlanStep } from './plan.ts';
 
 /** The steps that follow a task, by index. */
-export interface WhatFollows {
+export interface TaskContinuation {
   /**
    * The elements after the task, including those in enclosing chains. The list stops at the end of a group's member.
    */
@@ -17,10 +17,10 @@ export interface WhatFollows {
   readonly isInChord: boolean;
 }
 
-export function whatFollows(plan: Plan, task: PlanStep): WhatFollows {
+export function continuationOf(plan: Plan, task: PlanStep): TaskContinuation {
   const [rest, links, laterLinks]: [number[], number[], number[]] = [[], [...task.links], []];
   let inner = task;
-  for (let outer = outerOf(plan, inner); outer !== undefined; outer = outerOf(plan, inner)) {
+  for (let outer = enclosingOf(plan, inner); outer !== undefined; outer = enclosingOf(plan, inner)) {
     if (outer.kind === 'Chain') for (const later of membersAfter(outer.members, inner)) rest.push(later);
     else if (outer.kind !== 'Chord' || outer.body !== inner.index)
       return { rest, links, laterLinks, isInChord: rest.length === 0 && isJoined(plan, outer) };
@@ -31,7 +31,7 @@ export function whatFollows(plan: Plan, task: PlanStep): WhatFollows {
 }
 
 /** The composite that an element is a member of. A handler is not a member of its element. */
-function outerOf(plan: Plan, step: PlanStep): PlanStep | undefined {
+function enclosingOf(plan: Plan, step: PlanStep): PlanStep | undefined {
   return step.parent === -1 || isHandler(plan, step) ? undefined : stepAt(plan, step.parent);
 }
 
@@ -43,11 +43,11 @@ function membersAfter(members: readonly number[], { index }: PlanStep): readonly
  * Whether Celery would treat this element as a chord header, as it does for a group that has a step after it. The items
  * of a chunk run inside one built-in Celery task instead.
  */
-function isJoined(plan: Plan, sideBySide: PlanStep): boolean {
+function isJoined(plan: Plan, parallel: PlanStep): boolean {
   // With `dependsOn`, entries that a member added to the chord would also reach the members that wait for it.
-  if ('order' in sideBySide) return false;
-  if (sideBySide.kind === 'Chord') return true;
-  if (sideBySide.kind === 'Map' && sideBySide.chunk !== undefined) return false;
-  const { rest, isInChord } = whatFollows(plan, sideBySide);
+  if ('order' in parallel) return false;
+  if (parallel.kind === 'Chord') return true;
+  if (parallel.kind === 'Map' && parallel.chunk !== undefined) return false;
+  const { rest, isInChord } = continuationOf(plan, parallel);
   return rest.length > 0 || isInChord;
 }

@@ -62,13 +62,13 @@ export function textFromAmqp(message: AmqpMessage, { exchange, routingKey }: Amq
     body: message.body,
     'content-encoding': message.contentEncoding,
     'content-type': message.contentType,
-    headers: ownHeaders(message.headers),
+    headers: applicationHeaders(message.headers),
     properties: {
       correlation_id: message.correlationId,
       reply_to: message.replyTo,
       delivery_mode: message.deliveryMode ?? 1,
       expiration: message.expiration,
-      delivery_info: { exchange, routing_key: routingKey.replace(delayOf, ''), ...redelivered },
+      delivery_info: { exchange, routing_key: routingKey.replace(delayPrefix, ''), ...redelivered },
       priority: message.priority ?? 0,
       body_encoding: 'base64',
       delivery_tag: message.correlationId ?? '',
@@ -77,7 +77,7 @@ export function textFromAmqp(message: AmqpMessage, { exchange, routingKey }: Amq
 }
 
 /** The routing key of a message that was sent to a quorum queue with a `countdown` begins with the delay in binary. */
-const delayOf = /^(?:[01]\.){28}/;
+const delayPrefix = /^(?:[01]\.){28}/;
 
 /** Headers that RabbitMQ adds. It would mistake them for its own if the message were sent again. */
 const brokerHeader = /^x-(death|delivery-count|acquired-count|(first|last)-death-\w+|opt-.*)$/;
@@ -86,22 +86,22 @@ const brokerHeader = /^x-(death|delivery-count|acquired-count|(first|last)-death
  * Marks a message that a worker republished instead of requeuing it. It replaces RabbitMQ's `redelivered` flag, and
  * `textFromAmqp` strips it.
  */
-export const sentAnewHeader = 'arpeggio_sent_anew';
+export const republishedHeader = 'arpeggio_sent_anew';
 
 /** Adds `republishedHeader` to the text of a message from `textFromAmqp`. */
-export function markedAsSentAnew(text: string): string {
+export function markAsRepublished(text: string): string {
   return text.replace(
     /"headers":\{(?=(.))/,
-    (start, next) => `${start}"${sentAnewHeader}":true${next === '}' ? '' : ','}`,
+    (start, next) => `${start}"${republishedHeader}":true${next === '}' ? '' : ','}`,
   );
 }
 
 /** In Celery's order: RabbitMQ 4 sorts headers by name, and `messageId` relies on `id` coming before users' headers. */
 const firstHeaders = ['lang', 'task', 'id'];
 
-function ownHeaders(headers: Fields): Fields {
+function applicationHeaders(headers: Fields): Fields {
   const names = Object.keys(headers).filter(
-    (name) => !brokerHeader.test(name) && name !== sentAnewHeader && !firstHeaders.includes(name),
+    (name) => !brokerHeader.test(name) && name !== republishedHeader && !firstHeaders.includes(name),
   );
   const first = firstHeaders.filter((name) => Object.hasOwn(headers, name));
   return Object.fromEntries([...first, ...names].map((name) => [name, headers[name]]));

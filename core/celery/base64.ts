@@ -4,11 +4,11 @@
  * Characters outside ASCII are written as JSON escapes, as Python's encoder does. The text is then identical in UTF-8
  * and Latin-1, which is what `btoa` needs.
  */
-const beyondAscii = /[^\0-\x7f]/g;
+const nonAscii = /[^\0-\x7f]/g;
 
 /** Encodes JSON text as the base64 of its UTF-8 bytes. */
 export function encodeJsonBase64(text: string): string {
-  return btoa(text.replace(beyondAscii, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`));
+  return btoa(text.replace(nonAscii, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`));
 }
 
 /** Returns undefined for text that is not the base64 of UTF-8. */
@@ -30,12 +30,12 @@ export function decodeBase64(encoded: string): string | undefined {
 }
 
 /** Bytes are converted in chunks, because the number of arguments of a function call is limited. */
-const BYTES_A_CALL = 8_192;
+const CHUNK_BYTES = 8_192;
 
 export function encodeBytes(bytes: Uint8Array): string {
   let binary = '';
-  for (let at = 0; at < bytes.length; at += BYTES_A_CALL)
-    binary += String.fromCharCode(...bytes.subarray(at, at + BYTES_A_CALL));
+  for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
+    binary += String.fromCharCode(...bytes.subarray(at, at + CHUNK_BYTES));
   return btoa(binary);
 }
 

@@ -18,7 +18,7 @@ import { stringifyJson, type JsonText } from '../base/json-text.ts';
  */
 export const binaryHeader = 'arpeggio_binary';
 
-export const usualTensorKey = '$tensor';
+export const defaultTensorKey = '$tensor';
 
 /** The safetensors types that both runtimes support, with the size of one item in bytes. */
 export const itemBytes = {
@@ -68,24 +68,24 @@ export function isBinaryValue(content: Uint8Array): boolean {
 }
 
 /** Chooses a placeholder key that does not occur in `text`. The same text always gets the same key. */
-export function freeTensorKey(text: string): string {
-  let key = usualTensorKey;
-  for (let tries = 1; text.includes(`"${key}"`); tries += 1) key = `${usualTensorKey}${tries}`;
+export function unusedTensorKey(text: string): string {
+  let key = defaultTensorKey;
+  for (let tries = 1; text.includes(`"${key}"`); tries += 1) key = `${defaultTensorKey}${tries}`;
   return key;
 }
 
 export function encodeBinaryValue({ valueText, key, tensors }: BinaryValue): Uint8Array {
-  const placed = [...tensors.entries()].sort(([, one], [, other]) => itemBytes[other.dtype] - itemBytes[one.dtype]);
+  const ordered = [...tensors.entries()].sort(([, one], [, other]) => itemBytes[other.dtype] - itemBytes[one.dtype]);
   const entries: Record<string, Entry> = {};
   let end = 0;
-  for (const [name, { dtype, shape, data }] of placed)
+  for (const [name, { dtype, shape, data }] of ordered)
     entries[name] = { dtype, shape, data_offsets: [end, (end += data.length)] };
   const header = new TextEncoder().encode(stringifyJson({ __metadata__: { key, value: valueText }, ...entries }));
   const start = lengthBytes + Math.ceil(header.length / 8) * 8;
   const content = new Uint8Array(start + end).fill(0x20, lengthBytes, start);
   new DataView(content.buffer).setBigUint64(0, BigInt(start - lengthBytes), true);
   content.set(header, lengthBytes);
-  for (const [name, { data }] of placed) content.set(data, start + (entries[name]?.data_offsets[0] ?? 0));
+  for (const [name, { data }] of ordered) content.set(data, start + (entries[name]?.data_offsets[0] ?? 0));
   return content;
 }
 

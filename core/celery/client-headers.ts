@@ -34,7 +34,7 @@ export function isTaskHeader(name: string): boolean {
 const none: Headers = {};
 
 /** Merges the headers of a canvas with those of one task, which take precedence. The stamps of both are kept. */
-export function joinedHeaders(ofCanvas: Headers = none, ofTask: Headers = none): ReadonlyMap<string, JsonText> {
+export function mergeClientHeaders(ofCanvas: Headers = none, ofTask: Headers = none): ReadonlyMap<string, JsonText> {
   if (ofCanvas === none && ofTask === none) return new Map();
   const headers = new Map(Object.entries({ ...ofCanvas, ...ofTask }).filter(([name]) => isTaskHeader(name)));
   if (ofCanvas['stamps'] === undefined || ofTask['stamps'] === undefined) return headers;
@@ -53,15 +53,15 @@ const fieldHeaders = ['shadow', 'group', 'group_index', 'stamped_headers', 'stam
  * Converts a client's headers to the fields of a message. `arpeggioHeaders` take precedence, and come first for readers
  * that search the raw text.
  */
-export function headerFields(clientHeaders: ReadonlyMap<string, JsonText>, ours: ReadonlyMap<string, JsonText>): HeaderFields {
-  if (clientHeaders.size === 0) return { headers: ours };
-  const headers = new Map(ours);
-  for (const [name, text] of clientHeaders) if (!ours.has(name)) headers.set(name, text);
+export function headerFields(clientHeaders: ReadonlyMap<string, JsonText>, arpeggioHeaders: ReadonlyMap<string, JsonText>): HeaderFields {
+  if (clientHeaders.size === 0) return { headers: arpeggioHeaders };
+  const headers = new Map(arpeggioHeaders);
+  for (const [name, text] of clientHeaders) if (!arpeggioHeaders.has(name)) headers.set(name, text);
   if (!fieldHeaders.some((name) => headers.has(name))) return { headers };
-  const take = (name: string, form: RegExp, otherwise: string): JsonText => {
+  const take = (name: string, form: RegExp, fallback: string): JsonText => {
     const text = headers.get(name);
     headers.delete(name);
-    return text !== undefined && form.test(text) ? text : (otherwise as JsonText);
+    return text !== undefined && form.test(text) ? text : (fallback as JsonText);
   };
   const [argsrepr, kwargsrepr] = reprHeaders.map((name) => headers.get(name));
   for (const name of reprHeaders) headers.delete(name);

@@ -5,7 +5,7 @@ import { parsePythonJson } from '../base/python-json.ts';
 import { ok, type Result } from '../base/result.ts';
 import { decodeBase64 } from './base64.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
-import { ownIdent } from './event.ts';
+import { arpeggioSoftwareIdent } from './event.ts';
 import { encodeFanoutMessage } from './fanout-message.ts';
 import { revokeUniqueCommand } from './running-survivor.ts';
 
@@ -46,12 +46,12 @@ export function revokeRequest(ids: readonly string[], terminate = true): Control
 /** Encodes a request as Celery's clients publish it. `deliveryTag` is a new UUID. */
 export function encodeControlRequest(request: ControlRequest, deliveryTag: string): string {
   const { method, destination = null, pattern = null, reply } = request;
-  const asked =
+  const replyFields =
     reply === undefined
       ? {}
       : { ticket: reply.ticket, reply_to: { exchange: replyExchange, routing_key: reply.routingKey } };
   const matcher = pattern === null ? null : 'glob';
-  const body = { method, arguments: request.arguments, destination, pattern, matcher, ...asked };
+  const body = { method, arguments: request.arguments, destination, pattern, matcher, ...replyFields };
   // A clock of 0 does not advance the clock of any worker; `expires` 0 means never.
   const headers = { clock: 0, expires: 0 };
   return encodeFanoutMessage(body, { headers, exchange: controlExchange, routingKey: '', deliveryTag });
@@ -106,18 +106,18 @@ export function decodeControlReply(raw: string): ControlReply | undefined {
  * The nodename in a `worker-offline` event of a worker that is still finishing its tasks. Undefined for Arpeggio's own
  * workers, which send the event after their last task, and for anything else. Never throws.
  */
-export function leavingNodename(raw: string): string | undefined {
+export function drainingNodenameOf(raw: string): string | undefined {
   const event = bodyOf(messageOf(raw));
-  return event?.['sw_ident'] === ownIdent ? undefined : nonEmptyStringOf(event?.['hostname']);
+  return event?.['sw_ident'] === arpeggioSoftwareIdent ? undefined : nonEmptyStringOf(event?.['hostname']);
 }
 
 /** The nodename of the worker that sent this event. Undefined for anything else. Never throws. */
-export function nodenameIn(raw: string): string | undefined {
+export function eventNodenameOf(raw: string): string | undefined {
   return nonEmptyStringOf(bodyOf(messageOf(raw))?.['hostname']);
 }
 
 /** Whether the request addresses the worker with this nodename. */
-export function isMeant(nodename: string, { destination, pattern }: ControlRequest): boolean {
+export function isAddressedTo(nodename: string, { destination, pattern }: ControlRequest): boolean {
   if (destination !== undefined) return destination.includes(nodename);
   return pattern === undefined || matchesGlob(nodename, pattern);
 }
@@ -126,17 +126,17 @@ export function isMeant(nodename: string, { destination, pattern }: ControlReque
 function matchesGlob(text: string, glob: string): boolean {
   const [first = '', ...rest] = glob.split('*');
   const last = rest.pop();
-  if (!standsAt(text, first, 0)) return false;
+  if (!matchesAt(text, first, 0)) return false;
   if (last === undefined) return text.length === first.length;
   let at = first.length;
   for (const part of rest) {
-    while (at + part.length <= text.length && !standsAt(text, part, at)) at += 1;
+    while (at + part.length <= text.length && !matchesAt(text, part, at)) at += 1;
     at += part.length;
   }
-  return at + last.length <= text.length && standsAt(text, last, text.length - last.length);
+  return at + last.length <= text.length && matchesAt(text, last, text.length - last.length);
 }
 
-function standsAt(text: string, part: string, at: number): boolean {
+function matchesAt(text: string, part: string, at: number): boolean {
   for (let index = 0; index < part.length; index += 1) {
     if (at + index >= text.length) return false;
     if (part[index] !== '?' && part[index] !== text[at + index]) return false;
@@ -169,7 +169,7 @@ export function terminates({ method, arguments: args }: ControlRequest): boolean
  * The task ids in the arguments of `hello`, with which a starting worker shares the revoked tasks that it knows. Celery
  * 5 up to 5.6 sends the times as well, so the ids are then the keys of an object.
  */
-export function greetedIds({ arguments: args }: ControlRequest): readonly string[] {
+export function revokedIdsInHello({ arguments: args }: ControlRequest): readonly string[] {
   const { revoked } = args;
   return stringsOf(revoked) ?? Object.keys(objectOf(revoked) ?? {});
 }

@@ -9,10 +9,10 @@ import { ok, type Result } from '../base/result.ts';
 import { decodeBase64 } from './base64.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
 import { beforeEmptyEmbed, decodeEmbed, emptyEmbed, splitChainEmbed } from './embed.ts';
-import { taskIn } from './large-value.ts';
+import { realTaskNameOf } from './large-value.ts';
 import type { TaskMessage, TimeLimit } from './task-message.ts';
 
-const unreadable =
+const compressionAdvice =
   'and the body cannot be read so: let the client compress with gzip, bzip2, lzma, brotli or zstd (task_compression), or not at all';
 
 type Body = Pick<TaskMessage, 'argsText' | 'kwargsText' | 'embed'>;
@@ -26,46 +26,46 @@ export function decodeTaskMessage(raw: string, inflate?: Inflate): Result<TaskMe
   if (message === undefined) return malformed('NotJson', 'the message is not a JSON object');
   const contentType = message['content-type'];
   if (contentType !== 'application/json') {
-    const said = `content-type is ${describe(contentType)}, want application/json`;
-    return malformed('UnsupportedContentType', `${said}: let the client write JSON (task_serializer)`);
+    const problem = `content-type is ${describe(contentType)}, want application/json`;
+    return malformed('UnsupportedContentType', `${problem}: let the client write JSON (task_serializer)`);
   }
   const headers = objectOf(message['headers']);
   const properties = objectOf(message['properties']) ?? {};
   if (headers === undefined) return malformed('MissingHeader', 'headers is not an object');
-  const lacking = ['task', 'id'].find((name) => typeof headers[name] !== 'string' || headers[name] === '');
-  if (lacking !== undefined) {
-    const way = 'where a Celery client sent it with task_protocol=1, set 2 there';
-    return malformed('MissingHeader', `headers.${lacking} is not a string: ${way}`);
+  const missing = ['task', 'id'].find((name) => typeof headers[name] !== 'string' || headers[name] === '');
+  if (missing !== undefined) {
+    const advice = 'where a Celery client sent it with task_protocol=1, set 2 there';
+    return malformed('MissingHeader', `headers.${missing} is not a string: ${advice}`);
   }
   const body = decodeBody(message['body'], { headers, properties, inflate });
   return body.ok ? decodeRest(raw, headers, properties, body.value) : body;
 }
 
-interface BodyCover {
+interface BodyEnvelope {
   readonly headers: Fields;
   readonly properties: Fields;
   readonly inflate: Inflate | undefined;
 }
 
-function decodeBody(body: unknown, { headers, properties, inflate }: BodyCover): Result<Body, DecodeError> {
+function decodeBody(body: unknown, { headers, properties, inflate }: BodyEnvelope): Result<Body, DecodeError> {
   if (typeof body !== 'string') return malformed('MalformedBody', 'body is not a string');
   const { compression } = headers;
   if (typeof compression === 'string') {
     const text = inflate?.(compression, body);
     return text === undefined
-      ? malformed('UnsupportedCompression', `headers.compression is ${describe(compression)}, ${unreadable}`)
+      ? malformed('UnsupportedCompression', `headers.compression is ${describe(compression)}, ${compressionAdvice}`)
       : splitBody(text);
   }
   const text = properties['body_encoding'] === 'base64' ? decodeBase64(body) : body;
   if (text === undefined) return malformed('MalformedBody', 'body is not base64 of UTF-8');
-  const usual = splitUsualBody(text);
-  return usual === undefined ? splitBody(text) : ok(usual);
+  const common = splitCommonBody(text);
+  return common === undefined ? splitBody(text) : ok(common);
 }
 
 /**
  * Fast path for the common body, whose embed (its third part) is empty or only a chain. Undefined for any other body.
  */
-function splitUsualBody(text: string): Body | undefined {
+function splitCommonBody(text: string): Body | undefined {
   const start = beforeEmptyEmbed(text);
   const split = start === undefined ? splitChainEmbed(text) : { start, embed: emptyEmbed };
   if (split === undefined) return undefined;
@@ -101,7 +101,7 @@ function decodeRest(raw: string, headers: Fields, properties: Fields, body: Body
     kwargsText: body.kwargsText,
     embed: body.embed,
     id,
-    task: String(taskIn(headers)),
+    task: String(realTaskNameOf(headers)),
     shadow: stringOr(headers['shadow'], null),
     eta: stringOr(headers['eta'], null),
     expires: stringOr(headers['expires'], null),
@@ -164,16 +164,16 @@ function isDateOrNothing(value: unknown): boolean {
   return value === null || value === undefined || (typeof value === 'string' && isoDate.test(value));
 }
 
-function stringOr<T>(value: unknown, otherwise: T): string | T {
-  return typeof value === 'string' ? value : otherwise;
+function stringOr<T>(value: unknown, fallback: T): string | T {
+  return typeof value === 'string' ? value : fallback;
 }
 
-function textOr(value: unknown, otherwise: JsonText): JsonText {
-  return value === null || value === undefined ? otherwise : stringifyJson(value);
+function textOr(value: unknown, fallback: JsonText): JsonText {
+  return value === null || value === undefined ? fallback : stringifyJson(value);
 }
 
-function numberOr<T>(value: unknown, otherwise: T): number | T {
-  return typeof value === 'number' ? value : otherwise;
+function numberOr<T>(value: unknown, fallback: T): number | T {
+  return typeof value === 'number' ? value : fallback;
 }
 
 function describe(value: unknown): string {

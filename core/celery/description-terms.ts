@@ -2,7 +2,7 @@
  * The option and the log lines by which `kubectl arpeggio init` asks the launcher to describe a Celery app, and finds
  * the description in the pod's log.
  */
-export const descriptionTerms = {
+export const describeAppProtocol = {
   /** The first option of the launcher. The name of the app follows. */
   option: '--describe',
   /** A log line that proves that Python is running, and so that the image's ENTRYPOINT has run the command. */

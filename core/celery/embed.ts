@@ -27,13 +27,13 @@ export function encodeEmbed(embed: Embed): JsonText {
 }
 
 /** The two common spellings of an empty embed: Arpeggio's, and Python's with spaces. */
-const usualTexts = [emptyEmbedText, emptyEmbedText.replace(/[:,]/g, '$& ')];
-const nothing: ReadonlySet<string> = new Set([...usualTexts, 'null', '{}']);
-const usualEnds = usualTexts.map((text, spaces) => `,${' '.repeat(spaces)}${text}]`);
+const emptyEmbedTexts = [emptyEmbedText, emptyEmbedText.replace(/[:,]/g, '$& ')];
+const emptyForms: ReadonlySet<string> = new Set([...emptyEmbedTexts, 'null', '{}']);
+const emptyEmbedSuffixes = emptyEmbedTexts.map((text, spaces) => `,${' '.repeat(spaces)}${text}]`);
 
 /** The text of a body up to the comma before its embed, if the embed is empty and in a common spelling. */
 export function beforeEmptyEmbed(body: string): string | undefined {
-  const end = usualEnds.find((each) => body.slice(-each.length) === each);
+  const end = emptyEmbedSuffixes.find((each) => body.slice(-each.length) === each);
   return end === undefined ? undefined : body.slice(0, -end.length);
 }
 
@@ -51,7 +51,7 @@ export function splitChainEmbed(body: string): { readonly start: string; readonl
 
 /** Reads the third part of a body. Missing parts, null and `{}` count as empty; any other wrong shape is an error. */
 export function decodeEmbed(text: string): Result<Embed, DecodeError> {
-  if (nothing.has(text)) return ok(emptyEmbed);
+  if (emptyForms.has(text)) return ok(emptyEmbed);
   const fields = entries(text);
   if (fields === undefined) return malformed('MalformedBody', 'body[2] is not an object');
   const callbacks = listOf(fields.get('callbacks'));

@@ -6,7 +6,7 @@ import type { LogicalClock } from './logical-clock.ts';
 export const eventExchange = 'celeryev';
 
 /** The value of `sw_ident` in the events of our workers. Celery's have `py-celery`. */
-export const ownIdent = 'arpeggio';
+export const arpeggioSoftwareIdent = 'arpeggio';
 
 /** One of Celery's events, such as `task-started`. */
 export interface CeleryEvent {
@@ -56,6 +56,6 @@ function encode(
   body: unknown,
   { hostname, deliveryTag }: { readonly hostname: unknown; readonly deliveryTag: string },
 ): EncodedEvents {
-  const cover = { headers: { hostname }, exchange: eventExchange, routingKey, deliveryTag };
-  return { routingKey, text: encodeFanoutMessage(body, cover) };
+  const envelope = { headers: { hostname }, exchange: eventExchange, routingKey, deliveryTag };
+  return { routingKey, text: encodeFanoutMessage(body, envelope) };
 }

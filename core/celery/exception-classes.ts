@@ -10,13 +10,13 @@ export interface ExceptionClass {
 }
 
 /** Maps each class to its direct subclasses, separated by spaces. */
-type Family = Readonly<Record<string, string>>;
+type ClassHierarchy = Readonly<Record<string, string>>;
 
 /**
  * By module: Python's built-in exceptions (3.14), those that its standard library raises for network calls, and those
  * of requests (2.32).
  */
-const families = new Map<string, Family>(
+const hierarchies = new Map<string, ClassHierarchy>(
   Object.entries({
     builtins: {
       BaseException: 'Exception BaseExceptionGroup GeneratorExit KeyboardInterrupt SystemExit',
@@ -75,8 +75,8 @@ const aliases = new Map([
 export function isKnownClass(name: string): boolean {
   const [module, type] = [name.slice(0, Math.max(0, name.lastIndexOf('.'))), name.slice(name.lastIndexOf('.') + 1)];
   if (aliases.has(type)) return true;
-  const candidates = module === '' ? [...families.values()] : [families.get(module) ?? {}];
-  return candidates.some((family) => Object.hasOwn(family, type) || hasClass(family, type));
+  const candidates = module === '' ? [...hierarchies.values()] : [hierarchies.get(module) ?? {}];
+  return candidates.some((hierarchy) => Object.hasOwn(hierarchy, type) || hasClass(hierarchy, type));
 }
 
 /**
@@ -91,25 +91,25 @@ function classNamesOf({ type, module, bases = [] }: ExceptionClass): ReadonlySet
   // For a class inside another class, Celery stores the qualified name, such as `Order.DoesNotExist`.
   const names = new Set([type, type.slice(type.lastIndexOf('.') + 1), `${module}.${type}`]);
   for (const base of bases) names.add(base).add(`${module}.${base}`);
-  const left = [{ type, module }];
-  for (let next = left.pop(); next !== undefined; next = left.pop()) {
+  const pending = [{ type, module }];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     names.add(next.type).add(`${next.module}.${next.type}`);
-    left.push(...parentsOf(next));
+    pending.push(...parentsOf(next));
   }
   return names;
 }
 
 function parentsOf({ type, module }: ExceptionClass): readonly ExceptionClass[] {
-  const family = families.get(module) ?? {};
-  const parents = Object.keys(family).filter((parent) => family[parent]?.split(' ').includes(type));
-  return parents.map((parent) => ({ type: parent, module: isPythons(parent, family) ? 'builtins' : module }));
+  const hierarchy = hierarchies.get(module) ?? {};
+  const parents = Object.keys(hierarchy).filter((parent) => hierarchy[parent]?.split(' ').includes(type));
+  return parents.map((parent) => ({ type: parent, module: isBuiltin(parent, hierarchy) ? 'builtins' : module }));
 }
 
 /** Whether the name is one of Python's built-in exceptions, and the module has no class with the same name. */
-function isPythons(name: string, family: Family): boolean {
-  return hasClass(families.get('builtins') ?? {}, name) && !hasClass(family, name);
+function isBuiltin(name: string, hierarchy: ClassHierarchy): boolean {
+  return hasClass(hierarchies.get('builtins') ?? {}, name) && !hasClass(hierarchy, name);
 }
 
-function hasClass(family: Family, name: string): boolean {
-  return Object.values(family).some((children) => children.split(' ').includes(name));
+function hasClass(hierarchy: ClassHierarchy, name: string): boolean {
+  return Object.values(hierarchy).some((children) => children.split(' ').includes(name));
 }

@@ -41,8 +41,8 @@ export function celeryException(type: CeleryExceptionName, ...args: readonly unk
 
 /** Always writes Celery's three keys: Python clients raise an error when a failure lacks `exc_type`. */
 export function encodeException({ type, messageText, module, bases = [] }: CeleryException): JsonText {
-  const own = `"exc_type":${JSON.stringify(type)},"exc_message":${messageText},"exc_module":${JSON.stringify(module)}`;
-  return `{${own}${bases.length === 0 ? '' : `,"exc_bases":${JSON.stringify(bases)}`}}` as JsonText;
+  const standardFields = `"exc_type":${JSON.stringify(type)},"exc_message":${messageText},"exc_module":${JSON.stringify(module)}`;
+  return `{${standardFields}${bases.length === 0 ? '' : `,"exc_bases":${JSON.stringify(bases)}`}}` as JsonText;
 }
 
 /** Formats an exception as Python does, `Boom('kaput', 42)`. Celery quotes an exception within another in this form. */

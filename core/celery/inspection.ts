@@ -32,13 +32,13 @@ export function inspectArguments(method: InspectMethod, ids: ReadonlySet<string>
  * The ids of the tasks in a reply; always empty for `stats`. Undefined if the worker replied with an error. A program
  * that does not know the method, such as `celery beat`, has no tasks, so its list is empty.
  */
-export function idsHeld(method: InspectMethod, answer: unknown): readonly string[] | undefined {
-  if (answer === null || typeof answer !== 'object') return undefined;
-  if ('error' in answer && typeof answer.error === 'string') return isUnknown(method, answer.error) ? [] : undefined;
+export function taskIdsInReply(method: InspectMethod, reply: unknown): readonly string[] | undefined {
+  if (reply === null || typeof reply !== 'object') return undefined;
+  if ('error' in reply && typeof reply.error === 'string') return isUnknown(method, reply.error) ? [] : undefined;
   if (method === 'stats') return [];
-  if (method === 'query_task') return Object.keys(answer);
-  if (!Array.isArray(answer)) return undefined;
-  return (answer as unknown[]).flatMap((each) => idOf(method === 'scheduled' ? fieldsOf(each)['request'] : each) ?? []);
+  if (method === 'query_task') return Object.keys(reply);
+  if (!Array.isArray(reply)) return undefined;
+  return (reply as unknown[]).flatMap((each) => idOf(method === 'scheduled' ? fieldsOf(each)['request'] : each) ?? []);
 }
 
 /** How long the worker process has been running, according to its `stats`; undefined when they do not say. */
@@ -49,11 +49,11 @@ export function uptimeMsOf(stats: unknown): number | undefined {
 
 /** Whether the error means that the method is unknown, in Celery's wording or in that of Arpeggio's worker. */
 function isUnknown(method: InspectMethod, error: string): boolean {
-  return error === `KeyError('${method}')` || error === unknownMethod(method);
+  return error === `KeyError('${method}')` || error === unknownMethodError(method);
 }
 
 /** The error that Arpeggio's worker returns for an unknown method. */
-export function unknownMethod(method: string): string {
+export function unknownMethodError(method: string): string {
   return `this worker does not know ${method}`;
 }
 

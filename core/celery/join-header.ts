@@ -35,7 +35,7 @@ export function joinOf(header: JsonText | undefined): Join | undefined {
  * Whether a result of this size goes to the value store. `count` adds it to the shared counter, and returns the
  * previous total.
  */
-export async function goesToStore(join: Join, bytes: number, count: () => Promise<number>): Promise<boolean> {
+export async function shouldUseValueStore(join: Join, bytes: number, count: () => Promise<number>): Promise<boolean> {
   if (bytes > join.most || bytes <= join.above) return bytes > join.most;
   // The list is the same wherever its parts are stored, so a failed count only costs memory in Redis.
   return (await count().catch(() => 0)) >= join.room;

@@ -74,8 +74,8 @@ export function folderOf(url: string): string {
 export const urlKey = 'arpeggio.dev/value';
 export const markKey = 'arpeggio.dev/mark';
 export const rangeKey = 'arpeggio.dev/kept';
-const plainStart = '{"arpeggio.dev/';
-const keptStart = '{\t"arpeggio.dev/';
+const plainPrefix = '{"arpeggio.dev/';
+const storedPrefix = '{\t"arpeggio.dev/';
 
 /**
  * The reference that Celery clients see as the task's result. `items` is the length of the list of a batch or chunk.
@@ -98,9 +98,9 @@ export function sliceText({ url, bytes }: ValueReference, { from, count, of }: S
  * Narrows a stored reference to one field of its value. Only messages contain such a reference, and the worker looks up
  * the keys. Undefined if the text is not a reference.
  */
-export function fieldReference(kept: JsonText, field: readonly string[]): JsonText | undefined {
-  return kept.startsWith(keptStart)
-    ? (`${kept.trimEnd().slice(0, -1)},"field":${stringifyJson(field)}}` as JsonText)
+export function fieldReference(stored: JsonText, field: readonly string[]): JsonText | undefined {
+  return stored.startsWith(storedPrefix)
+    ? (`${stored.trimEnd().slice(0, -1)},"field":${stringifyJson(field)}}` as JsonText)
     : undefined;
 }
 
@@ -111,9 +111,9 @@ const reference =
  * Converts a task's result to the text that a run stores. The result of a batch or chunk stays a list, even if it is in
  * the value store.
  */
-export function keptResult(text: JsonText, isReference: boolean): JsonText {
+export function toRunStateText(text: JsonText, isReference: boolean): JsonText {
   const found = isReference ? reference.exec(text) : null;
-  if (found === null) return describedReferences(text);
+  if (found === null) return neutralizeReferences(text);
   const { 1: url = '', 2: bytes = '', 3: items } = found;
   if (items === undefined) return `{\t"${urlKey}":"${url}","bytes":${bytes}}` as JsonText;
   const of = Number(items);
@@ -121,13 +121,13 @@ export function keptResult(text: JsonText, isReference: boolean): JsonText {
 }
 
 /** Removes the marks from the references in a text, so that they are plain data and are never resolved. */
-export function describedReferences(text: JsonText): JsonText {
-  return hasReference(text) ? (text.replaceAll(keptStart, plainStart) as JsonText) : text;
+export function neutralizeReferences(text: JsonText): JsonText {
+  return hasReference(text) ? (text.replaceAll(storedPrefix, plainPrefix) as JsonText) : text;
 }
 
 /** Whether a value stored by a run is or contains a reference. */
 export function hasReference(text: string): boolean {
-  return text.includes(keptStart);
+  return text.includes(storedPrefix);
 }
 
 /**
@@ -138,11 +138,11 @@ export function hasRange(text: string): boolean {
   return text.includes(`{\t"${rangeKey}":`);
 }
 
-const keptSlice = /\{\t"arpeggio\.dev\/value":"[^"]*","bytes":\d+,/;
+const storedSlice = /\{\t"arpeggio\.dev\/value":"[^"]*","bytes":\d+,/;
 
 /** Whether a value stored by a run has references to items of a list, or to a field. */
 export function hasListParts(text: string): boolean {
-  return hasReference(text) && (hasRange(text) || keptSlice.test(text));
+  return hasReference(text) && (hasRange(text) || storedSlice.test(text));
 }
 
 /**
@@ -167,7 +167,7 @@ export function withMarkedValues(
 /** Converts the references in a value stored by a run to their marked form for a message. */
 export function markReferences(text: JsonText, mark: string): JsonText {
   const start = `{"${markKey}":${stringifyJson(mark)},"arpeggio.dev/`;
-  return text.replaceAll(keptStart, () => start) as JsonText;
+  return text.replaceAll(storedPrefix, () => start) as JsonText;
 }
 
 /** The placeholder task name for a message with this `referenceArgumentsHeader`. */
@@ -176,7 +176,7 @@ export function taskOnWire(header: JsonText): string {
 }
 
 /** The real task name of a message, which is in `referenceArgumentsHeader` if `task` is a placeholder. */
-export function taskIn({ task, [referenceArgumentsHeader]: header }: Readonly<Record<string, unknown>>): unknown {
+export function realTaskNameOf({ task, [referenceArgumentsHeader]: header }: Readonly<Record<string, unknown>>): unknown {
   return (task === largeValuesTask || task === largeListsTask) && Array.isArray(header) ? header[1] : task;
 }
 
@@ -194,13 +194,13 @@ const slicePattern = '(?:, ?"from": ?(\\d+), ?"count": ?(\\d+), ?"of": ?(\\d+))?
 const fieldPattern = '(?:, ?"field": ?(\\[(?:"(?:[^"\\\\]|\\\\.)*",? ?)+\\]))?';
 
 /** The references in a value stored by a run. */
-export function keptReferences(text: JsonText): readonly FoundReference[] {
+export function storedReferences(text: JsonText): readonly FoundReference[] {
   if (!hasReference(text)) return [];
   const value = `"arpeggio\\.dev/value": ?"([^"\\\\]*)", ?"bytes": ?(\\d+)`;
   const all = text.matchAll(new RegExp(`\\{\t${value}${slicePattern}${fieldPattern}\\}`, 'g'));
-  return [...all].map(({ 0: whole, 1: url = '', 2: bytes, 3: from, 4: count, 5: of, 6: field, index: start }) => ({
+  return [...all].map(({ 0: matched, 1: url = '', 2: bytes, 3: from, 4: count, 5: of, 6: field, index: start }) => ({
     ...{ url, bytes: Number(bytes) },
-    ...{ start, end: start + whole.length },
+    ...{ start, end: start + matched.length },
     ...(from === undefined ? {} : { slice: { from: Number(from), count: Number(count), of: Number(of) } }),
     ...(field === undefined ? {} : { field: JSON.parse(field) as string[] }),
   }));

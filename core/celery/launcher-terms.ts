@@ -11,7 +11,7 @@ export const launcherProtocol = '# Arpeggio launcher, protocol 1\n';
 export const compactLauncherProtocol = launcherProtocol.trim().replaceAll(' ', '_');
 
 /** The launcher's exit code when the image cannot run a worker. Its termination message then begins with the reason. */
-export const unfitExitCode = 78;
+export const unusableImageExitCode = 78;
 
 /** The releases of Celery with which the launcher is tested. It refuses older ones, and tries newer ones. */
 export const celeryReleases = { oldest: '5.2', newest: '5.7' } as const;

@@ -2,7 +2,7 @@ import { elements, elementSpans, topLevelSpan } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import {
   hasListParts,
-  keptReferences,
+  storedReferences,
   rangeKey,
   sliceText,
   type FoundReference,
@@ -24,29 +24,29 @@ import {
  */
 
 /** A run of consecutive items. */
-export interface Stretch {
+export interface ItemSpan {
   readonly from: number;
   readonly count: number;
 }
 
-export interface KeptRange {
+export interface ResultRange {
   readonly fields: readonly [step: number, member: number, count: number, stepStride: number, memberStride: number];
   readonly isFlat: boolean;
-  readonly only?: Stretch | undefined;
+  readonly only?: ItemSpan | undefined;
 }
 
 /** Encodes a range in the form that the engine uses in stored values. */
-export function rangeText({ fields, isFlat, only }: KeptRange): JsonText {
-  const stretch = only === undefined ? '' : `,"from":${only.from},"count":${only.count}`;
-  return `{\t"${rangeKey}":[${fields.join()}],"flat":${isFlat}${stretch}}` as JsonText;
+export function rangeText({ fields, isFlat, only }: ResultRange): JsonText {
+  const selection = only === undefined ? '' : `,"from":${only.from},"count":${only.count}`;
+  return `{\t"${rangeKey}":[${fields.join()}],"flat":${isFlat}${selection}}` as JsonText;
 }
 
 /** The fields that a range covers in the Redis hash of a run's stored results. */
-export function fieldsOf({ fields: [step, member, count, stepStride, memberStride] }: KeptRange): readonly string[] {
+export function rangeHashFieldsOf({ fields: [step, member, count, stepStride, memberStride] }: ResultRange): readonly string[] {
   return Array.from({ length: count }, (_, at) => `${step + at * stepStride}:${member + at * memberStride}`);
 }
 
-export interface FoundRange extends KeptRange {
+export interface FoundRange extends ResultRange {
   readonly start: number;
   readonly end: number;
 }
@@ -66,7 +66,7 @@ export function rangesIn(text: JsonText): readonly FoundRange[] {
 }
 
 /** The items of a range, in the form of `listItems`, given the values of its hash fields. */
-export function itemsOfRange({ isFlat, only }: KeptRange, texts: readonly JsonText[]): readonly JsonText[] {
+export function itemsOfRange({ isFlat, only }: ResultRange, texts: readonly JsonText[]): readonly JsonText[] {
   const items = texts.flatMap((text) => listItems(isFlat ? text : `[${text}]`) ?? []);
   return only === undefined ? items : items.slice(only.from, only.from + only.count);
 }
@@ -74,7 +74,7 @@ export function itemsOfRange({ isFlat, only }: KeptRange, texts: readonly JsonTe
 type FoundSlice = FoundReference & { readonly slice: Slice };
 
 function sliceAt(item: JsonText): FoundSlice | undefined {
-  const [found] = item.startsWith('{\t') ? keptReferences(item) : [];
+  const [found] = item.startsWith('{\t') ? storedReferences(item) : [];
   return found?.start === 0 && found.slice !== undefined ? { ...found, slice: found.slice } : undefined;
 }
 
@@ -97,7 +97,7 @@ export function listItems(list: string): readonly JsonText[] | undefined {
 }
 
 /** Builds the list of these items, merging adjacent slices of the same stored list. */
-export function joinedItems(items: readonly JsonText[]): JsonText {
+export function joinListItems(items: readonly JsonText[]): JsonText {
   const parts: JsonText[] = [];
   let last: FoundSlice | undefined;
   for (const item of items) {
@@ -123,14 +123,14 @@ export interface ListSources {
 }
 
 /** Replaces every reference in a value of the engine with its value. The entire result is held in memory. */
-export async function resolvedText(text: JsonText, sources: ListSources): Promise<JsonText> {
-  const withoutRanges = await replaced(text, rangesIn(text), async (range) =>
-    joinedItems(itemsOfRange(range, await sources.kept(fieldsOf(range)))).slice(1, -1),
+export async function resolveReferences(text: JsonText, sources: ListSources): Promise<JsonText> {
+  const withoutRanges = await replaceSpans(text, rangesIn(text), async (range) =>
+    joinListItems(itemsOfRange(range, await sources.kept(rangeHashFieldsOf(range)))).slice(1, -1),
   );
-  const known = new Map<string, { readonly text: JsonText; items?: readonly JsonText[] }>();
-  return replaced(withoutRanges, keptReferences(withoutRanges), async ({ slice, field = [], ...reference }) => {
-    const value = known.get(reference.url) ?? { text: await sources.stored(reference) };
-    known.set(reference.url, value);
+  const fetched = new Map<string, { readonly text: JsonText; items?: readonly JsonText[] }>();
+  return replaceSpans(withoutRanges, storedReferences(withoutRanges), async ({ slice, field = [], ...reference }) => {
+    const value = fetched.get(reference.url) ?? { text: await sources.stored(reference) };
+    fetched.set(reference.url, value);
     if (slice === undefined) return fieldOf(value.text, field);
     value.items ??= elements(value.text) ?? [];
     return fieldOf(value.items.slice(slice.from, slice.from + slice.count).join(', '), field);
@@ -145,7 +145,7 @@ function fieldOf(text: string, keys: readonly string[]): string {
   }, text);
 }
 
-async function replaced<Found extends { readonly start: number; readonly end: number }>(
+async function replaceSpans<Found extends { readonly start: number; readonly end: number }>(
   text: JsonText,
   spans: readonly Found[],
   valueOf: (span: Found) => Promise<string>,

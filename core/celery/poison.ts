@@ -3,7 +3,7 @@
 import type { DeathCause } from '../deaths/death-cause.ts';
 
 /** How many workers a task has killed, and why they died. */
-export interface Deaths {
+export interface PoisonDetails {
   readonly deaths: number;
   /** Absent if the cause could not be determined. */
   readonly cause?: DeathCause | undefined;
@@ -12,17 +12,17 @@ export interface Deaths {
 }
 
 /** Why a task is not run again after it has killed workers. */
-export function poisonText({ deaths, cause, isTriedElsewhere = false }: Deaths): string {
+export function describePoison({ deaths, cause, isTriedElsewhere = false }: PoisonDetails): string {
   const next = isTriedElsewhere ? 'it is tried again in the queue of retry.escalateTo' : 'it is not run again';
-  const text = `${workersText(deaths)} died while they ran this task and no other; ${next}`;
+  const text = `${formatWorkerCount(deaths)} died while they ran this task and no other; ${next}`;
   // The cause comes first, because table columns truncate the end.
   return cause === undefined ? text : `${cause}: ${text}`;
 }
 
-export function workersText(count: number): string {
+export function formatWorkerCount(count: number): string {
   return count === 1 ? 'a worker' : `${count} workers`;
 }
 
-export function deadLetterOf(task: Deaths): { readonly reason: 'Poison'; readonly message: string } | undefined {
-  return task.isTriedElsewhere === true ? undefined : { reason: 'Poison', message: poisonText(task) };
+export function poisonDeadLetterOf(task: PoisonDetails): { readonly reason: 'Poison'; readonly message: string } | undefined {
+  return task.isTriedElsewhere === true ? undefined : { reason: 'Poison', message: describePoison(task) };
 }

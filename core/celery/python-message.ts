@@ -10,7 +10,7 @@ const isPython = /^(?: {2}\+ Exception Group )?Traceback \(most recent call last
  * Returns the text after the class name at the end of the traceback, with all its lines and notes. The arguments of the
  * exception alone often say little. Undefined if the traceback is not from Python, or not for this class.
  */
-export function pythonMessage(traceback: string, type: string): string | undefined {
+export function messageFromTraceback(traceback: string, type: string): string | undefined {
   if (!isPython.test(traceback)) return undefined;
   // The class name follows the frames, which are indented. The message itself may contain another traceback.
   const name = type.replaceAll(/\W/g, '\\$&');
@@ -19,9 +19,9 @@ export function pythonMessage(traceback: string, type: string): string | undefin
   const starts = [0, ...[...traceback.matchAll(chained)].map(({ index, 0: text }) => index + text.length)];
   const last = found.at(-1);
   const start = last && starts.findLast((each) => each <= last.index);
-  const own = start === undefined ? undefined : found.find(({ index }) => index >= start);
-  if (own === undefined) return undefined;
-  const message = traceback.slice(own.index + own[0].length);
+  const raised = start === undefined ? undefined : found.find(({ index }) => index >= start);
+  if (raised === undefined) return undefined;
+  const message = traceback.slice(raised.index + raised[0].length);
   // Python draws the exceptions of a group below its message.
-  return (own.groups?.['group'] === undefined ? message : message.replace(/\n[^]*/, '')).trimEnd();
+  return (raised.groups?.['group'] === undefined ? message : message.replace(/\n[^]*/, '')).trimEnd();
 }

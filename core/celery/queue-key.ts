@@ -10,9 +10,9 @@ export interface PriorityLists {
 }
 
 /** kombu's defaults, for applications that set neither option. */
-export const usualPriorityLists: PriorityLists = { steps: [0, 3, 6, 9], separator: '\x06\x16' };
+export const defaultPriorityLists: PriorityLists = { steps: [0, 3, 6, 9], separator: '\x06\x16' };
 
-export const { steps: prioritySteps, separator: prioritySeparator } = usualPriorityLists;
+export const { steps: prioritySteps, separator: prioritySeparator } = defaultPriorityLists;
 
 /** Every step that an application can use: kombu replaces a priority out of range by the nearest valid one. */
 const everyStep = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
@@ -21,13 +21,13 @@ const everyStep = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
  * The Redis list for a message of this priority. Like kombu, it replaces a priority out of range by the nearest valid
  * one.
  */
-export function queueKey(queue: string, priority: number, lists = usualPriorityLists): string {
+export function queueKey(queue: string, priority: number, lists = defaultPriorityLists): string {
   const step = lists.steps.findLast((each) => each <= Math.min(priority, 9)) ?? 0;
   return listOf(queue, step, lists.separator);
 }
 
 /** All lists of a queue, the most urgent first. */
-export function queueKeys(queue: string, { steps, separator } = usualPriorityLists): string[] {
+export function queueKeys(queue: string, { steps, separator } = defaultPriorityLists): string[] {
   return steps.map((step) => listOf(queue, step, separator));
 }
 
@@ -36,11 +36,11 @@ export function queueKeys(queue: string, { steps, separator } = usualPriorityLis
  * first.
  */
 export function possibleQueueKeys(queue: string, separators: Iterable<string>): string[] {
-  return listEndings(separators).map((ending) => queue + ending);
+  return queueKeySuffixes(separators).map((suffix) => queue + suffix);
 }
 
 /** The suffix after the queue's name in each of these lists. */
-export function listEndings(separators: Iterable<string>): string[] {
+export function queueKeySuffixes(separators: Iterable<string>): string[] {
   const all = [...separators];
   return ['', ...everyStep.slice(1).flatMap((step) => all.map((separator) => listOf('', step, separator)))];
 }

@@ -4,7 +4,7 @@ import { elements, entries, objectOf } from '../base/json-span.ts';
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
 import { decodeString } from './signature.ts';
 import type { TaskMessage } from './task-message.ts';
-import { suspicionText, type Suspicion } from './suspicion.ts';
+import { encodeSuspicion, type Suspicion } from './suspicion.ts';
 import { deathsHeader, deliveriesHeader, lostWithHeader, onLostHeader, suspectHeader } from './task-message.ts';
 
 /** A task that has killed this many workers, each while it ran alone, is not run again. */
@@ -13,7 +13,7 @@ export const MAX_DEATHS = 3;
 /** What happened to a message in the workers that held it before, during the current retry. */
 export interface Losses {
   /** The task had begun and was interrupted, for whatever reason. */
-  readonly wasCutOff: boolean;
+  readonly wasInterrupted: boolean;
   /** How many workers died while they ran this task and no other. */
   readonly deaths: number;
 }
@@ -21,23 +21,23 @@ export interface Losses {
 /** Reads the losses from a message. Without Arpeggio's headers only `redelivered` is known, which does not say why. */
 export function lossesOf({ headers, retries, redelivered }: DeliveryFields): Losses {
   const deliveries = countOf(headers.get(deliveriesHeader), retries);
-  if (deliveries === undefined) return { wasCutOff: redelivered, deaths: 0 };
+  if (deliveries === undefined) return { wasInterrupted: redelivered, deaths: 0 };
   const recordedDeaths = countOf(headers.get(deathsHeader), retries);
   // Deliveries that the recorded deaths do not account for come from an older worker or operator, which counted every
   // loss and did not distinguish a stop from a death.
   const deaths = recordedDeaths === undefined ? deliveries : recordedDeaths + Math.max(0, deliveries - deliveriesAt(recordedDeaths));
-  return { wasCutOff: deliveries > 0, deaths };
+  return { wasInterrupted: deliveries > 0, deaths };
 }
 
 /** The last `count` workers that count against a task, the earliest first. Older releases did not name them. */
 export function lostWorkersOf(message: Omit<DeliveryFields, 'redelivered'>, count: number): readonly (string | undefined)[] {
   const cappedCount = Math.min(count, MAX_DEATHS);
-  return [...Array.from({ length: cappedCount }, () => undefined), ...namedIn(message)].slice(-cappedCount);
+  return [...Array.from({ length: cappedCount }, () => undefined), ...recordedWorkersOf(message)].slice(-cappedCount);
 }
 
-function namedIn({ headers, retries }: Omit<DeliveryFields, 'redelivered'>): readonly string[] {
-  const [during, ...workers] = elements(headers.get(lostWithHeader) ?? '') ?? [];
-  return Number(during) === retries ? workers.flatMap((each) => decodeString(each) ?? []) : [];
+function recordedWorkersOf({ headers, retries }: Omit<DeliveryFields, 'redelivered'>): readonly string[] {
+  const [recordedRetries, ...workers] = elements(headers.get(lostWithHeader) ?? '') ?? [];
+  return Number(recordedRetries) === retries ? workers.flatMap((each) => decodeString(each) ?? []) : [];
 }
 
 type DeliveryFields = Pick<TaskMessage, 'headers' | 'retries' | 'redelivered'>;
@@ -58,13 +58,13 @@ export interface Loss {
  * be requeued.
  */
 export function markLost(raw: string, { isDeath, worker, suspicion }: Loss): string | undefined {
-  return marked(raw, (headers, retries) => {
+  return markRedelivered(raw, (headers, retries) => {
     const deaths = lossesOf({ headers, retries, redelivered: false }).deaths + (isDeath ? 1 : 0);
     headers.set(deliveriesHeader, countText(retries, deliveriesAt(deaths)));
     headers.set(deathsHeader, countText(retries, deaths));
-    if (suspicion !== undefined) headers.set(suspectHeader, suspicionText(retries, suspicion));
+    if (suspicion !== undefined) headers.set(suspectHeader, encodeSuspicion(retries, suspicion));
     if (worker === undefined || !(isDeath || headers.has(onLostHeader))) return;
-    const workers = [...namedIn({ headers, retries }), worker].slice(-MAX_DEATHS);
+    const workers = [...recordedWorkersOf({ headers, retries }), worker].slice(-MAX_DEATHS);
     headers.set(lostWithHeader, stringifyJson([retries, ...workers]));
   });
 }
@@ -74,7 +74,7 @@ export function markLost(raw: string, { isDeath, worker, suspicion }: Loss): str
  * suspect.
  */
 export function markRequeued(raw: string): string | undefined {
-  return marked(raw, (headers, retries) => {
+  return markRedelivered(raw, (headers, retries) => {
     headers.set(deliveriesHeader, countText(retries, countOf(headers.get(deliveriesHeader), retries) ?? 0));
     headers.delete(suspectHeader);
   });
@@ -91,10 +91,10 @@ export const yieldedHeader = 'arpeggio_yielded';
  * The same for a message that a worker requeues before its task has started. The start is refunded to its key's rate
  * limit.
  */
-export const unbegunHeader = 'arpeggio_unbegun';
+export const unstartedHeader = 'arpeggio_unbegun';
 
 export const markYielded = (raw: string, tag: string): string => withTag(raw, yieldedHeader, tag);
-export const markUnbegun = (raw: string, tag: string): string => withTag(raw, unbegunHeader, tag);
+export const markUnstarted = (raw: string, tag: string): string => withTag(raw, unstartedHeader, tag);
 
 function withTag(raw: string, header: string, tag: string): string {
   const message = entries(raw);
@@ -113,7 +113,7 @@ function deliveriesAt(deaths: number): number {
 
 type Headers = Map<string, JsonText>;
 
-function marked(raw: string, change: (headers: Headers, retries: number) => void): string | undefined {
+function markRedelivered(raw: string, change: (headers: Headers, retries: number) => void): string | undefined {
   const message = entries(raw);
   const headers = entries(message?.get('headers') ?? '');
   const properties = entries(message?.get('properties') ?? '');

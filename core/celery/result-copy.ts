@@ -12,12 +12,12 @@ export const copyMark = `, "${copyField}": true}`;
  * Rewrites a stored result for storage under a client id. The mark distinguishes it from the result of a task whose
  * message has that id.
  */
-export function copyUnder(id: string, text: string): string {
+export function copyResultToId(id: string, text: string): string {
   const span = topLevelSpan(text, 'task_id');
   const named = span === undefined ? text : text.slice(0, span[0]) + JSON.stringify(id) + text.slice(span[1]);
   return named.trimEnd().slice(0, -1) + copyMark;
 }
 
-export function isCopy(text: string): boolean {
+export function isResultCopy(text: string): boolean {
   return text.endsWith(copyMark);
 }

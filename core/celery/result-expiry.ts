@@ -17,7 +17,7 @@ export function decodeResultExpiry(text = ''): ResultExpiry | undefined {
 }
 
 /** How long the app would keep this stored result. */
-export function secondsToKeep(text: string, expiry: ResultExpiry | undefined): number | undefined {
+export function resultTtlSeconds(text: string, expiry: ResultExpiry | undefined): number | undefined {
   return statusOf(text) === 'FAILURE' ? expiry?.failureSeconds : expiry?.seconds;
 }
 
@@ -25,7 +25,7 @@ export function secondsToKeep(text: string, expiry: ResultExpiry | undefined): n
  * The same for the outcome of the run itself. The app does not know that id and cannot `forget()` it, so it always
  * expires.
  */
-export function secondsToKeepOwn(text: string, expiry: ResultExpiry | undefined): number | undefined {
-  const seconds = secondsToKeep(text, expiry);
+export function runOutcomeTtlSeconds(text: string, expiry: ResultExpiry | undefined): number | undefined {
+  const seconds = resultTtlSeconds(text, expiry);
   return seconds === 0 ? undefined : seconds;
 }

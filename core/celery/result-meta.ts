@@ -10,7 +10,7 @@ import { malformed, type DecodeError } from './decode-error.ts';
 import { addedField, clearedField, decodeCleared, type Clearable } from './stand-ins.ts';
 import { copyMark } from './result-copy.ts';
 import { mergedIntoField } from './running-survivor.ts';
-import { isUnreadableYetUnfinished, whyUnreadable } from './unreadable-result.ts';
+import { isUnreadableYetUnfinished, explainUnreadableResult } from './unreadable-result.ts';
 
 /** The prefix that Celery's Redis backend puts before a task's id, both for the key and for the pub/sub channel. */
 export const resultKeyPrefix = 'celery-task-meta-';
@@ -98,20 +98,20 @@ export interface StoredResult {
 
 /** Reads a result that any Celery worker may have stored. Never throws. */
 export function decodeResultMeta(text: string): Result<StoredResult, DecodeError> {
-  const usual = usualSuccessOf(text);
-  return usual === undefined ? decodeAnyResult(text) : ok(usual);
+  const common = decodeCommonSuccess(text);
+  return common === undefined ? decodeAnyResult(text) : ok(common);
 }
 
 /** The text with which both Celery's workers and Arpeggio's begin a SUCCESS. */
-const successFirst = '{"status": "SUCCESS", "result": ';
+const successPrefix = '{"status": "SUCCESS", "result": ';
 
 const afterValue = ', "traceback": null, "children": ';
 /** No child, or the next task of a chain. */
-const usualChildren = String.raw`(\[\]|\[\[\["[ !#-[\]-~]*", null\], null\]\])`;
+const commonChildren = String.raw`(\[\]|\[\[\["[ !#-[\]-~]*", null\], null\]\])`;
 /** A string without escapes, whose text is its value. */
 const plain = String.raw`"([ !#-[\]-~]*)"`;
-const usualEnd = new RegExp(
-  `${usualChildren}, "date_done": ${plain}, (?:"group_id": ${plain}, )?(?:"parent_id": ${plain}, )?"task_id": ${plain}\\}$`,
+const commonSuffix = new RegExp(
+  `${commonChildren}, "date_done": ${plain}, (?:"group_id": ${plain}, )?(?:"parent_id": ${plain}, )?"task_id": ${plain}\\}$`,
   'y',
 );
 
@@ -119,13 +119,13 @@ const usualEnd = new RegExp(
  * Fast path: reads a SUCCESS with only the standard fields, in the standard order, by slicing its text. Nearly all
  * results have this form, and parsing them would be the operator's largest cost per task. Undefined for any other text.
  */
-function usualSuccessOf(text: string): StoredResult | undefined {
-  const valueEnd = text.startsWith(successFirst) ? text.lastIndexOf(afterValue) : -1;
+function decodeCommonSuccess(text: string): StoredResult | undefined {
+  const valueEnd = text.startsWith(successPrefix) ? text.lastIndexOf(afterValue) : -1;
   if (valueEnd === -1) return undefined;
-  usualEnd.lastIndex = valueEnd + afterValue.length;
-  const end = usualEnd.exec(text);
-  const resultText = text.slice(successFirst.length, valueEnd).trim() as JsonText;
-  if (end === null || resultText.length !== valueEnd - successFirst.length) return undefined;
+  commonSuffix.lastIndex = valueEnd + afterValue.length;
+  const end = commonSuffix.exec(text);
+  const resultText = text.slice(successPrefix.length, valueEnd).trim() as JsonText;
+  if (end === null || resultText.length !== valueEnd - successPrefix.length) return undefined;
   if (resultText !== 'null' && !isPythonJson(resultText)) return undefined;
   return {
     id: end[5],
@@ -149,10 +149,10 @@ function decodeAnyResult(text: string): Result<StoredResult, DecodeError> {
   try {
     meta = parsePythonJson(text) as Record<string, unknown>;
   } catch {
-    return malformed('MalformedResult', whyUnreadable(text));
+    return malformed('MalformedResult', explainUnreadableResult(text));
   }
   if (typeof meta !== 'object' || (meta as unknown) === null || typeof meta['status'] !== 'string') {
-    return malformed('MalformedResult', whyUnreadable(text));
+    return malformed('MalformedResult', explainUnreadableResult(text));
   }
   const status = meta['status'];
   return ok({
@@ -174,14 +174,14 @@ function decodeAnyResult(text: string): Result<StoredResult, DecodeError> {
   });
 }
 
-const statusFirst = /^\{\s*"status":\s*"([^"\\]*)"/;
+const statusPrefix = /^\{\s*"status":\s*"([^"\\]*)"/;
 
 /**
  * Reads the state from the first bytes of a stored result; 32 bytes hold every state of Celery itself. Returns
  * undefined when they do not show the state.
  */
 export function statusOf(prefix: string): TaskStatus | undefined {
-  return statusFirst.exec(prefix)?.[1];
+  return statusPrefix.exec(prefix)?.[1];
 }
 
 /**
@@ -189,16 +189,16 @@ export function statusOf(prefix: string): TaskStatus | undefined {
  */
 export function mayHaveEnded(head: string): boolean {
   const status = statusOf(head);
-  return status === undefined ? !longStateFirst.test(head) : readyStatuses.has(status);
+  return status === undefined ? !truncatedStatusPrefix.test(head) : readyStatuses.has(status);
 }
 
-const longStateFirst = /^\{\s*"status":\s*"[^"\\]*$/;
+const truncatedStatusPrefix = /^\{\s*"status":\s*"[^"\\]*$/;
 
 /**
  * Whether a stored result says that its task has ended. An unreadable one counts as ended, unless it shows another
  * state.
  */
-export function saysEnded(text: string): boolean {
+export function isFinalResult(text: string): boolean {
   const status = statusOf(text);
   if (status !== undefined) return readyStatuses.has(status);
   const decoded = decodeResultMeta(text);
@@ -217,8 +217,8 @@ const afterResult =
  * or it has children.
  */
 export function resultBytesOf(bytes: number, head: string, tail: string): number | undefined {
-  const after = head === successFirst ? afterResult.exec(tail) : null;
-  return after === null ? undefined : bytes - successFirst.length - after[0].length;
+  const after = head === successPrefix ? afterResult.exec(tail) : null;
+  return after === null ? undefined : bytes - successPrefix.length - after[0].length;
 }
 
 type Exception = Pick<StoredResult, 'excType' | 'excModule' | 'excMessageText'>;
@@ -237,7 +237,7 @@ function exceptionOf(status: TaskStatus, text: string, result: unknown): Excepti
 }
 
 /** Formats the arguments of an exception for display. A single string has no quotes. */
-export function exceptionText(messageText: JsonText | undefined): string {
+export function formatExceptionArguments(messageText: JsonText | undefined): string {
   if (messageText === undefined) return '';
   const args = parsePythonJson(messageText) as unknown[];
   const [only] = args;

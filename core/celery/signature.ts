@@ -89,8 +89,8 @@ export function listOption(sig: Signature, name: string): readonly JsonText[] {
   return elements(text) ?? [text];
 }
 
-function presentOr(text: JsonText | undefined, otherwise: string): JsonText {
-  return text === undefined || text === 'null' ? (otherwise as JsonText) : text;
+function presentOr(text: JsonText | undefined, fallback: string): JsonText {
+  return text === undefined || text === 'null' ? (fallback as JsonText) : text;
 }
 
 /** Reads a JSON string; undefined when the text is missing, null or not a string. */

@@ -8,7 +8,7 @@
 export const streamHeader = 'arpeggio_stream';
 
 /** How a worker reads the parts of a list, in both runtimes. */
-export const listReading = {
+export const listReadLimits = {
   /** Approximate read-ahead for a streamed list. A single stored value is always read in full. */
   aheadBytes: 16 * 1024 * 1024,
   /** Maximum number of values that are fetched concurrently. Together they have at most `aheadBytes`. */

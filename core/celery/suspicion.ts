@@ -15,32 +15,32 @@ export interface Suspicion {
  * The suspects of one death are divided into about this many groups, and the tasks of a group run together. With many
  * suspects, running them one by one would take too long.
  */
-const parts = 32;
+const suspectGroups = 32;
 
 /**
  * Whether a suspect has really ended, given the messages that were published at its end. A suspect that is requeued
  * stays a suspect.
  */
-export function isCleared(sent: readonly { readonly text: string }[]): boolean {
+export function isSuspicionCleared(sent: readonly { readonly text: string }[]): boolean {
   return sent.every(({ text }) => suspicionIn(text) === undefined);
 }
 
 /** The suspicion against each of the tasks that a worker ran when it died. */
 export function suspicionOf(death: string, tasks: number): Suspicion {
-  return { death, atOnce: Math.max(1, Math.floor(tasks / parts)) };
+  return { death, atOnce: Math.max(1, Math.floor(tasks / suspectGroups)) };
 }
 
-export function suspicionText(retries: number, { death, atOnce }: Suspicion): JsonText {
+export function encodeSuspicion(retries: number, { death, atOnce }: Suspicion): JsonText {
   return `[${retries},${stringifyJson(death)},${atOnce}]` as JsonText;
 }
 
-const inMessage = /"arpeggio_suspect":\s*\[\d+,\s*"([^"]*)",\s*(\d+)\]/;
+const suspectHeaderPattern = /"arpeggio_suspect":\s*\[\d+,\s*"([^"]*)",\s*(\d+)\]/;
 
 /**
  * Finds the suspicion in the text of a message without decoding it. The pattern cannot match in the body, which is
  * base64 and has no quotes.
  */
 export function suspicionIn(raw: string): Suspicion | undefined {
-  const [, death, atOnce] = inMessage.exec(raw) ?? [];
+  const [, death, atOnce] = suspectHeaderPattern.exec(raw) ?? [];
   return death === undefined ? undefined : { death, atOnce: Number(atOnce) };
 }

@@ -102,7 +102,7 @@ export const unknownSinceHeader = 'arpeggio_unknown_since';
  * Header of a dead letter that was sent again: how many times, and when it first became a dead letter, as `[count,
  * "2027-01-31T08:00:00.000Z"]`.
  */
-export const sentAgainHeader = 'arpeggio_sent_again';
+export const resentHeader = 'arpeggio_sent_again';
 
 /**
  * Header whose value differs for each attempt of a beat to send one message to RabbitMQ. It is kept when the message is

@@ -14,7 +14,7 @@ export function unknownSinceMs({ headers }: Pick<TaskMessage, 'headers'>): numbe
  * Adds the header, unless the message already has it. The task has not started, so the message is not marked as
  * redelivered.
  */
-export function markUnknown(raw: string, nowMs: number): string {
+export function markUnknownTask(raw: string, nowMs: number): string {
   const message = entries(raw);
   const headers = entries(message?.get('headers') ?? '');
   if (message === undefined || headers === undefined || headers.has(unknownSinceHeader)) return raw;

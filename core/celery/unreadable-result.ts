@@ -1,7 +1,7 @@
 // Diagnoses a stored result that is not readable JSON. It recognizes pickle, msgpack, YAML and compression, so that the
 // error can name the Celery setting to change.
 
-const json = "set result_serializer='json' in the Celery app of its worker";
+const useJsonAdvice = "set result_serializer='json' in the Celery app of its worker";
 
 /** Formats other than JSON in which a result may be stored, recognized by how they begin. The first match counts. */
 const formats: readonly { readonly begins: RegExp; readonly says: (found: RegExpExecArray) => string }[] = [
@@ -11,9 +11,9 @@ const formats: readonly { readonly begins: RegExp; readonly says: (found: RegExp
       `compressed as ${type}, and cannot be expanded: set result_compression to gzip, bzip2, lzma, brotli or zstd, or to none, in the Celery app of its worker`,
   },
   // Pickle protocol 2 and later. A msgpack map can begin with the same byte only if it is empty.
-  { begins: /^\x80[\x02-\x05]/, says: () => `written as pickle: ${json}` },
-  { begins: /^[\x80-\x8f\xde\xdf]/, says: () => `written as msgpack: ${json}` },
-  { begins: /^[a-z_]+:(?: |\n)/, says: () => `written as YAML: ${json}` },
+  { begins: /^\x80[\x02-\x05]/, says: () => `written as pickle: ${useJsonAdvice}` },
+  { begins: /^[\x80-\x8f\xde\xdf]/, says: () => `written as msgpack: ${useJsonAdvice}` },
+  { begins: /^[a-z_]+:(?: |\n)/, says: () => `written as YAML: ${useJsonAdvice}` },
   { begins: /^\s*\{/, says: () => 'no result of Celery: it is a broken JSON object, or has no status' },
 ];
 
@@ -21,12 +21,12 @@ const formats: readonly { readonly begins: RegExp; readonly says: (found: RegExp
  * Explains to the author of a task why its stored result cannot be read. Bytes that are not UTF-8 must be passed as
  * Latin-1.
  */
-export function whyUnreadable(text: string): string {
+export function explainUnreadableResult(text: string): string {
   for (const { begins, says } of formats) {
     const found = begins.exec(text);
     if (found !== null) return `the stored result is ${says(found)}`;
   }
-  return `the stored result is not JSON: ${json}`;
+  return `the stored result is not JSON: ${useJsonAdvice}`;
 }
 
 /**

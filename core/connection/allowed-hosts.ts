@@ -24,7 +24,7 @@ function matches(pattern: string, { host, port }: Pick<RedisAddress, 'host' | 'p
  * Checks the hosts of a Redis address, including its Sentinels, and marks it with the checks that remain for connect
  * time. The error is a clause for the caller to add a subject to.
  */
-export function allowAddress(address: RedisAddress, allowedHosts: readonly string[]): Result<RedisAddress, string> {
+export function checkRedisAddressAllowed(address: RedisAddress, allowedHosts: readonly string[]): Result<RedisAddress, string> {
   const { sentinels } = address;
   if (sentinels === undefined) return checkHostAllowed(address, allowedHosts);
   const hosts = [];
@@ -42,7 +42,7 @@ export function checkHostAllowed<T extends Pick<RedisAddress, 'host' | 'port'>>(
   allowedHosts: readonly string[],
 ): Result<T & { readonly isGuarded?: true }, string> {
   if (isAllowedHost(address, allowedHosts)) {
-    return ok(isNamedHost(address, allowedHosts) ? address : { ...address, isGuarded: true });
+    return ok(isExplicitlyListedHost(address, allowedHosts) ? address : { ...address, isGuarded: true });
   }
   return fail(
     `names the host ${address.host}, which this operator may not reach; an administrator may add it to connections.allowedHosts of the Helm chart`,
@@ -50,7 +50,7 @@ export function checkHostAllowed<T extends Pick<RedisAddress, 'host' | 'port'>>(
 }
 
 /** Whether an administrator listed exactly this host. It may then resolve to any address. */
-export function isNamedHost(address: Pick<RedisAddress, 'host' | 'port'>, allowedHosts: readonly string[]): boolean {
+export function isExplicitlyListedHost(address: Pick<RedisAddress, 'host' | 'port'>, allowedHosts: readonly string[]): boolean {
   return allowedHosts.some((pattern) => !pattern.trim().startsWith('*') && isAllowedHost(address, [pattern]));
 }
 
@@ -60,11 +60,11 @@ export function isNamedHost(address: Pick<RedisAddress, 'host' | 'port'>, allowe
  */
 function isSpecialHost(name: string): boolean {
   const host = name.replace(/\.$/, '');
-  if (host === 'localhost' || host.endsWith('.localhost') || isOddNumber(host)) return true;
+  if (host === 'localhost' || host.endsWith('.localhost') || isNonStandardIpv4(host)) return true;
   return /^[0-9.]+$|:/.test(host) && isSpecialAddress(host);
 }
 
 /** Whether the host is an IPv4 address in a notation that only resolvers understand, such as 127.1 or 0x7f000001. */
-function isOddNumber(host: string): boolean {
+function isNonStandardIpv4(host: string): boolean {
   return /(^|\.)([0-9]+|0x[0-9a-f]*)$/.test(host) && !ipaddr.IPv4.isValidFourPartDecimal(host);
 }

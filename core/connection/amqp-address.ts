@@ -1,7 +1,7 @@
 // Parses and validates the RabbitMQ URL of a connection Secret, accepting the forms that Celery accepts.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { readAccount } from './redis-url.ts';
-import { isTlsOption, refusalOfTlsOptions } from './tls-options.ts';
+import { isTlsOption, validateTlsOptions } from './tls-options.ts';
 
 /**
  * The address of one RabbitMQ, and the account to use there. Contains a password: never log it, never put it into a
@@ -79,7 +79,7 @@ function readHeartbeat(url: URL): Result<Pick<AmqpAddress, 'heartbeat'>, string>
       'has options behind ? or #, of which only heartbeat=SECONDS is taken; TLS is chosen by amqps:// and trusted through the key ca.crt',
     );
   }
-  const refusal = refusalOfTlsOptions(url, 'amqps');
+  const refusal = validateTlsOptions(url, 'amqps');
   if (refusal !== undefined) return fail(refusal);
   const text = url.searchParams.get('heartbeat');
   if (text === null) return ok({});

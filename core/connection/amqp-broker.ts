@@ -18,7 +18,7 @@ type Data = Readonly<Record<string, string | undefined>>;
 type Refusal = readonly [key: string, message: string];
 
 /** The keys of a connection that apply only to a Redis broker. */
-const listKeys = ['keyPrefix', 'prioritySeparator', 'prioritySteps'];
+const redisOnlyKeys = ['keyPrefix', 'prioritySeparator', 'prioritySteps'];
 
 /**
  * Reads the broker's part of a connection Secret if it names a RabbitMQ; undefined if it does not. An error names the
@@ -34,14 +34,14 @@ export function parseAmqpBroker(
   if (!isAmqpUrl(broker)) return ok(undefined);
   const amqp = parseAllowed('broker', parseAmqpAddress(broker), allowedHosts);
   if (!amqp.ok) return amqp;
-  const own =
+  const operatorAddress =
     operatorBroker === undefined
       ? amqp
       : parseAllowed('operatorBroker', parseAmqpAddress(operatorBroker), allowedHosts);
-  if (!own.ok) return own;
-  if (own.value.vhost !== amqp.value.vhost)
+  if (!operatorAddress.ok) return operatorAddress;
+  if (operatorAddress.value.vhost !== amqp.value.vhost)
     return fail(['operatorBroker', 'names another virtual host than broker; the operator would miss the queues']);
-  const both = { amqp: amqp.value, operatorAmqp: own.value };
+  const both = { amqp: amqp.value, operatorAmqp: operatorAddress.value };
   if (data['management'] === undefined) return ok(both);
   const management = parseAllowed('management', parseManagementAddress(data['management']), allowedHosts);
   return management.ok ? ok({ ...both, management: management.value }) : management;
@@ -57,7 +57,7 @@ function findMisplaced(data: Data, isAmqp: boolean): Refusal | undefined {
     if (!isAmqpUrl(data['operatorBroker'] ?? '')) return undefined;
     return ['operatorBroker', 'names a RabbitMQ and broker does not; both must lead to the same server'];
   }
-  const list = listKeys.find((key) => (data[key] ?? '') !== '');
+  const list = redisOnlyKeys.find((key) => (data[key] ?? '') !== '');
   return list === undefined ? undefined : [list, 'is about lists in Redis; with a RabbitMQ as broker, remove this key'];
 }
 

@@ -1,6 +1,6 @@
 // Builds the endpoint URL of S3 or STS for an AWS region.
 
-export const usualAwsDomain = 'amazonaws.com';
+export const defaultAwsDomain = 'amazonaws.com';
 
 /** The AWS partitions that have their own domain, by the prefix of their region names. */
 export const awsDomains: Readonly<Record<string, string>> = {
@@ -13,6 +13,6 @@ export const awsDomains: Readonly<Record<string, string>> = {
 };
 
 export function awsUrlOf(service: 's3' | 'sts', region: string): string {
-  const [, domain = usualAwsDomain] = Object.entries(awsDomains).find(([start]) => region.startsWith(start)) ?? [];
+  const [, domain = defaultAwsDomain] = Object.entries(awsDomains).find(([prefix]) => region.startsWith(prefix)) ?? [];
   return `https://${service}.${region}.${domain}`;
 }

@@ -2,7 +2,7 @@
 // Errors name the invalid key, and never repeat its value.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
-import { allowAddress } from './allowed-hosts.ts';
+import { checkRedisAddressAllowed } from './allowed-hosts.ts';
 import type { AmqpAddress } from './amqp-address.ts';
 import { inFlightKeyPrefix, parseAmqpBroker, type AmqpBroker } from './amqp-broker.ts';
 import type { ManagementAddress } from './management-address.ts';
@@ -153,7 +153,7 @@ function parseAddresses(
     if (text === undefined) continue;
     const address = parseRedisAddress(text, sentinels.value[/results$/i.test(key) ? 'results' : 'broker']);
     if (!address.ok) return refuse(key, address.error);
-    const allowed = allowedHosts === undefined ? address : allowAddress(address.value, allowedHosts);
+    const allowed = allowedHosts === undefined ? address : checkRedisAddressAllowed(address.value, allowedHosts);
     if (!allowed.ok) return refuse(key, allowed.error);
     found[key] = allowed.value;
   }

@@ -41,13 +41,13 @@ export function identitySourceOf(env: Variables): IdentitySource | undefined {
 /** How long before their expiry credentials are renewed. */
 export const renewKeysBeforeMs = 5 * 60_000;
 
-export const noIdentity =
+export const noIdentityMessage =
   'the key values has identity=pod, and this pod has no identity: give its service account a role, by IRSA or EKS Pod Identity, and restart it';
 
 const tryLater = 'it is overloaded or broken; this usually passes';
 
 /** Advice for each error code of the credential issuer. `other` covers all remaining errors. */
-export const refusalsOfIssuers = {
+export const issuerErrorAdvice = {
   InvalidIdentityToken: "add the cluster's OIDC provider to IAM, with the audience of the pod's token",
   ExpiredTokenException: "the pod's token has expired: see to the clock and the kubelet of its node",
   RegionDisabledException: 'activate STS for this region in the settings of the AWS account',
@@ -57,7 +57,7 @@ export const refusalsOfIssuers = {
   other: "let the role trust the pod's service account",
 } as const;
 
-export function wayOutOfIssuer(status: number, code = ''): string {
-  const known = Object.entries(refusalsOfIssuers).find(([name]) => name === code)?.[1];
-  return known ?? refusalsOfIssuers[status >= 500 || status === 429 ? 'busy' : 'other'];
+export function adviceForIssuerError(status: number, code = ''): string {
+  const known = Object.entries(issuerErrorAdvice).find(([name]) => name === code)?.[1];
+  return known ?? issuerErrorAdvice[status >= 500 || status === 429 ? 'busy' : 'other'];
 }

@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { usualPriorityLists, type PriorityLists } from '#core/celery/queue-key.ts';
+import { defaultPriorityLists, type PriorityLists } from '#core/celery/queue-key.ts';
 
 const steps = /^\[?\s*0(\s*,\s*[1-9])*\s*\]?$/;
 
@@ -15,13 +15,13 @@ export function parsePriorityLists({
   readonly [key: string, error: string]
 > {
   if (prioritySeparator === undefined && prioritySteps === undefined) return ok(undefined);
-  const separator = prioritySeparator ?? usualPriorityLists.separator;
+  const separator = prioritySeparator ?? defaultPriorityLists.separator;
   if (!/^[^\r\n]{1,16}$/.test(separator))
     return fail([
       'prioritySeparator',
       "is empty, has a line feed or more than 16 characters; give Celery's sep, such as :",
     ]);
-  if (prioritySteps === undefined) return ok({ ...usualPriorityLists, separator });
+  if (prioritySteps === undefined) return ok({ ...defaultPriorityLists, separator });
   const numbers = prioritySteps.match(/\d+/g)?.map(Number) ?? [];
   const isAscending = numbers.every((step, index) => index === 0 || step > (numbers[index - 1] ?? 0));
   if (!steps.test(prioritySteps.trim()) || !isAscending)

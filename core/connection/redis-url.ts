@@ -1,6 +1,6 @@
 // Parses a single `redis://`, `rediss://` or `sentinel://` URL. `redis-address.ts` and `sentinels.ts` build on it.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { isTlsOption, refusalOfTlsOptions } from './tls-options.ts';
+import { isTlsOption, validateTlsOptions } from './tls-options.ts';
 
 /** The host, port, database and account in a URL. */
 export interface RedisEndpoint {
@@ -28,7 +28,7 @@ export function readRedisUrl(text: string, { example, defaultPort }: UrlForm): R
     return fail(`is not a URL; write ${example}, and special characters of a password as %xx`);
   }
   const url = new URL(text);
-  const refusal = refusalOfOptions(url);
+  const refusal = validateOptions(url);
   if (refusal !== undefined) return fail(refusal);
   if (url.hostname === '') return fail(`names no host; write ${example}`);
   const db = parseDb(url.pathname);
@@ -42,11 +42,11 @@ export function readRedisUrl(text: string, { example, defaultPort }: UrlForm): R
   return ok({ host: url.hostname.replace(/^\[|\]$/g, '').toLowerCase(), port, db, ...account });
 }
 
-function refusalOfOptions(url: URL): string | undefined {
+function validateOptions(url: URL): string | undefined {
   if (url.search === '' && url.hash === '') return undefined;
   if (url.protocol === 'sentinel:')
     return 'has options behind ? or #, which are not taken; TLS is chosen by the key sentinelTls';
-  if (url.hash === '' && [...url.searchParams.keys()].every(isTlsOption)) return refusalOfTlsOptions(url, 'rediss');
+  if (url.hash === '' && [...url.searchParams.keys()].every(isTlsOption)) return validateTlsOptions(url, 'rediss');
   return 'has options behind ? or #, of which only ssl_cert_reqs=required is taken; TLS is chosen by rediss:// and trusted through the key ca.crt';
 }
 

@@ -26,7 +26,7 @@ export function parseSentinelKeys(
   if (!Object.values(data).some((value) => /^\s*sentinel:/i.test(value ?? ''))) {
     return fail([presentKey, 'is for sentinel:// URLs, and no URL is one; write such a URL, or delete the key']);
   }
-  const refusal = refusalOf(data);
+  const refusal = validateKeys(data);
   if (refusal !== undefined) return fail(refusal);
   const { sentinelUsername: username, sentinelPassword: password, sentinelTls: tls } = data;
   const shared = {
@@ -39,7 +39,7 @@ export function parseSentinelKeys(
   return ok({ broker: of(data['masterName']), results: of(data['resultMasterName'] ?? data['masterName']) });
 }
 
-function refusalOf(data: Data): Refusal | undefined {
+function validateKeys(data: Data): Refusal | undefined {
   for (const key of ['masterName', 'resultMasterName']) {
     // Sentinel accepts no other characters in a master name.
     if (!/^[\w.-]+$/.test((data[key] ?? 'x').trim())) {

@@ -18,7 +18,7 @@ export interface SentinelHost extends Pick<RedisEndpoint, 'host' | 'port'> {
 }
 
 /** A Redis that is found through its Sentinels. `host` and `port` are those of the first Sentinel. */
-export interface WatchedRedis extends RedisEndpoint {
+export interface SentinelRedisAddress extends RedisEndpoint {
   readonly tls: boolean;
   readonly sentinels: Sentinels;
 }
@@ -39,14 +39,14 @@ const several = 'sentinel://a:26379/0;sentinel://b:26379/0';
  * Reads `sentinel://` URLs as Celery has them: one for each Sentinel, joined by `;`. Their account and database are those
  * of the master. A URL that leaves them out has those of the first.
  */
-export function readSentinelUrls(text: string, settings: SentinelSettings): Result<WatchedRedis, string> {
+export function readSentinelUrls(text: string, settings: SentinelSettings): Result<SentinelRedisAddress, string> {
   const endpoints: RedisEndpoint[] = [];
   for (const part of text.split(';').map((each) => each.trim())) {
     if (part === '') continue;
     const endpoint = readSentinelUrl(part);
     if (!endpoint.ok) return endpoint;
     const [first] = endpoints;
-    if (first !== undefined && !fitsFirst(part, endpoint.value, first)) {
+    if (first !== undefined && !isConsistentWithFirst(part, endpoint.value, first)) {
       return fail(`has URLs with different accounts or databases; they are those of the master, so repeat the first`);
     }
     endpoints.push(endpoint.value);
@@ -68,7 +68,7 @@ function readSentinelUrl(part: string): Result<RedisEndpoint, string> {
   return readRedisUrl(part, { example, defaultPort: 26_379 });
 }
 
-function fitsFirst(part: string, endpoint: RedisEndpoint, first: RedisEndpoint): boolean {
+function isConsistentWithFirst(part: string, endpoint: RedisEndpoint, first: RedisEndpoint): boolean {
   const url = new URL(part);
   const hasDb = /\d/.test(url.pathname);
   const hasAccount = url.username !== '' || url.password !== '';

@@ -5,7 +5,7 @@
  * The options, with their values, that ask for what a TLS connection does anyway. For a client, Python's `optional` is
  * the same as `required`.
  */
-const asAlways: Readonly<Record<string, RegExp>> = {
+const redundantOptions: Readonly<Record<string, RegExp>> = {
   ssl_cert_reqs: /^(cert_)?(required|optional)$/i,
   ssl_check_hostname: /^true$/i,
 };
@@ -18,14 +18,14 @@ export function isTlsOption(name: string): boolean {
  * Returns why the `ssl_` options of a URL are not supported, as a clause without a subject. Undefined if they change
  * nothing. `tlsScheme` is the scheme that the URL needs for them.
  */
-export function refusalOfTlsOptions(url: URL, tlsScheme: string): string | undefined {
+export function validateTlsOptions(url: URL, tlsScheme: string): string | undefined {
   const options = [...url.searchParams].filter(([name]) => isTlsOption(name));
   if (options.length === 0) return undefined;
   if (url.protocol !== `${tlsScheme}:`) return `has options for TLS, and its scheme has no TLS; write ${tlsScheme}://`;
-  const [name] = options.find(([each, value]) => asAlways[each]?.test(value) !== true) ?? [];
+  const [name] = options.find(([each, value]) => redundantOptions[each]?.test(value) !== true) ?? [];
   if (name === undefined) return undefined;
   const trust = 'put the certificate of its authority into the key ca.crt';
-  if (name in asAlways) return `has ${name} with a value that does not check the server; remove it, and ${trust}`;
+  if (name in redundantOptions) return `has ${name} with a value that does not check the server; remove it, and ${trust}`;
   if (name === 'ssl_ca_certs') return `has ssl_ca_certs, a file that the operator cannot read; remove it, and ${trust}`;
   return 'has an ssl_ option that is not taken; only ssl_cert_reqs=required and ssl_check_hostname=true are';
 }

@@ -42,7 +42,7 @@ type Refusal = readonly [key: keyof typeof valueKeys, message: string];
 type Data = Readonly<Partial<Record<keyof typeof valueKeys, string | undefined>>>;
 
 const example = 's3://bucket/prefix?endpoint=https://host:9000&region=us-east-1';
-const usualRegion = 'us-east-1';
+const defaultRegion = 'us-east-1';
 
 /** Parses these keys. Returns undefined if the Secret has none of them. Errors never repeat a secret. */
 export function parseValueAddress(
@@ -67,13 +67,13 @@ function parseObjectStore(
   const location = parseObjectStoreLocation(values);
   if (!location.ok) return fail(['values', location.error]);
   const [accessKey, secretKey] = [valuesAccessKey.trim(), valuesSecretKey.trim()];
-  const refusal = refusalOfAccount(location.value, { accessKey, secretKey });
+  const refusal = validateAccount(location.value, { accessKey, secretKey });
   if (refusal !== undefined) return fail(refusal);
   const allowed = allowedHosts === undefined ? ok(location.value) : checkHostAllowed(location.value, allowedHosts);
   return allowed.ok ? ok({ ...allowed.value, accessKey, secretKey }) : fail(['values', allowed.error]);
 }
 
-function refusalOfAccount(
+function validateAccount(
   { isByIdentity }: ObjectStoreLocation,
   { accessKey, secretKey }: ObjectStoreAccount,
 ): Refusal | undefined {
@@ -116,7 +116,7 @@ function parseObjects({ hostname: bucket, pathname }: URL): Result<Objects, stri
 }
 
 function parseServer(options: URLSearchParams, objects: Objects): Result<ObjectStoreLocation, string> {
-  const region = options.get('region') ?? usualRegion;
+  const region = options.get('region') ?? defaultRegion;
   if (!/^[a-z0-9-]{1,64}$/.test(region)) return fail('has a region with other characters than letters, digits and -');
   const server = serverOf(options.get('endpoint') ?? awsUrlOf('s3', region));
   if (server === undefined) return fail(`has an endpoint that is no URL of a server; write ${example}`);

@@ -27,14 +27,14 @@ export function parseValueVolume(text: string): Result<ValueVolume, string> | un
 }
 
 const full = { says: 'is full: enlarge it, or delete Workflows that have ended', isRefusal: false };
-const closed = { says: 'may not be used by this worker: let the group 65532 write to its top folder', isRefusal: true };
+const denied = { says: 'may not be used by this worker: let the group 65532 write to its top folder', isRefusal: true };
 
 /** For each errno code: the message, and whether the error is permanent until a person intervenes (`isRefusal`). */
-export const volumeTroubles: Readonly<Record<string, { readonly says: string; readonly isRefusal: boolean }>> = {
+export const volumeErrorAdvice: Readonly<Record<string, { readonly says: string; readonly isRefusal: boolean }>> = {
   ENOSPC: full,
   EDQUOT: full,
-  EACCES: closed,
-  EPERM: closed,
+  EACCES: denied,
+  EPERM: denied,
   EROFS: { says: 'is read-only: let workers write to it', isRefusal: true },
   ENOENT: { says: 'is not mounted: only the pods of WorkerPools mount it', isRefusal: true },
 };

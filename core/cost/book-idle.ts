@@ -2,10 +2,10 @@
 // counted as unclaimed or unknown. The accounts of pods that have ended are closed here too.
 import type { Charges } from './charges.ts';
 import { costLimits } from './cost-limits.ts';
-import { Booking, type Hold, type PodAccount, type PodSize } from './pod-account.ts';
+import { PodAccountant, type PodHold, type PodAccount, type PodSize } from './pod-account.ts';
 
 /** What the operator observes of a pod that is or was scheduled on a node. */
-export interface SeenPod extends PodSize {
+export interface ObservedPod extends PodSize {
   /** From when its time is counted, if it has no account yet. */
   readonly sinceMs: number;
   /** Undefined while it occupies its node. */
@@ -21,8 +21,8 @@ export interface IdleChargeContext {
   /** All attempt events that were written before this time have been charged. */
   readonly nowMs: number;
   /** Undefined for a pod that no longer exists. */
-  readonly podNamed: (pod: string) => SeenPod | undefined;
-  readonly holdsOf: (pool: string) => readonly Hold[];
+  readonly podNamed: (pod: string) => ObservedPod | undefined;
+  readonly holdsOf: (pool: string) => readonly PodHold[];
   /** Whether a run is still live. True when in doubt. */
   readonly isLive: (run: string) => boolean;
   /** When the attempt record last dropped unread events. 0 if it never did. */
@@ -54,14 +54,14 @@ export function chargeIdleTime(
     const each = checkPod(name, stored, context);
     const { account, goneAtMs } = each;
     if (account.slots === 0) {
-      if (context.nowMs - stored.seenAtMs > costLimits.closedKeptMs) next.set(name, undefined);
-    } else if (goneAtMs < context.nowMs) next.set(name, closed(each, context));
+      if (context.nowMs - stored.seenAtMs > costLimits.closedRetentionMs) next.set(name, undefined);
+    } else if (goneAtMs < context.nowMs) next.set(name, closeAccount(each, context));
     else if (each.isIdle) idle.push(each);
     else next.set(name, account);
   }
-  for (const [pool, own] of Map.groupBy(idle, ({ account }) => account.pool)) {
-    const holds = assignHolds(own, context.holdsOf(pool));
-    for (const each of own) next.set(each.name, settled(each, holds.get(each.name), context));
+  for (const [pool, poolPods] of Map.groupBy(idle, ({ account }) => account.pool)) {
+    const holds = assignHolds(poolPods, context.holdsOf(pool));
+    for (const each of poolPods) next.set(each.name, chargeIdlePod(each, holds.get(each.name), context));
   }
   return next;
 }
@@ -70,7 +70,7 @@ export function chargeIdleTime(
  * Records until when the operator has seen the pod. If the next operator does not find the pod, its time is counted
  * until then.
  */
-export function withSight(name: string, account: PodAccount, { podNamed, nowMs }: IdleChargeContext): PodAccount {
+export function withLastSeen(name: string, account: PodAccount, { podNamed, nowMs }: IdleChargeContext): PodAccount {
   const pod = podNamed(name);
   return pod === undefined ? account : { ...account, seenAtMs: Math.min(nowMs, pod.endedAtMs ?? nowMs) };
 }
@@ -98,42 +98,42 @@ function checkPod(name: string, stored: PodAccount, { podNamed, nowMs, overflowe
 }
 
 /** Closes the account of a pod that has ended. The time after its last event is unknown if a task was running then. */
-function closed({ account, goneAtMs, isMute }: CheckedPod, { charges }: IdleChargeContext): PodAccount {
-  const booking = new Booking(account, charges);
-  if (account.running > 0 || isMute) booking.account.unknownUntilMs = goneAtMs;
-  booking.idleUntil(goneAtMs);
-  return { ...booking.account, slots: 0, gpus: 0, heldFor: undefined };
+function closeAccount({ account, goneAtMs, isMute }: CheckedPod, { charges }: IdleChargeContext): PodAccount {
+  const accountant = new PodAccountant(account, charges);
+  if (account.running > 0 || isMute) accountant.account.unknownUntilMs = goneAtMs;
+  accountant.chargeIdleUntil(goneAtMs);
+  return { ...accountant.account, slots: 0, gpus: 0, heldFor: undefined };
 }
 
-function settled({ account, isMute }: CheckedPod, heldFor: Hold | undefined, context: IdleChargeContext): PodAccount {
+function chargeIdlePod({ account, isMute }: CheckedPod, heldFor: PodHold | undefined, context: IdleChargeContext): PodAccount {
   const { charges, nowMs, isLive } = context;
   const { lastRun } = account;
-  const booking = new Booking(account, charges);
+  const accountant = new PodAccountant(account, charges);
   const mayBeClaimed = lastRun === undefined || (lastRun !== '' && isLive(lastRun));
   const untilMs = nowMs - (mayBeClaimed ? costLimits.claimMs : taskVisibleWithinMs);
-  if (isMute) booking.account.unknownUntilMs = Math.max(account.unknownUntilMs, untilMs);
-  else if (account.heldFor !== undefined) booking.idleUntil(nowMs - eventWrittenWithinMs);
-  booking.account.heldFor = heldFor;
-  booking.idleUntil(untilMs);
-  return booking.account;
+  if (isMute) accountant.account.unknownUntilMs = Math.max(account.unknownUntilMs, untilMs);
+  else if (account.heldFor !== undefined) accountant.chargeIdleUntil(nowMs - eventWrittenWithinMs);
+  accountant.account.heldFor = heldFor;
+  accountant.chargeIdleUntil(untilMs);
+  return accountant.account;
 }
 
 /**
  * Assigns holds to idle pods. A pod keeps the hold that it has, and the other holds go to the pods that have been idle
  * for the shortest time.
  */
-function assignHolds(pods: readonly CheckedPod[], holds: readonly Hold[]): ReadonlyMap<string, Hold> {
-  const [left, assigned] = [[...holds], new Map<string, Hold>()];
+function assignHolds(pods: readonly CheckedPod[], holds: readonly PodHold[]): ReadonlyMap<string, PodHold> {
+  const [unassigned, assigned] = [[...holds], new Map<string, PodHold>()];
   for (const { name, account } of pods) {
     const { heldFor } = account;
-    const at = left.findIndex(({ run, step }) => run === heldFor?.run && step === heldFor.step);
+    const at = unassigned.findIndex(({ run, step }) => run === heldFor?.run && step === heldFor.step);
     if (at === -1 || heldFor === undefined) continue;
     assigned.set(name, heldFor);
-    left.splice(at, 1);
+    unassigned.splice(at, 1);
   }
   const others = pods.filter(({ name }) => !assigned.has(name));
   for (const { name } of others.sort((one, other) => other.account.bookedUntilMs - one.account.bookedUntilMs)) {
-    const hold = left.shift();
+    const hold = unassigned.shift();
     if (hold !== undefined) assigned.set(name, hold);
   }
   return assigned;

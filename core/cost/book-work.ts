@@ -2,16 +2,16 @@
 // according to the worker's attempt events. Corrects for a skewed worker clock, and counts time as unknown where events
 // are missing.
 import { eventLimits } from '../attempts/attempt-note.ts';
-import type { FollowedWorker } from '../attempts/fold/follow-worker.ts';
+import type { TrackedWorker } from '../attempts/fold/follow-worker.ts';
 import type { BegunAttempt, EndedAttempt } from '../attempts/fold/recorded-attempt.ts';
 import type { AttemptEventBatch } from '../attempts/note-batch.ts';
 import type { Charges } from './charges.ts';
 import { checkBatchSequence } from './heard-batches.ts';
-import { Booking, type PodAccount, type Span } from './pod-account.ts';
+import { PodAccountant, type PodAccount, type AttemptSpan } from './pod-account.ts';
 
 /** What one pass of the aggregator has read about one worker. */
 export interface PodWork {
-  readonly before: Pick<FollowedWorker, 'serial' | 'startedAtMs'> | undefined;
+  readonly before: Pick<TrackedWorker, 'serial' | 'startedAtMs'> | undefined;
   /** Empty if the worker was unresponsive and its attempts were abandoned. */
   readonly batches: readonly AttemptEventBatch[];
   readonly running: readonly BegunAttempt[];
@@ -37,9 +37,9 @@ export function chargeWork(before: PodAccount, work: PodWork, context: WorkCharg
   const { running, ended } = work;
   const { batches, gapEndMs, sureAtMs, ...heard } = checkBatchSequence(work.before, work.batches, before.doubtedAtMs);
   const last = batches.at(-1);
-  const shiftMs = shiftOf(before, last, nowMs);
-  const { heardUntilMs, mostMs } = reachOf(last);
-  const spans: Span[] = [];
+  const shiftMs = clockCorrectionOf(before, last, nowMs);
+  const { heardUntilMs, mostMs } = knownRangeOf(last);
+  const spans: AttemptSpan[] = [];
   const add = ({ id, stepId = id, task, beganAtMs }: BegunAttempt, endMs: number): void => {
     const fromMs = Math.max(before.bookedUntilMs, beganAtMs + shiftMs);
     const untilMs = Math.max(fromMs, Math.min(endMs, mostMs) + shiftMs);
@@ -64,12 +64,12 @@ export function chargeWork(before: PodAccount, work: PodWork, context: WorkCharg
   for (const attempt of running) add(attempt, doubtedAtMs === undefined ? lastMs : lastBefore(sureAtMs, Infinity));
   // Events may have remained unread until after their pod was deleted.
   const seenAtMs = Math.max(before.seenAtMs, Math.min(nowMs, lastMs + shiftMs));
-  const booking = new Booking(
+  const accountant = new PodAccountant(
     { ...before, shiftMs, unknownUntilMs, doubtedAtMs, seenAtMs, running: running.length },
     charges,
   );
-  booking.work(spans, context.startOfRun);
-  return booking.account;
+  accountant.chargeSpans(spans, context.startOfRun);
+  return accountant.account;
 }
 
 /** Returns the last time before `beforeMs`, or 0 if there is none. */
@@ -81,7 +81,7 @@ function lastBefore(times: readonly number[], beforeMs: number): number {
  * Returns the time up to which all attempts are known. After a full batch, the next pass may read more events of the
  * same write. Those attempts began after the batch's last event, so nothing later than that is charged.
  */
-function reachOf(last: AttemptEventBatch | undefined): { readonly heardUntilMs: number; readonly mostMs: number } {
+function knownRangeOf(last: AttemptEventBatch | undefined): { readonly heardUntilMs: number; readonly mostMs: number } {
   if (last === undefined || last.notes.length < eventLimits.inBatch)
     return { heardUntilMs: last?.atMs ?? 0, mostMs: Infinity };
   const mostMs = last.notes.reduce((latest, { beganAtMs }) => Math.max(latest, beganAtMs), 0);
@@ -92,7 +92,7 @@ function reachOf(last: AttemptEventBatch | undefined): { readonly heardUntilMs: 
  * Returns the correction for the worker's clock. A batch cannot have been written in the future or in a period that is
  * already charged, so such a timestamp shows that the clock is wrong.
  */
-function shiftOf({ shiftMs, bookedUntilMs, slots }: PodAccount, last: AttemptEventBatch | undefined, nowMs: number): number {
+function clockCorrectionOf({ shiftMs, bookedUntilMs, slots }: PodAccount, last: AttemptEventBatch | undefined, nowMs: number): number {
   if (last === undefined || last.atMs === 0) return shiftMs;
   const atMs = last.atMs + shiftMs;
   const isWrong = atMs > nowMs + skewMs || (slots > 0 && atMs < bookedUntilMs - skewMs);

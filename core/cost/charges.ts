@@ -3,7 +3,7 @@
 import { decodeTaskId } from '../base/task-id.ts';
 
 /** Milliseconds of slots and of GPUs, running and idle. */
-export interface Use {
+export interface Usage {
   slotMs: number;
   slotIdleMs: number;
   gpuMs: number;
@@ -11,7 +11,7 @@ export interface Use {
 }
 
 /** The usage of one step of a run, or of all plain tasks (those outside runs) with one name. */
-export interface Charge extends Use {
+export interface Charge extends Usage {
   /** The run id (`run48`). Empty for plain tasks. */
   readonly run: string;
   readonly step: number;
@@ -24,12 +24,12 @@ export const costParts = ['runs', 'runsIdle', 'plainTasks', 'unclaimed', 'unknow
 export type CostPart = (typeof costParts)[number];
 
 /** The milliseconds of the pods of one pool, by category. */
-export interface PoolUse {
+export interface PoolUsage {
   readonly slots: Record<CostPart, number>;
   readonly gpus: Record<CostPart, number>;
 }
 
-export function emptyPoolUse(): PoolUse {
+export function emptyPoolUsage(): PoolUsage {
   const parts = { runs: 0, runsIdle: 0, plainTasks: 0, unclaimed: 0, unknown: 0 };
   return { slots: { ...parts }, gpus: { ...parts } };
 }
@@ -38,20 +38,20 @@ export function emptyPoolUse(): PoolUse {
  * Adds `more` to `sum` in place, and returns `sum`. `more` is validated, because it may come from Redis, where others
  * can write.
  */
-export function addPoolUse(sum: PoolUse, more: Partial<PoolUse> | undefined): PoolUse {
+export function addPoolUsage(sum: PoolUsage, more: Partial<PoolUsage> | undefined): PoolUsage {
   for (const part of costParts) {
-    sum.slots[part] += amountIn(more?.slots?.[part]);
-    sum.gpus[part] += amountIn(more?.gpus?.[part]);
+    sum.slots[part] += validAmountOf(more?.slots?.[part]);
+    sum.gpus[part] += validAmountOf(more?.gpus?.[part]);
   }
   return sum;
 }
 
 /** Returns the value if it is a valid number of milliseconds, otherwise 0. */
-export function amountIn(value: unknown): number {
+export function validAmountOf(value: unknown): number {
   return typeof value === 'number' && value > 0 && value <= Number.MAX_SAFE_INTEGER ? value : 0;
 }
 
-export function addUse(sum: Use, more: Use): void {
+export function addUsage(sum: Usage, more: Usage): void {
   sum.slotMs += more.slotMs;
   sum.slotIdleMs += more.slotIdleMs;
   sum.gpuMs += more.gpuMs;
@@ -63,27 +63,27 @@ export function emptyCharge(run: string, step: number, task: string): Charge {
 }
 
 /** Encoded ids that share a prefix of this length belong to the same step of the same run. */
-const stepCharacters = 26;
+const stepPrefixLength = 26;
 /** The index of the version digit in a UUID. */
-const versionAt = 14;
+const uuidVersionIndex = 14;
 
 /** What one pass of the aggregator has charged in one namespace. */
 export class Charges {
   /** By `run48` and step. */
   readonly runs = new Map<string, Map<number, Charge>>();
   /** By the name of the pool. */
-  readonly pools = new Map<string, PoolUse>();
+  readonly pools = new Map<string, PoolUsage>();
   readonly #plain = new Map<string, Charge>();
   /** Caches the last decoded id, because the members of a map arrive by the thousand and belong to the same step. */
   #last: { readonly start: string; readonly charge: Charge } | undefined;
 
   /** Returns the charge to which an attempt with this id is added. */
   ofAttempt(id: string, task: string): Charge {
-    if (id[versionAt] !== '8') return this.#ofPlain(task);
+    if (id[uuidVersionIndex] !== '8') return this.#ofPlain(task);
     if (this.#last !== undefined && id.startsWith(this.#last.start)) return this.#last.charge;
     const fields = decodeTaskId(id);
     if (fields === undefined) return this.#ofPlain(task);
-    this.#last = { start: id.slice(0, stepCharacters), charge: this.ofStep(fields.run48, fields.step, task) };
+    this.#last = { start: id.slice(0, stepPrefixLength), charge: this.ofStep(fields.run48, fields.step, task) };
     return this.#last.charge;
   }
 
@@ -95,20 +95,20 @@ export class Charges {
     return charge;
   }
 
-  ofPool(pool: string): PoolUse {
-    const use = this.pools.get(pool) ?? emptyPoolUse();
-    this.pools.set(pool, use);
-    return use;
+  ofPool(pool: string): PoolUsage {
+    const usage = this.pools.get(pool) ?? emptyPoolUsage();
+    this.pools.set(pool, usage);
+    return usage;
   }
 
   /** Returns the usage of steps and plain tasks together, by task name. */
-  byTask(): ReadonlyMap<string, Use> {
-    const sums = new Map<string, Use>();
+  byTask(): ReadonlyMap<string, Usage> {
+    const sums = new Map<string, Usage>();
     for (const charges of [this.#plain, ...this.runs.values()]) {
       for (const charge of charges.values()) {
         const sum = sums.get(charge.task);
         if (sum === undefined) sums.set(charge.task, { ...charge });
-        else addUse(sum, charge);
+        else addUsage(sum, charge);
       }
     }
     return sums;

@@ -1,7 +1,7 @@
 // The table columns in which `kubectl get -o wide` shows the cost of a run: seconds of slots and GPUs, running and
 // idle.
 import type { Column } from '../queue-contents/table.ts';
-import type { ShownUse } from '../resources/cost.ts';
+import type { UsageReport } from '../resources/cost.ts';
 
 /** The name of each column, its path in `status.cost`, and its description. */
 export const costCells = [
@@ -11,7 +11,7 @@ export const costCells = [
   ['GPU-Idle', 'gpuSeconds', 'idle', 'Seconds of GPUs whose pod started or waited for it.'],
 ] as const;
 
-export function costColumns<Item>(costOf: (item: Item) => Partial<ShownUse> | undefined): readonly Column<Item>[] {
+export function costColumns<Item>(costOf: (item: Item) => Partial<UsageReport> | undefined): readonly Column<Item>[] {
   return costCells.map(([name, unit, part, description]) => ({
     name,
     description,

@@ -9,14 +9,14 @@ export const costLimits = {
   /** Interval at which the time of idle pods is charged. */
   chargeIdleIntervalMs: minuteMs,
   /** How long the account of a deleted pod is retained, so that late events of its worker are not counted twice. */
-  closedKeptMs: 60 * minuteMs,
+  closedRetentionMs: 60 * minuteMs,
   /** How many of a run's most expensive steps are stored, and how many are shown. */
-  keptSteps: 200,
+  storedSteps: 200,
   shownSteps: 50,
   /** Number of days for which the totals of pools are retained. */
   days: 93,
   /** A run that took less time or used less than this gets no cost in its status. */
-  momentMs: 1_000,
+  minShownMs: 1_000,
 } as const;
 
 export const dayMs = 24 * 60 * minuteMs;

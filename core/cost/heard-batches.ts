@@ -1,6 +1,6 @@
 // Checks the sequence numbers of a worker's batches of attempt events for cost accounting: drops duplicates, and finds
 // gaps. After a gap it is uncertain which attempts are still running, until the worker's next snapshot lists them.
-import { snapshotMarginMs, type FollowedWorker } from '../attempts/fold/follow-worker.ts';
+import { snapshotMarginMs, type TrackedWorker } from '../attempts/fold/follow-worker.ts';
 import type { AttemptEventBatch } from '../attempts/note-batch.ts';
 
 /** The result of checking the batches that one pass has read from a worker. Times are by the worker's clock. */
@@ -19,7 +19,7 @@ export interface BatchSequence {
 }
 
 export function checkBatchSequence(
-  before: Pick<FollowedWorker, 'serial' | 'startedAtMs'> | undefined,
+  before: Pick<TrackedWorker, 'serial' | 'startedAtMs'> | undefined,
   all: readonly AttemptEventBatch[],
   doubtedBeforeAtMs: number | undefined,
 ): BatchSequence {
@@ -30,7 +30,7 @@ export function checkBatchSequence(
     if (batch.startedAtMs !== startedAtMs) [serial, startedAtMs] = [0, batch.startedAtMs];
     else if (batch.serial !== 0 && batch.serial <= serial) continue;
     if (followsGap(batch, serial)) [gapEndMs, doubtedAtMs] = [batch.atMs, batch.atMs];
-    else if (endsDoubt(batch, doubtedAtMs)) doubtedAtMs = undefined;
+    else if (endsUncertainty(batch, doubtedAtMs)) doubtedAtMs = undefined;
     serial = batch.serial;
     batches.push(batch);
     if (doubtedAtMs === undefined) sureAtMs.push(batch.atMs);
@@ -46,6 +46,6 @@ function followsGap({ serial, lostSinceMs }: AttemptEventBatch, serialBefore: nu
  * Whether the batch has a snapshot that ends the uncertainty. A snapshot says nothing about attempts that began just
  * before it.
  */
-function endsDoubt({ running, atMs }: AttemptEventBatch, doubtedAtMs = -Infinity): boolean {
+function endsUncertainty({ running, atMs }: AttemptEventBatch, doubtedAtMs = -Infinity): boolean {
   return running !== undefined && Math.abs(atMs - doubtedAtMs) > snapshotMarginMs;
 }

@@ -2,7 +2,7 @@
 // millisecond of the pod's slots and GPUs is charged exactly once: to a task, to a run that the pod waited for, or as
 // unclaimed or unknown.
 import { busyDevicesOf } from '../scaling/device-time.ts';
-import type { Charge, Charges, CostPart, PoolUse } from './charges.ts';
+import type { Charge, Charges, CostPart, PoolUsage } from './charges.ts';
 import { costLimits } from './cost-limits.ts';
 
 /** The capacity that a pod reserves. */
@@ -15,7 +15,7 @@ export interface PodSize {
 }
 
 /** A step of a run for which a pool holds a pod before the step is due. */
-export interface Hold {
+export interface PodHold {
   readonly run: string;
   readonly step: number;
   readonly task: string;
@@ -38,7 +38,7 @@ export interface PodAccount extends PodSize {
   readonly doubtedAtMs?: number | undefined;
   /** The run of the task that ended last. Empty for a plain task, absent before the first task. */
   readonly lastRun?: string;
-  readonly heldFor?: Hold | undefined;
+  readonly heldFor?: PodHold | undefined;
 }
 
 export function openAccount({ pool, slots, gpus, gpusPerTask }: PodSize, sinceMs: number): PodAccount {
@@ -47,15 +47,15 @@ export function openAccount({ pool, slots, gpus, gpusPerTask }: PodSize, sinceMs
 }
 
 /** Whether a value from Redis is a valid account. */
-export function isAccount(value: Partial<PodAccount>): value is PodAccount {
+export function isPodAccount(value: Partial<PodAccount>): value is PodAccount {
   const { slots, gpus, gpusPerTask, bookedUntilMs, unknownUntilMs, seenAtMs, shiftMs, running } = value;
   const numbers = [slots, gpus, gpusPerTask, bookedUntilMs, unknownUntilMs, seenAtMs, shiftMs, running];
-  const isHoldSound = value.heldFor === undefined || Number.isFinite((value.heldFor as Hold | null)?.sinceMs);
-  return typeof value.pool === 'string' && numbers.every((each) => Number.isFinite(each)) && isHoldSound;
+  const isHoldValid = value.heldFor === undefined || Number.isFinite((value.heldFor as PodHold | null)?.sinceMs);
+  return typeof value.pool === 'string' && numbers.every((each) => Number.isFinite(each)) && isHoldValid;
 }
 
 /** The part of one attempt's time that has not been charged yet. */
-export interface Span {
+export interface AttemptSpan {
   readonly charge: Charge;
   readonly fromMs: number;
   readonly untilMs: number;
@@ -65,10 +65,10 @@ export interface Span {
 }
 
 /** Advances an account in time, and charges each millisecond that it passes to one cost category. */
-export class Booking {
+export class PodAccountant {
   readonly account: { -readonly [Key in keyof PodAccount]: PodAccount[Key] };
   readonly #charges: Charges;
-  readonly #pool: PoolUse;
+  readonly #pool: PoolUsage;
   readonly #devices: { readonly count: number; readonly perTask: number };
   #running = 0;
   /**
@@ -86,55 +86,55 @@ export class Booking {
   }
 
   /** Charges the time up to the end of the last span. No span may begin before `bookedUntilMs`. */
-  work(spans: readonly Span[], startOfRun: (run: string) => number | undefined): void {
+  chargeSpans(spans: readonly AttemptSpan[], startOfRun: (run: string) => number | undefined): void {
     const begins = spans.toSorted((one, other) => one.fromMs - other.fromMs);
     let next = 0;
     for (const ending of spans.toSorted((one, other) => one.untilMs - other.untilMs)) {
       for (let span = begins[next]; span !== undefined && span.fromMs <= ending.untilMs; span = begins[(next += 1)]) {
-        if (this.#running === 0) this.#waitFor(span, startOfRun);
-        else this.#runUntil(span.fromMs);
+        if (this.#running === 0) this.#chargeIdleBefore(span, startOfRun);
+        else this.#chargeBusyUntil(span.fromMs);
         span.slotMark = this.#slotMs;
         span.gpuMark = this.#gpuMs;
         this.#running += 1;
       }
-      this.#end(ending);
+      this.#endSpan(ending);
     }
   }
 
   /** Charges a period without tasks: to the run for which the pod is held, or else as unclaimed. */
-  idleUntil(untilMs: number): void {
+  chargeIdleUntil(untilMs: number): void {
     const { heldFor } = this.account;
-    this.#idle(Math.min(untilMs, heldFor?.sinceMs ?? Infinity));
+    this.#chargeIdle(Math.min(untilMs, heldFor?.sinceMs ?? Infinity));
     if (heldFor !== undefined && untilMs > this.account.bookedUntilMs)
-      this.#idle(untilMs, this.#charges.ofStep(heldFor.run, heldFor.step, heldFor.task));
+      this.#chargeIdle(untilMs, this.#charges.ofStep(heldFor.run, heldFor.step, heldFor.task));
   }
 
   /** Charges the idle time before a task that starts on an idle pod. */
-  #waitFor({ charge, fromMs }: Span, startOfRun: (run: string) => number | undefined): void {
+  #chargeIdleBefore({ charge, fromMs }: AttemptSpan, startOfRun: (run: string) => number | undefined): void {
     const { account } = this;
     const unheldUntilMs = Math.min(fromMs, account.heldFor?.sinceMs ?? Infinity);
     const { run } = charge;
     if (run !== '' && (account.lastRun ?? run) === run) {
       const sinceMs = account.lastRun === undefined ? (startOfRun(run) ?? fromMs) : 0;
-      this.#idle(Math.min(unheldUntilMs, Math.max(sinceMs, fromMs - costLimits.claimMs)));
-      this.#idle(unheldUntilMs, charge);
+      this.#chargeIdle(Math.min(unheldUntilMs, Math.max(sinceMs, fromMs - costLimits.claimMs)));
+      this.#chargeIdle(unheldUntilMs, charge);
     }
-    this.idleUntil(fromMs);
+    this.chargeIdleUntil(fromMs);
     account.heldFor = undefined;
   }
 
-  #end({ charge, untilMs, slotMark, gpuMark }: Span): void {
-    this.#runUntil(untilMs);
+  #endSpan({ charge, untilMs, slotMark, gpuMark }: AttemptSpan): void {
+    this.#chargeBusyUntil(untilMs);
     this.#running -= 1;
     const slotMs = this.#slotMs - slotMark;
     const gpuMs = this.#gpuMs - gpuMark;
     charge.slotMs += slotMs;
     charge.gpuMs += gpuMs;
-    this.#add(charge.run === '' ? 'plainTasks' : 'runs', slotMs, gpuMs);
+    this.#addToPool(charge.run === '' ? 'plainTasks' : 'runs', slotMs, gpuMs);
     this.account.lastRun = charge.run;
   }
 
-  #runUntil(untilMs: number): void {
+  #chargeBusyUntil(untilMs: number): void {
     const { slots, gpus, bookedUntilMs } = this.account;
     const ms = untilMs - bookedUntilMs;
     if (ms <= 0) return;
@@ -143,15 +143,15 @@ export class Booking {
     this.#slotMs += (ms * busySlots) / this.#running;
     this.#gpuMs += (ms * busyGpus) / this.#running;
     const freeSlots = Math.max(0, slots - busySlots);
-    const knownMs = this.#pass(untilMs, freeSlots, gpus - busyGpus);
-    this.#add('unclaimed', knownMs * freeSlots, knownMs * (gpus - busyGpus));
+    const knownMs = this.#advance(untilMs, freeSlots, gpus - busyGpus);
+    this.#addToPool('unclaimed', knownMs * freeSlots, knownMs * (gpus - busyGpus));
   }
 
-  #idle(untilMs: number, charge?: Charge): void {
+  #chargeIdle(untilMs: number, charge?: Charge): void {
     const { slots, gpus, bookedUntilMs } = this.account;
     if (untilMs <= bookedUntilMs) return;
-    const knownMs = this.#pass(untilMs, slots, gpus);
-    this.#add(charge === undefined ? 'unclaimed' : 'runsIdle', knownMs * slots, knownMs * gpus);
+    const knownMs = this.#advance(untilMs, slots, gpus);
+    this.#addToPool(charge === undefined ? 'unclaimed' : 'runsIdle', knownMs * slots, knownMs * gpus);
     if (charge === undefined) return;
     charge.slotIdleMs += knownMs * slots;
     charge.gpuIdleMs += knownMs * gpus;
@@ -161,15 +161,15 @@ export class Booking {
    * Advances the account, and charges the unknown time of the free slots and GPUs. Returns how long they were certainly
    * free.
    */
-  #pass(untilMs: number, slots: number, gpus: number): number {
+  #advance(untilMs: number, slots: number, gpus: number): number {
     const { bookedUntilMs, unknownUntilMs } = this.account;
     const unknownMs = Math.max(0, Math.min(untilMs, unknownUntilMs) - bookedUntilMs);
-    if (unknownMs > 0) this.#add('unknown', unknownMs * slots, unknownMs * gpus);
+    if (unknownMs > 0) this.#addToPool('unknown', unknownMs * slots, unknownMs * gpus);
     this.account.bookedUntilMs = untilMs;
     return untilMs - bookedUntilMs - unknownMs;
   }
 
-  #add(part: CostPart, slotMs: number, gpuMs: number): void {
+  #addToPool(part: CostPart, slotMs: number, gpuMs: number): void {
     if (slotMs > 0) this.#pool.slots[part] += slotMs;
     if (gpuMs > 0) this.#pool.gpus[part] += gpuMs;
   }

@@ -1,38 +1,38 @@
 // The accumulated cost of one run, in slot and GPU time per step: how new charges are added, how it is encoded for
 // Redis, and how it is shown in `status.cost`.
-import { cutText } from '../base/cut-text.ts';
+import { truncateText } from '../base/cut-text.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { jsonIn } from '../base/json-fields.ts';
 import { plainLine } from '../base/plain-text.ts';
-import type { ShownCost, ShownUse, StatusCost } from '../resources/cost.ts';
+import type { CostReport, UsageReport, StatusCost } from '../resources/cost.ts';
 import type { WorkflowStatus } from '../resources/workflow-status.ts';
-import { addUse, amountIn, emptyCharge, type Charge, type Use } from './charges.ts';
+import { addUsage, validAmountOf, emptyCharge, type Charge, type Usage } from './charges.ts';
 import { costLimits } from './cost-limits.ts';
 
 /** What a run has used so far. `total` includes the steps that are not stored. */
 export interface RunCost {
-  readonly total: Use;
+  readonly total: Usage;
   readonly steps: readonly Charge[];
 }
 
 export function withCharges(before: RunCost | undefined, more: ReadonlyMap<number, Charge>): RunCost {
   const total = emptyCharge('', 0, '');
-  for (const charge of more.values()) addUse(total, charge);
-  if (before === undefined) return { total, steps: costliest([...more.values()], costLimits.keptSteps) };
-  addUse(total, before.total);
+  for (const charge of more.values()) addUsage(total, charge);
+  if (before === undefined) return { total, steps: costliest([...more.values()], costLimits.storedSteps) };
+  addUsage(total, before.total);
   const steps = new Map(more);
   for (const known of before.steps) {
     const [sum, added] = [{ ...known }, more.get(known.step)];
-    if (added !== undefined) addUse(sum, added);
+    if (added !== undefined) addUsage(sum, added);
     steps.set(known.step, sum);
   }
-  return { total, steps: costliest([...steps.values()], costLimits.keptSteps) };
+  return { total, steps: costliest([...steps.values()], costLimits.storedSteps) };
 }
 
 /** Returns the most expensive steps. Any GPU time ranks above slot time. */
 function costliest(steps: readonly Charge[], limit: number): readonly Charge[] {
   if (steps.length <= limit) return steps;
-  const compare = (one: Use, other: Use): number =>
+  const compare = (one: Usage, other: Usage): number =>
     other.gpuMs + other.gpuIdleMs - one.gpuMs - one.gpuIdleMs ||
     other.slotMs + other.slotIdleMs - one.slotMs - one.slotIdleMs;
   return steps.toSorted(compare).slice(0, limit);
@@ -44,15 +44,15 @@ function costliest(steps: readonly Charge[], limit: number): readonly Charge[] {
  */
 export function packRunCost({ total, steps }: RunCost): string {
   const list: (string | number)[] = [];
-  pushUse(list, total);
+  pushUsage(list, total);
   for (const step of steps) {
     list.push(step.step, step.task);
-    pushUse(list, step);
+    pushUsage(list, step);
   }
   return JSON.stringify(list);
 }
 
-function pushUse(list: (string | number)[], { slotMs, slotIdleMs, gpuMs, gpuIdleMs }: Use): void {
+function pushUsage(list: (string | number)[], { slotMs, slotIdleMs, gpuMs, gpuIdleMs }: Usage): void {
   list.push(Math.round(slotMs), Math.round(slotIdleMs), Math.round(gpuMs), Math.round(gpuIdleMs));
 }
 
@@ -60,29 +60,29 @@ function pushUse(list: (string | number)[], { slotMs, slotIdleMs, gpuMs, gpuIdle
 export function unpackRunCost(text: string | null | undefined): RunCost | undefined {
   const list = typeof text === 'string' ? jsonIn(text) : undefined;
   if (!Array.isArray(list)) return undefined;
-  const useAt = (at: number): Use => ({
-    slotMs: amountIn(list[at]),
-    slotIdleMs: amountIn(list[at + 1]),
-    gpuMs: amountIn(list[at + 2]),
-    gpuIdleMs: amountIn(list[at + 3]),
+  const usageAt = (at: number): Usage => ({
+    slotMs: validAmountOf(list[at]),
+    slotIdleMs: validAmountOf(list[at + 1]),
+    gpuMs: validAmountOf(list[at + 2]),
+    gpuIdleMs: validAmountOf(list[at + 3]),
   });
   const steps: Charge[] = [];
   for (let at = 4; at < list.length; at += 6) {
     const task: unknown = list[at + 1];
-    if (typeof task === 'string') steps.push({ run: '', step: Math.floor(amountIn(list[at])), task, ...useAt(at + 2) });
+    if (typeof task === 'string') steps.push({ run: '', step: Math.floor(validAmountOf(list[at])), task, ...usageAt(at + 2) });
   }
-  return { total: useAt(0), steps };
+  return { total: usageAt(0), steps };
 }
 
-export function showRunCost({ total, steps }: RunCost): ShownCost {
+export function showRunCost({ total, steps }: RunCost): CostReport {
   const shown = costliest(steps, costLimits.shownSteps).toSorted((one, other) => one.step - other.step);
   return {
-    ...showUse(total),
-    steps: shown.map((each) => ({ step: each.step, task: cutText(plainLine(each.task), 253), ...showUse(each) })),
+    ...showUsage(total),
+    steps: shown.map((each) => ({ step: each.step, task: truncateText(plainLine(each.task), 253), ...showUsage(each) })),
   };
 }
 
-function showUse({ slotMs, slotIdleMs, gpuMs, gpuIdleMs }: Use): ShownUse {
+function showUsage({ slotMs, slotIdleMs, gpuMs, gpuIdleMs }: Usage): UsageReport {
   const pair = (running: number, idle: number) => ({
     running: Math.round(running) / 1_000,
     idle: Math.round(idle) / 1_000,
@@ -92,27 +92,27 @@ function showUse({ slotMs, slotIdleMs, gpuMs, gpuIdleMs }: Use): ShownUse {
 }
 
 /** Inverse of `showRunCost`, for a run whose cost Redis no longer has. */
-export function runCostIn(shown: ShownCost): RunCost {
-  const useIn = ({ slotSeconds, gpuSeconds = { running: 0, idle: 0 } }: ShownUse): Use => ({
+export function runCostFromStatus(shown: CostReport): RunCost {
+  const usageOf = ({ slotSeconds, gpuSeconds = { running: 0, idle: 0 } }: UsageReport): Usage => ({
     slotMs: slotSeconds.running * 1_000,
     slotIdleMs: slotSeconds.idle * 1_000,
     gpuMs: gpuSeconds.running * 1_000,
     gpuIdleMs: gpuSeconds.idle * 1_000,
   });
-  const steps = (shown.steps ?? []).map((each) => ({ run: '', step: each.step, task: each.task, ...useIn(each) }));
-  return { total: useIn(shown), steps };
+  const steps = (shown.steps ?? []).map((each) => ({ run: '', step: each.step, task: each.task, ...usageOf(each) }));
+  return { total: usageOf(shown), steps };
 }
 
 /**
  * Whether a run has used enough to show its cost. Idle slots do not count, because a pod with many slots accumulates a
  * second of idle slot time even between two very short steps.
  */
-export function isWorthShowing({ total }: RunCost): boolean {
-  return Math.max(total.slotMs, total.gpuMs + total.gpuIdleMs) >= costLimits.momentMs;
+export function isCostWorthShowing({ total }: RunCost): boolean {
+  return Math.max(total.slotMs, total.gpuMs + total.gpuIdleMs) >= costLimits.minShownMs;
 }
 
 /** Returns the numbers in `status.cost`, or undefined if it has only the flag `settled`. */
-export function numbersIn(cost: StatusCost | undefined): ShownCost | undefined {
+export function costNumbersOf(cost: StatusCost | undefined): CostReport | undefined {
   if (cost?.slotSeconds === undefined) return undefined;
   const { settled: _settled, ...numbers } = cost;
   return { ...numbers, slotSeconds: cost.slotSeconds };
@@ -124,5 +124,5 @@ export function numbersIn(cost: StatusCost | undefined): ShownCost | undefined {
  */
 export function mayShowCost({ cost, duration = '' }: WorkflowStatus): boolean {
   if (cost?.slotSeconds !== undefined || cost?.settled === false) return true;
-  return (parseDurationMs(duration) ?? Infinity) >= costLimits.momentMs;
+  return (parseDurationMs(duration) ?? Infinity) >= costLimits.minShownMs;
 }

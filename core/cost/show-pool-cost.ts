@@ -1,26 +1,26 @@
 // Converts the slot and GPU time that a pool has used into a PoolCost object of the data API, and defines its columns
 // in `kubectl get`.
-import { nameFor, secondsOf, taskObject, timeOf } from '../attempts/show/task-object.ts';
+import { safeObjectName, secondsOf, taskObject, timeOf } from '../attempts/show/task-object.ts';
 import type { ApiObject } from '../queue-contents/api-object.ts';
 import type { Column } from '../queue-contents/table.ts';
 import type { CostSeconds, PoolCostFields } from '../resources/queue-contents/pool-cost.ts';
-import { costParts, type CostPart, type PoolUse } from './charges.ts';
+import { costParts, type CostPart, type PoolUsage } from './charges.ts';
 
 export type PoolCost = ApiObject<'PoolCost'> & PoolCostFields;
 
 export function showPoolCost(
   { namespace, pool, sinceMs }: { readonly namespace: string; readonly pool: string; readonly sinceMs: number },
-  { slots, gpus }: PoolUse,
+  { slots, gpus }: PoolUsage,
 ): PoolCost {
-  const gpuSeconds = secondsIn(gpus);
+  const gpuSeconds = toCostSeconds(gpus);
   return {
-    ...taskObject('PoolCost', namespace, pool === '' ? '_unknown' : nameFor(pool)),
-    ...{ pool, since: timeOf(sinceMs), slotSeconds: secondsIn(slots) },
+    ...taskObject('PoolCost', namespace, pool === '' ? '_unknown' : safeObjectName(pool)),
+    ...{ pool, since: timeOf(sinceMs), slotSeconds: toCostSeconds(slots) },
     ...(gpuSeconds.total === 0 ? {} : { gpuSeconds }),
   };
 }
 
-function secondsIn(ms: Readonly<Record<CostPart, number>>): CostSeconds {
+function toCostSeconds(ms: Readonly<Record<CostPart, number>>): CostSeconds {
   const parts = Object.fromEntries(costParts.map((part) => [part, secondsOf(ms[part])])) as Record<CostPart, number>;
   return { ...parts, total: secondsOf(costParts.reduce((sum, part) => sum + Math.round(ms[part]), 0)) };
 }

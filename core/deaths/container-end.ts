@@ -16,16 +16,16 @@ export interface ContainerEnd {
 /**
  * The run of the container in which a worker started at this time. A termination that a kubelet reported is preferred.
  */
-export function endAt(ends: readonly ContainerEnd[], atMs: number): ContainerEnd | undefined {
-  const fitting = ends.filter((end) => covers(end, atMs)).sort((one, other) => other.fromMs - one.fromMs);
-  return fitting.find(({ untilMs }) => untilMs !== undefined) ?? fitting[0];
+export function containerEndAt(ends: readonly ContainerEnd[], atMs: number): ContainerEnd | undefined {
+  const candidates = ends.filter((end) => covers(end, atMs)).sort((one, other) => other.fromMs - one.fromMs);
+  return candidates.find(({ untilMs }) => untilMs !== undefined) ?? candidates[0];
 }
 
 /**
  * The incarnation number of the worker that ran in a container, given the start time of each incarnation in the pod. A
  * container has at most one. The next worker may have started in the same second in which the container ended.
  */
-export function workerIn(end: ContainerEnd, beganAtMs: ReadonlyMap<number, number>): number | undefined {
+export function incarnationIn(end: ContainerEnd, beganAtMs: ReadonlyMap<number, number>): number | undefined {
   const within = [...beganAtMs].filter(([, atMs]) => covers(end, atMs)).sort(([one], [other]) => one - other);
   return (within.findLast(([, atMs]) => atMs < (end.untilMs ?? Infinity)) ?? within[0])?.[0];
 }

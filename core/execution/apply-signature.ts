@@ -9,20 +9,20 @@ import type { TaskMessageDraft } from '../celery/task-message.ts';
 import {
   bodyOf,
   chordParts,
-  chosenOptions,
-  inHeader,
+  userOptionsOf,
+  asHeaderMember,
   membersOf,
-  reportsOf,
+  reportedResultCount,
   resultTuple,
   stepsOf,
-  withMore,
+  appendListOptions,
   withOptions,
   type Option,
 } from './composite.ts';
-import { draftOf, type SuccessorInput } from './task-draft.ts';
+import { messageDraftOf, type SuccessorInput } from './task-draft.ts';
 
 /** The messages that a signature becomes, and the result tuple that its parent lists among its children. */
-export interface Applied {
+export interface AppliedSignature {
   readonly drafts: readonly TaskMessageDraft[];
   readonly child: JsonText;
   /** The chords whose headers are among the drafts, by group. They must be stored before the drafts are published. */
@@ -36,7 +36,7 @@ export interface ChordHeader {
   readonly nesting: JsonText | undefined;
 }
 
-type Application = Result<Applied, DecodeError>;
+type Application = Result<AppliedSignature, DecodeError>;
 
 const noChords: ReadonlyMap<string, ChordHeader> = new Map();
 
@@ -50,19 +50,19 @@ export function applySignature(
   { place = [], chain = [] }: { readonly place?: readonly Option[]; readonly chain?: readonly JsonText[] } = {},
 ): Application {
   const decoded = decodeSignature(text);
-  return decoded.ok ? applyBefore(withOptions(decoded.value, place), chain, input) : decoded;
+  return decoded.ok ? applyWithChain(withOptions(decoded.value, place), chain, input) : decoded;
 }
 
 /** Applies a signature that is followed by the steps of `chain`, which lists the last step first. */
-export function applyBefore(signature: Signature, chain: readonly JsonText[], input: SuccessorInput): Application {
+export function applyWithChain(signature: Signature, chain: readonly JsonText[], input: SuccessorInput): Application {
   if (signature.subtaskType !== null || signature.options.has('chain'))
-    return apply(withMore(signature, { chain }), input);
+    return applyDecodedSignature(appendListOptions(signature, { chain }), input);
   // A plain task carries the steps as they are, which saves joining and splitting their texts.
-  const draft = draftOf(signature, input, chain);
+  const draft = messageDraftOf(signature, input, chain);
   return ok({ drafts: [draft], child: taskTuple(draft.id), chords: noChords });
 }
 
-export function apply(signature: Signature, input: SuccessorInput): Application {
+export function applyDecodedSignature(signature: Signature, input: SuccessorInput): Application {
   switch (signature.subtaskType) {
     case 'chain':
       return applyChain(signature, withArgs(signature, input));
@@ -71,7 +71,7 @@ export function apply(signature: Signature, input: SuccessorInput): Application 
     case 'chord':
       return applyChord(signature, withArgs(signature, input));
     default: {
-      const draft = draftOf(signature, input);
+      const draft = messageDraftOf(signature, input);
       return ok({ drafts: [draft], child: taskTuple(draft.id), chords: noChords });
     }
   }
@@ -79,8 +79,8 @@ export function apply(signature: Signature, input: SuccessorInput): Application 
 
 /** A composite has arguments if the client called it with some. They go to its first tasks. */
 function withArgs({ argsText, immutable }: Signature, input: SuccessorInput): SuccessorInput {
-  const own = elements(argsText) ?? [];
-  return own.length === 0 ? input : { ...input, args: immutable ? own : [...input.args, ...own] };
+  const compositeArgs = elements(argsText) ?? [];
+  return compositeArgs.length === 0 ? input : { ...input, args: immutable ? compositeArgs : [...input.args, ...compositeArgs] };
 }
 
 /** Only the first step is published. Its messages carry the remaining steps. */
@@ -89,7 +89,7 @@ function applyChain(signature: Signature, input: SuccessorInput): Application {
   if (!steps.ok) return steps;
   const [first, ...rest] = steps.value as [Signature, ...Signature[]];
   const chain = [...listOption(signature, 'chain'), ...rest.toReversed().map(encodeSignature)];
-  return apply(withMore(withOptions(first, chosenOptions(signature)), { chain }), input);
+  return applyDecodedSignature(appendListOptions(withOptions(first, userOptionsOf(signature)), { chain }), input);
 }
 
 /** Each member becomes a message. With a step after it, the group is the header of a chord. */
@@ -97,14 +97,14 @@ function applyGroup(signature: Signature, input: SuccessorInput): Application {
   const group = stringOption(signature, 'task_id') ?? input.context.newId();
   const members = membersOf(signature, quote(group));
   if (!members.ok) return members;
-  const chosen = chosenOptions(signature);
-  const called = members.value.map((member) => withOptions(member, chosen));
+  const userOptions = userOptionsOf(signature);
+  const called = members.value.map((member) => withOptions(member, userOptions));
   const chain = listOption(signature, 'chain');
   const next = chain.at(-1);
   if (next === undefined) return applyMembers(called, group, input);
   const body = decodeSignature(next);
   if (!body.ok) return body;
-  return applyHeader(called, { group, body: withMore(body.value, { chain: chain.slice(0, -1) }) }, input);
+  return applyHeader(called, { group, body: appendListOptions(body.value, { chain: chain.slice(0, -1) }) }, input);
 }
 
 function applyMembers(members: readonly Signature[], group: string, input: SuccessorInput): Application {
@@ -112,7 +112,7 @@ function applyMembers(members: readonly Signature[], group: string, input: Succe
   const children: JsonText[] = [];
   const chords = new Map<string, ChordHeader>();
   for (const member of members) {
-    const applied = apply(member, input);
+    const applied = applyDecodedSignature(member, input);
     if (!applied.ok) return applied;
     drafts.push(...applied.value.drafts);
     children.push(applied.value.child);
@@ -125,8 +125,8 @@ function applyChord(signature: Signature, input: SuccessorInput): Application {
   const parts = chordParts(signature);
   if (!parts.ok) return parts;
   const group = stringOption(signature, 'task_id') ?? input.context.newId();
-  const chosen = chosenOptions(signature);
-  const header = parts.value.header.map((member) => withOptions(member, chosen));
+  const userOptions = userOptionsOf(signature);
+  const header = parts.value.header.map((member) => withOptions(member, userOptions));
   return applyHeader(header, { group, body: bodyOf(signature, parts.value.body) }, input);
 }
 
@@ -136,8 +136,8 @@ function applyHeader(
   { group, body }: { readonly group: string; readonly body: Signature },
   input: SuccessorInput,
 ): Application {
-  const members = header.filter((member) => reportsOf(member) > 0);
-  if (members.length === 0) return apply(body, { ...input, args: ['[]' as JsonText] });
+  const members = header.filter((member) => reportedResultCount(member) > 0);
+  if (members.length === 0) return applyDecodedSignature(body, { ...input, args: ['[]' as JsonText] });
   const options = new Map(body.options);
   options.set('root_id', quote(input.parent.rootId));
   // Celery sends an explicit null here, unless priorities are inherited.
@@ -150,12 +150,12 @@ function applyHeader(
     ['group_index', quote(index)],
   ];
   const applied = applyMembers(
-    members.map((member, index) => inHeader(member, positionOptions(index))),
+    members.map((member, index) => asHeaderMember(member, positionOptions(index))),
     group,
     input,
   );
   if (!applied.ok) return applied;
-  const reports = members.reduce((sum, member) => sum + reportsOf(member), 0);
+  const reports = members.reduce((sum, member) => sum + reportedResultCount(member), 0);
   const chords = new Map([...applied.value.chords, [group, { reports, nesting: nestingOf(members, group) }]]);
   return ok({ ...applied.value, chords });
 }

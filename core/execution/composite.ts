@@ -30,24 +30,24 @@ function headerTasks(header: JsonText = nullText): JsonText | undefined {
   return header.startsWith('[') ? header : entries(entries(header)?.get('kwargs') ?? '')?.get('tasks');
 }
 
-function partsIn(list: JsonText | undefined, otherwise: string): Parts {
+function partsIn(list: JsonText | undefined, errorMessage: string): Parts {
   const texts = elements(list ?? '');
-  return texts === undefined ? malformed('MalformedSignature', otherwise) : decodeSignatures(texts);
+  return texts === undefined ? malformed('MalformedSignature', errorMessage) : decodeSignatures(texts);
 }
 
 /**
  * How many results a member of a chord's header reports, as the sender of the header counts them: one for each of its
  * final tasks. Malformed parts count as none.
  */
-export function reportsOf(signature: Signature): number {
+export function reportedResultCount(signature: Signature): number {
   switch (signature.subtaskType) {
     case 'chain':
-      return partsOrNone(signature).reduceRight((found, step) => (found > 0 ? found : reportsOf(step)), 0);
+      return partsOrNone(signature).reduceRight((found, step) => (found > 0 ? found : reportedResultCount(step)), 0);
     case 'group':
-      return partsOrNone(signature).reduce((sum, member) => sum + reportsOf(member), 0);
+      return partsOrNone(signature).reduce((sum, member) => sum + reportedResultCount(member), 0);
     case 'chord': {
       const parts = chordParts(signature);
-      return parts.ok ? reportsOf(parts.value.body) : 0;
+      return parts.ok ? reportedResultCount(parts.value.body) : 0;
     }
     default:
       return 1;
@@ -66,25 +66,25 @@ export function withOptions(signature: Signature, options: Iterable<Option>): Si
 }
 
 /** Appends to options that are lists. `chain` is in reverse order, so later steps are put in front. */
-export function withMore(signature: Signature, lists: Readonly<Record<string, readonly JsonText[]>>): Signature {
+export function appendListOptions(signature: Signature, lists: Readonly<Record<string, readonly JsonText[]>>): Signature {
   const changed: Option[] = [];
   for (const [name, more] of Object.entries(lists)) {
     if (more.length === 0) continue;
-    const own = listOption(signature, name);
-    const added = more.filter((each) => name === 'chain' || !own.includes(each));
-    changed.push([name, arrayOf(name === 'chain' ? [...added, ...own] : [...own, ...added])]);
+    const existing = listOption(signature, name);
+    const added = more.filter((each) => name === 'chain' || !existing.includes(each));
+    changed.push([name, arrayOf(name === 'chain' ? [...added, ...existing] : [...existing, ...added])]);
   }
   return withOptions(signature, changed);
 }
 
 /** Options that describe an element's position in a canvas. All others, such as `queue`, are the user's. */
-const placing: ReadonlySet<string> = new Set(
+const structuralOptions: ReadonlySet<string> = new Set(
   'task_id root_id parent_id reply_to group_id group_index chord chain link link_error'.split(' '),
 );
 
 /** The options that the user set on a composite, which apply to its parts. */
-export function chosenOptions({ options }: Signature): readonly Option[] {
-  return [...options].filter(([name]) => !placing.has(name));
+export function userOptionsOf({ options }: Signature): readonly Option[] {
+  return [...options].filter(([name]) => !structuralOptions.has(name));
 }
 
 const positionOptionNames = ['chord', 'group_id', 'group_index'];
@@ -94,17 +94,17 @@ const positionOptionNames = ['chord', 'group_id', 'group_index'];
  * written a position into that part, it wins: the position on a group itself is not always right.
  */
 function positionOptionsOf({ options }: Signature, end: Signature): readonly Option[] {
-  const isPlaced = (end.options.get('chord') ?? nullText) !== nullText;
+  const hasPosition = (end.options.get('chord') ?? nullText) !== nullText;
   return positionOptionNames.flatMap((name): Option[] => {
     const text = options.get(name);
-    return text === undefined || isPlaced || (name === 'group_id' && !options.has('chord') && end.options.has(name))
+    return text === undefined || hasPosition || (name === 'group_id' && !options.has('chord') && end.options.has(name))
       ? []
       : [[name, text]];
   });
 }
 
 /** Puts an element into the header of a chord, discarding any position that a client wrote into its final parts. */
-export function inHeader(member: Signature, position: readonly Option[]): Signature {
+export function asHeaderMember(member: Signature, position: readonly Option[]): Signature {
   return withOptions(withoutPosition(member), position);
 }
 
@@ -114,13 +114,13 @@ function withoutPosition(signature: Signature): Signature {
   const tasks = elements(fields.get('tasks') ?? '') ?? [];
   switch (signature.subtaskType) {
     case 'chord':
-      fields.set('body', cleared(fields.get('body') ?? nullText));
+      fields.set('body', clearPosition(fields.get('body') ?? nullText));
       break;
     case 'group':
-      fields.set('tasks', arrayOf(tasks.map(cleared)));
+      fields.set('tasks', arrayOf(tasks.map(clearPosition)));
       break;
     case 'chain':
-      fields.set('tasks', arrayOf([...tasks.slice(0, -1), ...tasks.slice(-1).map(cleared)]));
+      fields.set('tasks', arrayOf([...tasks.slice(0, -1), ...tasks.slice(-1).map(clearPosition)]));
       break;
     default:
       return { ...signature, options };
@@ -128,7 +128,7 @@ function withoutPosition(signature: Signature): Signature {
   return { ...signature, options, kwargsText: objectOf(fields) };
 }
 
-function cleared(text: JsonText): JsonText {
+function clearPosition(text: JsonText): JsonText {
   const decoded = decodeSignature(text);
   return decoded.ok ? encodeSignature(withoutPosition(decoded.value)) : text;
 }
@@ -148,8 +148,8 @@ export function resultTuple(signature: Signature): JsonText | undefined {
       return partsOrNone(signature).slice(-1).map(resultTuple)[0];
     case 'group': {
       const members = partsOrNone(signature).flatMap((member) => resultTuple(member) ?? []);
-      const isWhole = id !== nullText && members.length === partsOrNone(signature).length;
-      return isWhole ? (`[[${id}, null], ${arrayOf(members)}]` as JsonText) : undefined;
+      const hasAllIds = id !== nullText && members.length === partsOrNone(signature).length;
+      return hasAllIds ? (`[[${id}, null], ${arrayOf(members)}]` as JsonText) : undefined;
     }
     default:
       return id === nullText ? undefined : (`[[${id}, null], null]` as JsonText);
@@ -160,12 +160,12 @@ export function resultTuple(signature: Signature): JsonText | undefined {
 export function stepsOf(chain: Signature): Parts {
   const parts = partsOf(chain);
   if (!parts.ok) return parts;
-  const steps = parts.value.map((step) => withMore(step, { link_error: listOption(chain, 'link_error') }));
+  const steps = parts.value.map((step) => appendListOptions(step, { link_error: listOption(chain, 'link_error') }));
   const last = steps.pop();
   if (last === undefined) return malformed('MalformedSignature', 'celery.chain has no tasks');
   const id = last.options.has('task_id') ? undefined : chain.options.get('task_id');
   const options = [...positionOptionsOf(chain, last), ...(id === undefined ? [] : [['task_id', id] as const])];
-  return ok([...steps, withMore(withOptions(last, options), { link: listOption(chain, 'link') })]);
+  return ok([...steps, appendListOptions(withOptions(last, options), { link: listOption(chain, 'link') })]);
 }
 
 /**
@@ -176,13 +176,13 @@ export function stepsOf(chain: Signature): Parts {
 export function membersOf(group: Signature, id: JsonText): Parts {
   const parts = partsOf(group);
   if (!parts.ok) return parts;
-  const own = Number(group.options.get('group_index') ?? Number.NaN);
+  const parentIndex = Number(group.options.get('group_index') ?? Number.NaN);
   const errbacks = { link_error: listOption(group, 'link_error') };
   const members = parts.value.map((member, index) => {
-    const groupIndex = Number.isFinite(own) ? own + index / parts.value.length : index;
+    const groupIndex = Number.isFinite(parentIndex) ? parentIndex + index / parts.value.length : index;
     const options = [...positionOptionsOf(group, member), ['group_index', stringifyJson(groupIndex)] as const];
     const placed = withOptions({ ...member, options: new Map([['group_id', id], ...member.options]) }, options);
-    return withMore(placed, index === 0 ? { link: listOption(group, 'link').map(immutable), ...errbacks } : errbacks);
+    return appendListOptions(placed, index === 0 ? { link: listOption(group, 'link').map(immutable), ...errbacks } : errbacks);
   });
   return ok(members);
 }
@@ -195,7 +195,7 @@ function immutable(callback: JsonText): JsonText {
 /** The body of a chord. What follows the chord follows its body. */
 export function bodyOf(chord: Signature, body: Signature): Signature {
   // A countdown or eta on a chord applies to its header, not to its body.
-  const chosen = chosenOptions(chord).filter(([name]) => name !== 'countdown' && name !== 'eta');
+  const userOptions = userOptionsOf(chord).filter(([name]) => name !== 'countdown' && name !== 'eta');
   const lists = ['link', 'link_error', 'chain'].map((name) => [name, listOption(chord, name)] as const);
-  return withMore(withOptions(body, [...positionOptionsOf(chord, body), ...chosen]), Object.fromEntries(lists));
+  return appendListOptions(withOptions(body, [...positionOptionsOf(chord, body), ...userOptions]), Object.fromEntries(lists));
 }

@@ -7,9 +7,9 @@ import { decodeSignature, type Signature } from '../celery/signature.ts';
 import type { TaskMessage, TaskMessageDraft } from '../celery/task-message.ts';
 import { groupTuple, taskTuple } from './apply-signature.ts';
 import { withOptions } from './composite.ts';
-import type { Raised } from './outcome.ts';
+import type { RaisedError } from './outcome.ts';
 import type { SettleContext } from './settle-context.ts';
-import { draftOf } from './task-draft.ts';
+import { messageDraftOf } from './task-draft.ts';
 
 /** The failed task, as an errback gets it. */
 export type FailedTask = Pick<
@@ -27,7 +27,7 @@ interface Errbacks {
  * errback that this worker knows and that takes more than one argument gets `(request, exc, traceback)` as JSON. Any
  * other gets the id of the failed task.
  */
-export function errbackDrafts(message: TaskMessage, raised: Raised, context: SettleContext): Errbacks {
+export function errbackDrafts(message: TaskMessage, raised: RaisedError, context: SettleContext): Errbacks {
   const { errbacks } = message.embed;
   if (errbacks.length === 0) return { drafts: [], children: [] };
   const group = context.newId();
@@ -39,7 +39,7 @@ export function errbackDrafts(message: TaskMessage, raised: Raised, context: Set
       ['group_id', stringifyJson(group)],
       ['group_index', stringifyJson(index)],
     ]);
-    return [draftOf(member, { parent: message, args: [], context })];
+    return [messageDraftOf(member, { parent: message, args: [], context })];
   });
   return {
     drafts,
@@ -56,7 +56,7 @@ export function errbackDrafts(message: TaskMessage, raised: Raised, context: Set
 export function errbackArgs(
   errback: Signature,
   failed: FailedTask,
-  raised: Raised,
+  raised: RaisedError,
   context: Pick<SettleContext, 'arityOf'>,
 ): JsonText {
   if (errback.immutable) return errback.argsText;

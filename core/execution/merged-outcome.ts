@@ -46,12 +46,12 @@ export function mergedOutcomeOf(
     const state = outcome.state && { storedState: outcome.state.status, resultText: outcome.state.resultText };
     return { into, status: 'IGNORED', resultText: nullText, traceback: null, ...state };
   }
-  if (ended?.status !== 'FAILURE' || hasNotBegun(outcome)) return undefined;
-  const reason = whyUnshared(outcome);
-  return reason === undefined ? failureOf(into, ended) : unshared(into, reason);
+  if (ended?.status !== 'FAILURE' || hasNotStarted(outcome)) return undefined;
+  const reason = unshareableReason(outcome);
+  return reason === undefined ? mergedFailureOf(into, ended) : unshared(into, reason);
 }
 
-export function failureOf(into: string, { resultText, traceback = null }: ResultMeta): MergedOutcome {
+export function mergedFailureOf(into: string, { resultText, traceback = null }: ResultMeta): MergedOutcome {
   return { into, status: 'FAILURE', resultText, traceback };
 }
 
@@ -70,7 +70,7 @@ function successOf(into: string, outcome: EndOutcome & { readonly kind: 'Succeed
 }
 
 /** Such a failure concerns only the primary's message or its worker, and says nothing about an equal call. */
-function hasNotBegun(outcome: EndOutcome): boolean {
+function hasNotStarted(outcome: EndOutcome): boolean {
   return (
     outcome.kind === 'NotRegistered' || (outcome.kind === 'Failed' && outcome.exception.type === 'ValueUnavailable')
   );
@@ -79,7 +79,7 @@ function hasNotBegun(outcome: EndOutcome): boolean {
 /**
  * Why a failure does not apply to equal calls, although the work has been or will be done. Undefined if it does apply.
  */
-function whyUnshared(outcome: EndOutcome): string | undefined {
+function unshareableReason(outcome: EndOutcome): string | undefined {
   if (outcome.kind === 'Poisonous' && outcome.isTriedElsewhere === true) return 'it is tried again on other workers';
   return outcome.kind === 'Failed' && outcome.exception.type === 'ValueNotStored' ? 'it was not stored' : undefined;
 }

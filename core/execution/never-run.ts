@@ -6,7 +6,7 @@ import { bodyOf, chordParts, membersOf, stepsOf } from './composite.ts';
 import { numberOption } from './task-draft.ts';
 
 /** A task that will never run. Clients may wait for its result, and a chord for its report. */
-export interface NeverRun {
+export interface UnreachableTask {
   readonly id: string | undefined;
   readonly awaitedBy: { readonly groupId: string; readonly index: number | null; readonly body: JsonText } | undefined;
 }
@@ -15,15 +15,15 @@ export interface NeverRun {
  * The tasks of an element that cannot run because of a failure before it. In a chord only the body counts, because
  * nobody waits for its header.
  */
-export function neverRun(text: JsonText): readonly NeverRun[] {
+export function unreachableTasksOf(text: JsonText): readonly UnreachableTask[] {
   const decoded = decodeSignature(text);
-  return decoded.ok ? tasksOf(decoded.value) : [];
+  return decoded.ok ? unreachableTasksIn(decoded.value) : [];
 }
 
-export function tasksOf(signature: Signature): readonly NeverRun[] {
-  const own = partsOf(signature);
-  const found = own.length === 0 ? [taskOf(signature)] : own.flatMap(tasksOf);
-  return signature.subtaskType === 'chord' ? found : [...found, ...listOption(signature, 'chain').flatMap(neverRun)];
+export function unreachableTasksIn(signature: Signature): readonly UnreachableTask[] {
+  const parts = partsOf(signature);
+  const found = parts.length === 0 ? [taskOf(signature)] : parts.flatMap(unreachableTasksIn);
+  return signature.subtaskType === 'chord' ? found : [...found, ...listOption(signature, 'chain').flatMap(unreachableTasksOf)];
 }
 
 /** The parts of a composite; none for a task. */
@@ -38,7 +38,7 @@ function partsOf(signature: Signature): readonly Signature[] {
   return parts.ok ? parts.value : [];
 }
 
-function taskOf(signature: Signature): NeverRun {
+function taskOf(signature: Signature): UnreachableTask {
   const body = signature.options.get('chord') ?? nullText;
   const groupId = stringOption(signature, 'group_id');
   const isAwaited = body !== nullText && groupId !== undefined;

@@ -2,11 +2,11 @@
 // store and messages to publish.
 import type { JsonText } from '../base/json-text.ts';
 import type { CeleryException } from '../celery/exception.ts';
-import type { Deaths } from '../celery/poison.ts';
+import type { PoisonDetails } from '../celery/poison.ts';
 import type { DeathCause } from '../deaths/death-cause.ts';
 
 /** An exception with its traceback. */
-export interface Raised {
+export interface RaisedError {
   readonly exception: CeleryException;
   /** Human-readable text; null if there is none. */
   readonly traceback: string | null;
@@ -32,7 +32,7 @@ export type Outcome =
       /** The result of a step with `binary`, until it is stored. The text then lacks its bytes and arrays. */
       readonly binary?: BinaryResult;
     }
-  | ({ readonly kind: 'Failed' } & Raised)
+  | ({ readonly kind: 'Failed' } & RaisedError)
   /** The task asks to run again under the same id, with `retries` one higher. `maxRetries` null means no limit. */
   | ({
       readonly kind: 'Retried';
@@ -40,7 +40,7 @@ export type Outcome =
       readonly maxRetries: number | null;
       /** The task passed no error to its retry, so it fails with MaxRetriesExceededError when no retries remain. */
       readonly isBare: boolean;
-    } & Raised)
+    } & RaisedError)
   /** The task stores no result, whatever it did. A duplicate gets the `state` that its primary set before. */
   | { readonly kind: 'Ignored'; readonly state?: { readonly status: string; readonly resultText: JsonText } }
   /** The task asks for its message to be requeued, so it has not ended. */
@@ -63,7 +63,7 @@ export type Outcome =
   | Poisonous;
 
 /** Too many workers died while they ran this task and no other. */
-export interface Poisonous extends Deaths {
+export interface Poisonous extends PoisonDetails {
   readonly kind: 'Poisonous';
 }
 

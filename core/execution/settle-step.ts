@@ -10,13 +10,13 @@ import { canvasHeader, decodeCanvasHeader } from '../sent-canvases/step-claim.ts
 import type { CanvasHeader, ClaimVerdict, StepClaim, StepOutcome } from '../sent-canvases/step-claim.ts';
 import { taskTuple } from './apply-signature.ts';
 import type { EndOutcome } from './outcome.ts';
-import { settle, type Leavings } from './settle.ts';
+import { settle, type TaskEffects } from './settle.ts';
 import type { SettleContext } from './settle-context.ts';
 
 export interface StepEnd {
   readonly claim: StepClaim;
   /** What the worker has to do, once it has the verdict on the claim. */
-  readonly settled: (verdict: ClaimVerdict) => Leavings;
+  readonly settled: (verdict: ClaimVerdict) => TaskEffects;
 }
 
 /**
@@ -26,7 +26,7 @@ export interface StepEnd {
 export function stepEndOf(
   message: TaskMessage,
   outcome: EndOutcome,
-  native: Leavings,
+  native: TaskEffects,
   context: SettleContext,
 ): StepEnd | undefined {
   const header = decodeCanvasHeader(message.headers.get(canvasHeader));
@@ -40,17 +40,17 @@ export function stepEndOf(
     outcome: outcomeOf(outcome, native),
     isChordMember: message.embed.chord !== undefined,
   };
-  const settled = (verdict: ClaimVerdict): Leavings => {
+  const settled = (verdict: ClaimVerdict): TaskEffects => {
     const continues = verdict === 'Unrecorded' || (verdict === 'Granted' && claim.outcome !== 'Stopped');
-    const leavings = continues ? native : withoutSuccessors(message, outcome, native, context);
+    const effects = continues ? native : withoutSuccessors(message, outcome, native, context);
     const result = canvasResultOf(header, { ended: native.ended, outcome: claim.outcome, verdict });
-    return result === undefined ? leavings : { ...leavings, store: [...leavings.store, result] };
+    return result === undefined ? effects : { ...effects, store: [...effects.store, result] };
   };
   return { claim, settled };
 }
 
 /** A lost or unregistered task is `Stopped`, not `Failed`: the engine can repeat it, or find a worker that knows it. */
-function outcomeOf({ kind }: EndOutcome, { ended }: Leavings): StepOutcome {
+function outcomeOf({ kind }: EndOutcome, { ended }: TaskEffects): StepOutcome {
   if (ended?.status === 'SUCCESS') return 'Succeeded';
   return ended?.status === 'FAILURE' && kind !== 'Lost' && kind !== 'NotRegistered' ? 'Failed' : 'Stopped';
 }
@@ -59,13 +59,13 @@ function outcomeOf({ kind }: EndOutcome, { ended }: Leavings): StepOutcome {
 function withoutSuccessors(
   message: TaskMessage,
   outcome: EndOutcome,
-  { ended }: Leavings,
+  { ended }: TaskEffects,
   context: SettleContext,
-): Leavings {
-  const leavings = settle({ ...message, embed: emptyEmbed }, outcome, context);
-  if (ended?.status !== 'SUCCESS') return leavings;
+): TaskEffects {
+  const effects = settle({ ...message, embed: emptyEmbed }, outcome, context);
+  if (ended?.status !== 'SUCCESS') return effects;
   const { children = [] } = ended;
-  return { ...leavings, store: leavings.store.map((meta) => ({ ...meta, children })) };
+  return { ...effects, store: effects.store.map((meta) => ({ ...meta, children })) };
 }
 
 interface Claimed {

@@ -8,7 +8,7 @@ import { noResultMarkerIdOf } from '../base/task-id.ts';
 import type { DecodeError } from '../celery/decode-error.ts';
 import { celeryException, encodeException } from '../celery/exception.ts';
 import { uniqueHeader } from '../celery/merged-call.ts';
-import { deadLetterOf, poisonText } from '../celery/poison.ts';
+import { poisonDeadLetterOf, describePoison } from '../celery/poison.ts';
 import type { ResultMeta } from '../celery/result-meta.ts';
 import { stepIdOf } from '../celery/step-id-header.ts';
 import {
@@ -21,16 +21,16 @@ import {
   type TaskMessage,
   type TaskMessageDraft,
 } from '../celery/task-message.ts';
-import { applySignature, groupTuple, taskTuple, type Applied, type ChordHeader } from './apply-signature.ts';
+import { applySignature, groupTuple, taskTuple, type AppliedSignature, type ChordHeader } from './apply-signature.ts';
 import { errbackDrafts } from './errbacks.ts';
-import { failedLetterOf, type LetterCause } from './failed-letter.ts';
-import { neverRun, type NeverRun } from './never-run.ts';
-import type { EndOutcome, Outcome, Poisonous, Raised } from './outcome.ts';
+import { failedDeadLetterOf, type DeadLetterCause } from './failed-letter.ts';
+import { unreachableTasksOf, type UnreachableTask } from './never-run.ts';
+import type { EndOutcome, Outcome, Poisonous, RaisedError } from './outcome.ts';
 import type { SettleContext } from './settle-context.ts';
-import { underBothIds } from './under-both-ids.ts';
+import { resultsUnderBothIds } from './under-both-ids.ts';
 
 /** The effects of a task's end, in the order in which the worker applies them. */
-export interface Leavings {
+export interface TaskEffects {
   /** The chords that this task starts, by group. Stored before their headers are published. */
   readonly chords: ReadonlyMap<string, ChordHeader>;
   readonly publish: readonly TaskMessageDraft[];
@@ -43,7 +43,7 @@ export interface Leavings {
   /** How the task ended, even if its result is not stored. Undefined for a task that raised `Ignore`. */
   readonly ended: ResultMeta | undefined;
   /** Set if the message becomes a dead letter. */
-  readonly deadLetter: LetterCause | undefined;
+  readonly deadLetter: DeadLetterCause | undefined;
 }
 
 /** The result of one member, for its chord. */
@@ -58,7 +58,7 @@ export interface ChordPart {
 }
 
 /** For a task after which there is nothing to do. */
-export const nothing: Leavings = {
+export const noEffects: TaskEffects = {
   chords: new Map(),
   publish: [],
   store: [],
@@ -68,15 +68,15 @@ export const nothing: Leavings = {
 };
 
 /** Computes the effects of an outcome, following celery/app/trace.py and celery/backends/base.py. */
-export function settle(message: TaskMessage, outcome: EndOutcome, context: SettleContext): Leavings {
-  const leavings = leavingsOf(message, outcome, context);
-  const hasFailed = leavings.ended?.status === 'FAILURE' && outcome.kind !== 'Poisonous';
-  const deadLetter = hasFailed ? failedLetterOf(message, outcome) : leavings.deadLetter;
-  const store = underBothIds(message, outcome, leavings.store);
-  return store === leavings.store && deadLetter === leavings.deadLetter ? leavings : { ...leavings, store, deadLetter };
+export function settle(message: TaskMessage, outcome: EndOutcome, context: SettleContext): TaskEffects {
+  const effects = effectsOf(message, outcome, context);
+  const hasFailed = effects.ended?.status === 'FAILURE' && outcome.kind !== 'Poisonous';
+  const deadLetter = hasFailed ? failedDeadLetterOf(message, outcome) : effects.deadLetter;
+  const store = resultsUnderBothIds(message, outcome, effects.store);
+  return store === effects.store && deadLetter === effects.deadLetter ? effects : { ...effects, store, deadLetter };
 }
 
-function leavingsOf(message: TaskMessage, outcome: EndOutcome, context: SettleContext): Leavings {
+function effectsOf(message: TaskMessage, outcome: EndOutcome, context: SettleContext): TaskEffects {
   switch (outcome.kind) {
     case 'Succeeded':
       return succeed(message, outcome, context);
@@ -85,15 +85,15 @@ function leavingsOf(message: TaskMessage, outcome: EndOutcome, context: SettleCo
     case 'Retried':
       return retry(message, outcome, context);
     case 'Ignored':
-      return { ...nothing, store: [...stateOf(message, outcome, context), ...noResultMarker(message, context)] };
+      return { ...noEffects, store: [...stateOf(message, outcome, context), ...noResultMarker(message, context)] };
     case 'Revoked':
       return revoke(message, outcome.reason, context);
     case 'NotRegistered':
-      return endWith(message, 'FAILURE', raisedBy('NotRegistered', message.task), context);
+      return endWith(message, 'FAILURE', celeryError('NotRegistered', message.task), context);
     case 'Lost':
-      return failTask(message, raisedBy('WorkerLostError', outcome.message), context);
+      return failTask(message, celeryError('WorkerLostError', outcome.message), context);
     case 'TimedOut':
-      return failTask(message, raisedBy('TimeLimitExceeded', outcome.hardSeconds), context);
+      return failTask(message, celeryError('TimeLimitExceeded', outcome.hardSeconds), context);
     case 'Poisonous':
       return poison(message, outcome, context);
   }
@@ -103,8 +103,8 @@ function succeed(
   message: TaskMessage,
   { resultText, isReference }: Outcome & { readonly kind: 'Succeeded' },
   context: SettleContext,
-): Leavings {
-  const started = startFollowers(message, resultText, context);
+): TaskEffects {
+  const started = applySuccessors(message, resultText, context);
   if (!started.ok) {
     const error = celeryException(
       'EncodeError',
@@ -125,20 +125,20 @@ function succeed(
   };
 }
 
-interface Followers {
+interface Successors {
   readonly drafts: readonly TaskMessageDraft[];
   readonly children: readonly JsonText[];
   readonly chords: ReadonlyMap<string, ChordHeader>;
 }
 
-const noFollowers: Followers = { drafts: [], children: [], chords: nothing.chords };
+const noSuccessors: Successors = { drafts: [], children: [], chords: noEffects.chords };
 
 /** Makes the messages of the callbacks, then of the chain's next step. If one is malformed, none is sent. */
-function startFollowers(message: TaskMessage, first: JsonText, context: SettleContext): Result<Followers, DecodeError> {
+function applySuccessors(message: TaskMessage, first: JsonText, context: SettleContext): Result<Successors, DecodeError> {
   const { callbacks, chain } = message.embed;
-  if (callbacks.length === 0 && chain.length === 0) return ok(noFollowers);
+  if (callbacks.length === 0 && chain.length === 0) return ok(noSuccessors);
   const input = { parent: message, args: [first], context };
-  const applied: Applied[] = [];
+  const applied: AppliedSignature[] = [];
   const group = context.newId();
   for (const [index, text] of callbacks.entries()) {
     // Several callbacks become one group; a single one does not.
@@ -163,23 +163,23 @@ function startFollowers(message: TaskMessage, first: JsonText, context: SettleCo
 /** What to do after a task failed. The tasks of `later` can no longer run. Default: the rest of its chain. */
 export function failTask(
   message: TaskMessage,
-  raised: Raised,
+  raised: RaisedError,
   context: SettleContext,
-  later: readonly NeverRun[] = message.embed.chain.flatMap(neverRun),
-): Leavings {
+  later: readonly UnreachableTask[] = message.embed.chain.flatMap(unreachableTasksOf),
+): TaskEffects {
   const exceptionText = encodeException(raised.exception);
   const { drafts, children } = errbackDrafts(message, raised, context);
-  const own = metaOf(
+  const failure = metaOf(
     message,
     { status: 'FAILURE', resultText: exceptionText, children, traceback: raised.traceback },
     context,
   );
   const isStored = message.ignoreResult !== true;
   return {
-    ...nothing,
+    ...noEffects,
     publish: drafts,
-    store: isStored ? [own, ...later.flatMap((task) => neverRunMeta(task, own))] : [],
-    ended: own,
+    store: isStored ? [failure, ...later.flatMap((task) => unreachableResultOf(task, failure))] : [],
+    ended: failure,
     chordParts: [
       ...chordPartsOf(message, 'FAILURE', exceptionText),
       ...later.flatMap(({ id = context.newId(), awaitedBy }) =>
@@ -190,17 +190,17 @@ export function failTask(
 }
 
 /** A task that will never run ends with the failure of the one before it. */
-function neverRunMeta({ id }: NeverRun, failure: ResultMeta): readonly ResultMeta[] {
+function unreachableResultOf({ id }: UnreachableTask, failure: ResultMeta): readonly ResultMeta[] {
   if (id === undefined || id === failure.id) return [];
   return [{ ...failure, id, children: [], groupId: null, parentId: null }];
 }
 
 /** Publishes the message again for a retry, with the same id and everything that it carries. */
-function retry(message: TaskMessage, outcome: Outcome & { kind: 'Retried' }, context: SettleContext): Leavings {
+function retry(message: TaskMessage, outcome: Outcome & { kind: 'Retried' }, context: SettleContext): TaskEffects {
   const { maxRetries, afterSeconds } = outcome;
   if (maxRetries !== null && message.retries >= maxRetries) {
     const text = `Can't retry ${message.task}[${message.id}]: all ${maxRetries} retries are used`;
-    return failTask(message, outcome.isBare ? raisedBy('MaxRetriesExceededError', text) : outcome, context);
+    return failTask(message, outcome.isBare ? celeryError('MaxRetriesExceededError', text) : outcome, context);
   }
   const headers = new Map(message.headers);
   for (const name of [deliveriesHeader, deathsHeader, lostWithHeader, suspectHeader, unknownSinceHeader, uniqueHeader])
@@ -218,7 +218,7 @@ function retry(message: TaskMessage, outcome: Outcome & { kind: 'Retried' }, con
   const resultText = encodeException(outcome.exception);
   const body = { status: 'RETRY', resultText, children: [taskTuple(message.id)], traceback: outcome.traceback };
   const meta = { ...metaOf(message, body, context), dateDone: null };
-  return { ...nothing, publish: [draft], store: message.ignoreResult === true ? [] : [meta], ended: meta };
+  return { ...noEffects, publish: [draft], store: message.ignoreResult === true ? [] : [meta], ended: meta };
 }
 
 function stateOf(message: TaskMessage, { state }: Outcome & { kind: 'Ignored' }, context: SettleContext): ResultMeta[] {
@@ -236,8 +236,8 @@ function noResultMarker(message: TaskMessage, { nowMs }: SettleContext): ResultM
 }
 
 /** As in Celery, no errback is called. But the chord gets the failure, so that its body does not wait forever. */
-function revoke(message: TaskMessage, reason: string, context: SettleContext): Leavings {
-  const raised = raisedBy('TaskRevokedError', reason);
+function revoke(message: TaskMessage, reason: string, context: SettleContext): TaskEffects {
+  const raised = celeryError('TaskRevokedError', reason);
   const resultText = encodeException(raised.exception);
   return {
     ...endWith(message, 'REVOKED', raised, context),
@@ -245,21 +245,21 @@ function revoke(message: TaskMessage, reason: string, context: SettleContext): L
   };
 }
 
-function poison(message: TaskMessage, outcome: Poisonous, context: SettleContext): Leavings {
-  const raised = raisedBy('PoisonMessage', poisonText(outcome));
-  return { ...failTask(message, raised, context), deadLetter: deadLetterOf(outcome) };
+function poison(message: TaskMessage, outcome: Poisonous, context: SettleContext): TaskEffects {
+  const raised = celeryError('PoisonMessage', describePoison(outcome));
+  return { ...failTask(message, raised, context), deadLetter: poisonDeadLetterOf(outcome) };
 }
 
 /** One of Celery's own exceptions, without a traceback. */
-export function raisedBy(type: Parameters<typeof celeryException>[0], ...args: readonly unknown[]): Raised {
+export function celeryError(type: Parameters<typeof celeryException>[0], ...args: readonly unknown[]): RaisedError {
   return { exception: celeryException(type, ...args), traceback: null };
 }
 
 /** The task ends in this state, and nothing follows. */
-function endWith(message: TaskMessage, status: string, raised: Raised, context: SettleContext): Leavings {
+function endWith(message: TaskMessage, status: string, raised: RaisedError, context: SettleContext): TaskEffects {
   const resultText = encodeException(raised.exception);
   const meta = metaOf(message, { status, resultText, children: [], traceback: raised.traceback }, context);
-  return { ...nothing, store: [meta], ended: meta };
+  return { ...noEffects, store: [meta], ended: meta };
 }
 
 type MetaBody = Pick<ResultMeta, 'status' | 'resultText' | 'children' | 'traceback' | 'isReference'>;

@@ -6,7 +6,7 @@ import { isoOf } from '../base/iso-date.ts';
 import { nullText } from '../base/json-text.ts';
 import { isLongerThan } from '../base/utf8-length.ts';
 import { celeryException, encodeException } from '../celery/exception.ts';
-import { decodeResultMeta, encodeResultMeta, saysEnded, type ResultMeta } from '../celery/result-meta.ts';
+import { decodeResultMeta, encodeResultMeta, isFinalResult, type ResultMeta } from '../celery/result-meta.ts';
 import { MAX_COPIED_STATE_BYTES, mergedIntoOf } from '../celery/running-survivor.ts';
 
 /** A task, and what the result store has under its id. */
@@ -18,21 +18,21 @@ interface Stored {
 /** The results to store. A duplicate that has ended, or that already shows the primary's state, gets none. */
 export function stateCopiesOf(
   primary: Stored,
-  merged: readonly (Stored & { readonly isRevoked: boolean })[],
+  duplicates: readonly (Stored & { readonly isRevoked: boolean })[],
   nowMs: number,
 ): readonly { readonly id: string; readonly text: string }[] {
   const state = sharedStateOf(primary.text);
   if (state === undefined) return [];
   const mergedInto = primary.id;
-  return merged.flatMap(({ id, text: stored, isRevoked }) => {
+  return duplicates.flatMap(({ id, text: stored, isRevoked }) => {
     const text = isRevoked
-      ? revokedText(id, nowMs, mergedInto)
+      ? encodeRevokedResult(id, nowMs, mergedInto)
       : encodeResultMeta({ ...state, id, dateDone: null, mergedInto });
-    return stored !== undefined && (stored === text || saysEnded(stored)) ? [] : [{ id, text }];
+    return stored !== undefined && (stored === text || isFinalResult(stored)) ? [] : [{ id, text }];
   });
 }
 
-export function revokedText(id: string, nowMs: number, mergedInto?: string): string {
+export function encodeRevokedResult(id: string, nowMs: number, mergedInto?: string): string {
   const resultText = encodeException(celeryException('TaskRevokedError', 'revoked'));
   return encodeResultMeta({ id, status: 'REVOKED', resultText, dateDone: isoOf(nowMs), mergedInto });
 }
@@ -42,7 +42,7 @@ function sharedStateOf(text: string | undefined): Pick<ResultMeta, 'status' | 'r
   // A primary that was itself a duplicate before may still have a copy of the former primary's state.
   if (text === undefined || mergedIntoOf(text) !== undefined) return { status: 'PENDING', resultText: nullText };
   const decoded = decodeResultMeta(text);
-  if (!decoded.ok || saysEnded(text)) return undefined;
+  if (!decoded.ok || isFinalResult(text)) return undefined;
   const { status, resultText, traceback } = decoded.value;
   return isLongerThan(text, MAX_COPIED_STATE_BYTES)
     ? { status, resultText: nullText }

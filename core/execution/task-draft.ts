@@ -24,7 +24,7 @@ export interface SuccessorInput {
 }
 
 /** The message for one plain signature. A task without a queue of its own goes to the queue of its parent. */
-export function draftOf(
+export function messageDraftOf(
   signature: Signature,
   { parent, args, context }: SuccessorInput,
   chain = listOption(signature, 'chain'),
@@ -63,22 +63,22 @@ export function draftOf(
   return isPrepared ? Object.assign(draft, headerFields(headers, new Map()), { group, groupIndex }) : draft;
 }
 
-const passedHeaders = [traceparentHeader, tracestateHeader, baggageHeader];
+const traceHeaders = [traceparentHeader, tracestateHeader, baggageHeader];
 
 /** What follows a task belongs to the same trace, unless its signature names another. */
 function headersOf(signature: Signature, parent: SuccessorInput['parent']): ReadonlyMap<string, JsonText> {
-  const own = entries(presentOption(signature, 'headers') ?? '{}') ?? new Map<string, JsonText>();
-  if (own.has(traceparentHeader) || !passedHeaders.some((name) => parent.headers.has(name))) return own;
-  const passed = passedHeaders.flatMap((name) => {
-    const text = own.has(name) ? undefined : parent.headers.get(name);
+  const signatureHeaders = entries(presentOption(signature, 'headers') ?? '{}') ?? new Map<string, JsonText>();
+  if (signatureHeaders.has(traceparentHeader) || !traceHeaders.some((name) => parent.headers.has(name))) return signatureHeaders;
+  const inherited = traceHeaders.flatMap((name) => {
+    const text = signatureHeaders.has(name) ? undefined : parent.headers.get(name);
     return text === undefined ? [] : [[name, text] as const];
   });
-  return passed.length === 0 ? own : new Map([...own, ...passed]);
+  return inherited.length === 0 ? signatureHeaders : new Map([...signatureHeaders, ...inherited]);
 }
 
 function ignoresResult(signature: Signature, { defaultsOf }: SettleContext): boolean {
-  const said = presentOption(signature, 'ignore_result');
-  return said === undefined ? defaultsOf?.(signature.task)?.ignoreResult === true : said === 'true';
+  const option = presentOption(signature, 'ignore_result');
+  return option === undefined ? defaultsOf?.(signature.task)?.ignoreResult === true : option === 'true';
 }
 
 function linksOf(
@@ -104,13 +104,13 @@ function destinationOf(
 ): Required<Pick<TaskMessageDraft, 'queue' | 'priority' | 'replyTo'>> {
   return {
     queue: stringOption(signature, 'queue') ?? stringOption(signature, 'routing_key') ?? parent.routingKey,
-    priority: numberOption(signature, 'priority') ?? ownPriority(signature, context),
+    priority: numberOption(signature, 'priority') ?? defaultPriority(signature, context),
     replyTo: stringOption(signature, 'reply_to') ?? parent.replyTo,
   };
 }
 
 /** The task's default priority. An explicit null in the signature means none, as in Celery. */
-function ownPriority({ options, task }: Signature, { defaultsOf }: SettleContext): number {
+function defaultPriority({ options, task }: Signature, { defaultsOf }: SettleContext): number {
   return celeryPriority(options.has('priority') ? undefined : defaultsOf?.(task)?.priority);
 }
 

@@ -34,13 +34,13 @@ export function endedEvent(
   const { resultText, traceback = null } = ended;
   switch (ended.status) {
     case 'SUCCESS':
-      return ['task-succeeded', { uuid, result: shownResult(resultText), runtime: runtimeMs / 1_000 }];
+      return ['task-succeeded', { uuid, result: resultRepr(resultText), runtime: runtimeMs / 1_000 }];
     case 'REVOKED':
       return ['task-revoked', { uuid, ...revocationOf(outcome) }];
     default:
       return [
         ended.status === 'RETRY' ? 'task-retried' : 'task-failed',
-        { uuid, exception: shownException(resultText), traceback },
+        { uuid, exception: storedExceptionRepr(resultText), traceback },
       ];
   }
 }
@@ -54,17 +54,17 @@ function revocationOf(outcome: Outcome): object {
 /** Celery truncates the repr of a result to the same length. */
 const maxReprLength = 1_024;
 
-function shownResult(text: JsonText): string {
+function resultRepr(text: JsonText): string {
   // A long text is not parsed, because that would block other tasks.
-  return cut(text.length > maxReprLength ? text : pythonRepr(parsePythonJson(text)));
+  return truncateRepr(text.length > maxReprLength ? text : pythonRepr(parsePythonJson(text)));
 }
 
 /** Formats an exception, given as JSON in the form of the result store. */
-function shownException(text: JsonText): string {
+function storedExceptionRepr(text: JsonText): string {
   const { exc_type: type, exc_message: args } = parsePythonJson(text) as { exc_type: string; exc_message: unknown };
-  return cut(exceptionRepr({ type, messageText: JSON.stringify(args) as JsonText, module: '' }));
+  return truncateRepr(exceptionRepr({ type, messageText: JSON.stringify(args) as JsonText, module: '' }));
 }
 
-function cut(text: string): string {
+function truncateRepr(text: string): string {
   return text.length > maxReprLength ? `${text.slice(0, maxReprLength - 3)}...` : text;
 }

@@ -10,7 +10,7 @@ import type { EndOutcome } from './outcome.ts';
  * encoded id, because the client may `forget()` its result before the operator has read it. A large value is inlined
  * under the client id, up to `limits.listBytes`, because the client could not resolve a reference.
  */
-export function underBothIds(
+export function resultsUnderBothIds(
   message: TaskMessage,
   outcome: EndOutcome,
   results: readonly ResultMeta[],
@@ -20,7 +20,7 @@ export function underBothIds(
   const value = outcome.kind === 'Succeeded' ? outcome.valueText : undefined;
   return results.flatMap((meta) => {
     if (meta.id !== message.id) return meta;
-    const isWhole = meta.isReference === true && value !== undefined && !isLongerThan(value, limits.listBytes);
-    return [{ ...meta, id }, isWhole ? { ...meta, resultText: value, isReference: false, isCopy: true } : meta];
+    const canInline = meta.isReference === true && value !== undefined && !isLongerThan(value, limits.listBytes);
+    return [{ ...meta, id }, canInline ? { ...meta, resultText: value, isReference: false, isCopy: true } : meta];
   });
 }

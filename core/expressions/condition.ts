@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import { expressionValueOf } from './expression-value.ts';
-import { holds, newLanguage, readExpression, remembered, type Dialect, type Program } from './read-expression.ts';
+import { evaluateToBoolean, newCelEnvironment, readExpression, memoizeParser, type Dialect, type Program } from './read-expression.ts';
 import type { SyntaxNode } from './syntax.ts';
 
 /** The data that a condition can read. */
@@ -32,7 +32,7 @@ export interface Condition {
 }
 
 const dialect: Dialect = {
-  language: newLanguage()
+  language: newCelEnvironment()
     .registerVariable('result', 'dyn')
     .registerVariable('steps', 'map<string, map<string, dyn>>')
     .registerVariable('run', 'map<string, string>'),
@@ -48,7 +48,7 @@ const dialect: Dialect = {
  * Parses a condition. Results are cached by text. The error says what is wrong, as a clause for the caller to add a
  * subject to.
  */
-export const parseCondition: (text: string) => Result<Condition, string> = remembered((text) => {
+export const parseCondition: (text: string) => Result<Condition, string> = memoizeParser((text) => {
   const read = readExpression(text, dialect);
   if (!read.ok) return read;
   const { survey, root, program } = read.value;
@@ -59,9 +59,9 @@ export const parseCondition: (text: string) => Result<Condition, string> = remem
  * Evaluates a condition within a cost budget. Never throws. The error explains to the workflow's author why the result
  * is neither true nor false, and never contains a value.
  */
-export function conditionHolds(condition: Condition, scope: ConditionScope): Result<boolean, string> {
+export function evaluateCondition(condition: Condition, scope: ConditionScope): Result<boolean, string> {
   const values = valuesFor(condition, scope);
-  return values.ok ? holds(condition, values.value) : values;
+  return values.ok ? evaluateToBoolean(condition, values.value) : values;
 }
 
 function valuesFor(condition: Condition, scope: ConditionScope): Result<Readonly<Record<string, unknown>>, string> {

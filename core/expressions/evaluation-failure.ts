@@ -1,7 +1,7 @@
 // Turns errors of the CEL library into messages for the author of a condition. The messages never contain the values
 // that the condition read, which may be sensitive.
 import { limits } from '#core/base/limits.ts';
-import { exhausted } from './meter.ts';
+import { budgetExceeded } from './meter.ts';
 
 /** The fields that all errors of the CEL library have. `message` may contain values; `code` and `node` do not. */
 interface LibraryError {
@@ -10,11 +10,11 @@ interface LibraryError {
   readonly node?: { readonly start: number; readonly end: number };
 }
 
-const shownCharacters = 80;
+const maxExcerptLength = 80;
 
 /** Explains why an evaluation failed: the kind of failure and the part of the expression, never a value. */
-export function failureOf(error: unknown, text: string): string {
-  if (error === exhausted)
+export function describeEvaluationError(error: unknown, text: string): string {
+  if (error === budgetExceeded)
     return `the condition takes more than ${limits.conditionWork} steps of work with these values; ask for less, or decide in a task`;
   if (!isLibraryError(error)) return 'the condition cannot be evaluated: its values are nested too deep';
   const { code, node } = error;
@@ -26,7 +26,7 @@ export function failureOf(error: unknown, text: string): string {
  * Explains why an expression is invalid. It was not evaluated, so the library's message can contain only the author's
  * own text.
  */
-export function summaryOf(error: unknown): string {
+export function describeParseError(error: unknown): string {
   if (!isLibraryError(error)) return 'it is nested too deep';
   const { summary, node } = error;
   return node === undefined ? summary : `${summary}, at character ${node.start + 1}`;
@@ -37,7 +37,7 @@ function isLibraryError(error: unknown): error is LibraryError {
 }
 
 /** The type of a value, for an error message. */
-export function kindOf(value: unknown): string {
+export function describeValueType(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'a list';
   if (typeof value === 'bigint' || typeof value === 'number') return 'a number';
@@ -45,5 +45,5 @@ export function kindOf(value: unknown): string {
 }
 
 function shorten(part: string): string {
-  return part.length <= shownCharacters ? part : `${part.slice(0, shownCharacters)}…`;
+  return part.length <= maxExcerptLength ? part : `${part.slice(0, maxExcerptLength)}…`;
 }

@@ -2,7 +2,7 @@
 // SQL or a template language.
 
 /** Each pattern of another language, with what to write in CEL instead. */
-const signs: readonly (readonly [sign: RegExp, advice: string])[] = [
+const hints: readonly (readonly [sign: RegExp, advice: string])[] = [
   [/\$?\{\{|\$\{/, 'it stands without braces: result.accuracy > 0.9'],
   [/===/, 'write == for ==='],
   [/!==/, 'write != for !=='],
@@ -19,7 +19,7 @@ const signs: readonly (readonly [sign: RegExp, advice: string])[] = [
   [/;/, 'it is one expression, without a semicolon'],
 ];
 
-const names: ReadonlyMap<string, string> = new Map([
+const celConstants: ReadonlyMap<string, string> = new Map([
   ['none', 'null'],
   ['nil', 'null'],
   ['undefined', 'null'],
@@ -31,12 +31,12 @@ const names: ReadonlyMap<string, string> = new Map([
 const quoted = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g;
 
 /** Advice for text that is not valid CEL; undefined when it contains no known syntax of another language. */
-export function adviceFor(text: string): string | undefined {
+export function syntaxHintFor(text: string): string | undefined {
   const code = text.replaceAll(quoted, '""');
-  return signs.find(([sign]) => sign.test(code))?.[1];
+  return hints.find(([pattern]) => pattern.test(code))?.[1];
 }
 
 /** The CEL name for a constant of another language: `null` for `None`. */
 export function celNameOf(name: string): string | undefined {
-  return names.get(name.toLowerCase());
+  return celConstants.get(name.toLowerCase());
 }

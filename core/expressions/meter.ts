@@ -1,6 +1,6 @@
 // Enforces a cost budget on the evaluation of a CEL expression. The library has no such limit, so a short condition
 // over two lists of thousands of entries could block the operator for all other workflows.
-import { callOf, partsOf, type SyntaxNode } from './syntax.ts';
+import { callOf, childNodesOf, type SyntaxNode } from './syntax.ts';
 
 /** The remaining budget of one evaluation. Below zero, the limit is exceeded and the result must not be used. */
 export interface Meter {
@@ -13,7 +13,7 @@ type Evaluate = (this: SyntaxNode, evaluator: unknown, node: SyntaxNode, context
  * Thrown whenever an evaluation continues after its budget is spent. There is only one instance, because it may be
  * thrown many times.
  */
-export const exhausted = new Error('more work than allowed');
+export const budgetExceeded = new Error('more work than allowed');
 
 /**
  * Searching for a pattern of up to this many characters takes one pass over the text. A longer pattern may take many
@@ -28,13 +28,13 @@ const longPatternPasses = 256;
  */
 export function meterExpression(root: SyntaxNode, meter: Meter): void {
   const seen = new Set<SyntaxNode>();
-  const left: SyntaxNode[] = [root];
-  for (let node = left.pop(); node !== undefined; node = left.pop()) {
+  const pending: SyntaxNode[] = [root];
+  for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
     if (seen.has(node)) continue;
     seen.add(node);
     const inner = node.meta.alternate;
-    const parts = [...partsOf(node), ...(inner === undefined ? [] : [inner])];
-    left.push(...parts);
+    const parts = [...childNodesOf(node), ...(inner === undefined ? [] : [inner])];
+    pending.push(...parts);
   }
   const costs = costsOf(seen);
   for (const node of seen) meterNode(node, meter, costs.get(node) ?? free);
@@ -56,14 +56,14 @@ function costsOf(nodes: ReadonlySet<SyntaxNode>): ReadonlyMap<SyntaxNode, CostOf
       for (const argument of call.args) costs.set(argument, ofArgument);
       // A macro visits its receiver entry by entry. Any other method may read everything inside it.
       if (call.receiver !== undefined) costs.set(call.receiver, node.meta.alternate === undefined ? weightOf : countOf);
-    } else if (comparing.has(node.op)) for (const part of partsOf(node)) costs.set(part, weightOf);
+    } else if (comparing.has(node.op)) for (const part of childNodesOf(node)) costs.set(part, weightOf);
   }
   return costs;
 }
 
 function meterNode(node: SyntaxNode, meter: Meter, costOf: CostOf): void {
-  const own = node as SyntaxNode & { evaluate: Evaluate };
-  let evaluate = own.evaluate;
+  const evaluable = node as SyntaxNode & { evaluate: Evaluate };
+  let evaluate = evaluable.evaluate;
   const metered: Evaluate = (evaluator, self, context) => {
     spend(meter, 1);
     const value = evaluate.call(node, evaluator, self, context);
@@ -81,7 +81,7 @@ function meterNode(node: SyntaxNode, meter: Meter, costOf: CostOf): void {
 
 function spend(meter: Meter, work: number): void {
   meter.left -= work;
-  if (meter.left < 0) throw exhausted;
+  if (meter.left < 0) throw budgetExceeded;
 }
 
 function patternCost(value: unknown, max: number): number {
@@ -101,18 +101,18 @@ function countOf(value: unknown): number {
  */
 export function weightOf(value: unknown, max: number): number {
   let weight = 0;
-  const left: unknown[] = [value];
-  while (left.length > 0 && weight <= max) {
-    const item = left.pop();
+  const pending: unknown[] = [value];
+  while (pending.length > 0 && weight <= max) {
+    const item = pending.pop();
     weight += 1;
     if (typeof item === 'string') weight += item.length;
     else if (countOf(item) > max) return weight + countOf(item);
-    else if (typeof item === 'object' && item !== null) for (const part of withinOf(item)) left.push(part);
+    else if (typeof item === 'object' && item !== null) for (const part of childValuesOf(item)) pending.push(part);
   }
-  return weight + left.length;
+  return weight + pending.length;
 }
 
-function withinOf(value: object): Iterable<unknown> {
+function childValuesOf(value: object): Iterable<unknown> {
   if (Array.isArray(value)) return value as unknown[];
   if (value instanceof Map) return [...value.keys(), ...value.values()] as unknown[];
   return [...Object.keys(value), ...(Object.values(value) as unknown[])];

@@ -1,9 +1,9 @@
 // Lints a valid CEL condition for likely mistakes, such as integer division, `.length` instead of `size()`, or `==` on
 // a fraction.
-import { callOf, fieldOf, partsOf, type SyntaxNode } from './syntax.ts';
+import { callOf, fieldOf, childNodesOf, type SyntaxNode } from './syntax.ts';
 
 /** A valid expression. */
-interface ReadText {
+interface ParsedExpression {
   readonly text: string;
   readonly root: SyntaxNode;
 }
@@ -11,7 +11,7 @@ interface ReadText {
 const quoted = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g;
 
 /** Returns a warning for each likely mistake, saying what to write instead. */
-export function pitfallsOf({ text, root }: ReadText): readonly string[] {
+export function pitfallsOf({ text, root }: ParsedExpression): readonly string[] {
   const comment = text.replaceAll(quoted, '""').includes('//')
     ? ['what follows // is a comment here; a division is /']
     : [];
@@ -19,10 +19,10 @@ export function pitfallsOf({ text, root }: ReadText): readonly string[] {
 }
 
 /** `isInsideInt`: the node is inside int(…), so the author expects an integer. */
-function pitfallsIn(node: SyntaxNode, text: string, isWhole: boolean): readonly string[] {
-  const own = isWhole ? undefined : pitfallOf(node, text);
-  const meansWhole = isCallOf(node, 'int');
-  return [...(own === undefined ? [] : [own]), ...partsOf(node).flatMap((part) => pitfallsIn(part, text, meansWhole))];
+function pitfallsIn(node: SyntaxNode, text: string, isInsideInt: boolean): readonly string[] {
+  const pitfall = isInsideInt ? undefined : pitfallOf(node, text);
+  const isIntCall = isCallOf(node, 'int');
+  return [...(pitfall === undefined ? [] : [pitfall]), ...childNodesOf(node).flatMap((part) => pitfallsIn(part, text, isIntCall))];
 }
 
 function pitfallOf(node: SyntaxNode, text: string): string | undefined {
@@ -30,7 +30,7 @@ function pitfallOf(node: SyntaxNode, text: string): string | undefined {
   const access = fieldOf(node);
   if (access?.field === 'length')
     return `${textOf(node)} asks for a key that is called length; how long something is tells size(${textOf(access.of)})`;
-  const parts = partsOf(node);
+  const parts = childNodesOf(node);
   if (node.op === '/' && !parts.some(isDouble)) {
     const [left = '', right = ''] = parts.map(textOf);
     return `of two whole numbers ${textOf(node)} is a whole number, and 100 / 200 is 0; write double(${left}) / ${right}, or int(${textOf(node)}) if that is meant`;
@@ -48,7 +48,7 @@ function isFraction({ op, args }: SyntaxNode): boolean {
 /** Whether the author's intent is clear: the value is certainly a double, or int(…) marks it as an integer. */
 function isDouble(node: SyntaxNode): boolean {
   if (node.op === 'value') return typeof node.args === 'number';
-  if (['+', '-', '*', '/', '-_'].includes(node.op)) return partsOf(node).some(isDouble);
+  if (['+', '-', '*', '/', '-_'].includes(node.op)) return childNodesOf(node).some(isDouble);
   return isCallOf(node, 'double') || isCallOf(node, 'int');
 }
 

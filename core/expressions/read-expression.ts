@@ -3,17 +3,17 @@
 import { Environment, type ParseResult } from '@marcbachmann/cel-js';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { failureOf, kindOf, summaryOf } from './evaluation-failure.ts';
-import { adviceFor } from './foreign-words.ts';
-import { exhausted, meterExpression, type Meter } from './meter.ts';
-import { surveyExpression, type Survey, type Vocabulary } from './survey.ts';
+import { describeEvaluationError, describeValueType, describeParseError } from './evaluation-failure.ts';
+import { syntaxHintFor } from './foreign-words.ts';
+import { budgetExceeded, meterExpression, type Meter } from './meter.ts';
+import { collectReferences, type ExpressionReferences, type Vocabulary } from './survey.ts';
 import type { SyntaxNode } from './syntax.ts';
 
 /**
  * Evaluates an expression with these values of its variables. Throws the errors of the library, and always throws when
  * the cost exceeds `budget`.
  */
-export type Program = (values: Readonly<Record<string, unknown>>, work: number) => unknown;
+export type Program = (values: Readonly<Record<string, unknown>>, budget: number) => unknown;
 
 /** The CEL environment and the variables of one kind of condition. */
 export interface Dialect {
@@ -32,7 +32,7 @@ const operations: Readonly<Record<string, (a: number, b: number) => number>> = {
   '/': (a, b) => a / b,
 };
 
-export function newLanguage(): Environment {
+export function newCelEnvironment(): Environment {
   const language = new Environment({ limits: { maxAstNodes: limits.conditionParts, maxDepth: limits.conditionDepth } });
   for (const [sign, operation] of Object.entries(operations)) {
     const mixed = (a: number | bigint, b: number | bigint): number => operation(Number(a), Number(b));
@@ -46,20 +46,20 @@ export function newLanguage(): Environment {
 const maxCacheEntries = 256;
 
 /** Caches parsed expressions, because thousands of members of a group can have the same text. */
-export function remembered<T>(read: (text: string) => Result<T, string>): (text: string) => Result<T, string> {
-  const known = new Map<string, Result<T, string>>();
+export function memoizeParser<T>(read: (text: string) => Result<T, string>): (text: string) => Result<T, string> {
+  const cache = new Map<string, Result<T, string>>();
   return (text) => {
-    const found = known.get(text);
+    const found = cache.get(text);
     if (found !== undefined) return found;
-    if (known.size >= maxCacheEntries) known.clear();
+    if (cache.size >= maxCacheEntries) cache.clear();
     const result = read(text);
-    if (text.length <= limits.conditionCharacters) known.set(text, result);
+    if (text.length <= limits.conditionCharacters) cache.set(text, result);
     return result;
   };
 }
 
 export interface Expression {
-  readonly survey: Survey;
+  readonly survey: ExpressionReferences;
   readonly root: SyntaxNode;
   readonly program: Program;
 }
@@ -71,16 +71,16 @@ export function readExpression(text: string, { language, vocabulary }: Dialect):
   const parsed = parse(text, language);
   if (!parsed.ok) return parsed;
   const root = parsed.value.ast as unknown as SyntaxNode;
-  const surveyed = surveyExpression(root, vocabulary);
+  const surveyed = collectReferences(root, vocabulary);
   if (!surveyed.ok) return surveyed;
   const { valid, type = 'dyn', error } = parsed.value.check();
-  if (!valid) return fail(`cannot be evaluated: ${mismatchOf(summaryOf(error))}`);
+  if (!valid) return fail(`cannot be evaluated: ${withComparisonHint(describeParseError(error))}`);
   if (type !== 'bool' && type !== 'dyn') return fail(`gives a value of type ${type}; it must give true or false`);
   return ok({ survey: surveyed.value, root, program: programOf(parsed.value) });
 }
 
 /** `1 < x < 3` compares a boolean with 3, so the error gets advice for that case. */
-function mismatchOf(summary: string): string {
+function withComparisonHint(summary: string): string {
   return /: bool [<>]/.test(summary) ? `${summary}; write a < b && b < c for a < b < c` : summary;
 }
 
@@ -88,18 +88,18 @@ function parse(text: string, language: Environment): Result<ParseResult, string>
   try {
     return ok(language.parse(text));
   } catch (error) {
-    return fail(`is no expression in CEL: ${adviceFor(text) ?? summaryOf(error)}`);
+    return fail(`is no expression in CEL: ${syntaxHintFor(text) ?? describeParseError(error)}`);
   }
 }
 
 function programOf(parsed: ParseResult): Program {
   const meter: Meter = { left: 0 };
   meterExpression(parsed.ast as unknown as SyntaxNode, meter);
-  return (values, work) => {
-    meter.left = work;
+  return (values, budget) => {
+    meter.left = budget;
     const value: unknown = parsed({ ...values });
     // The library ignores an error that cannot change the result, as in `true || …`. The limit must hold even then.
-    if (meter.left < 0) throw exhausted;
+    if (meter.left < 0) throw budgetExceeded;
     return value;
   };
 }
@@ -108,15 +108,15 @@ function programOf(parsed: ParseResult): Program {
  * Evaluates a condition within the cost budget. Never throws. The error says why the result is neither true nor false,
  * and never contains a value.
  */
-export function holds(
+export function evaluateToBoolean(
   { text, program }: { readonly text: string; readonly program: Program },
   values: Readonly<Record<string, unknown>>,
 ): Result<boolean, string> {
   try {
     const value = program(values, limits.conditionWork);
     if (typeof value === 'boolean') return ok(value);
-    return fail(`the condition gives ${kindOf(value)}, and must give true or false`);
+    return fail(`the condition gives ${describeValueType(value)}, and must give true or false`);
   } catch (error) {
-    return fail(failureOf(error, text));
+    return fail(describeEvaluationError(error, text));
   }
 }

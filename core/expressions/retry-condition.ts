@@ -1,7 +1,7 @@
 // Parses and evaluates `retry.when`: a CEL expression over the error and the attempt number that decides whether a
 // failed task is retried.
 import { ok, type Result } from '#core/base/result.ts';
-import { holds, newLanguage, readExpression, remembered, type Dialect, type Program } from './read-expression.ts';
+import { evaluateToBoolean, newCelEnvironment, readExpression, memoizeParser, type Dialect, type Program } from './read-expression.ts';
 import type { SyntaxNode } from './syntax.ts';
 
 /** The failed attempt for which a retry is being decided. */
@@ -19,7 +19,7 @@ export interface RetryCondition {
 }
 
 const dialect: Dialect = {
-  language: newLanguage().registerVariable('error', 'map<string, string>').registerVariable('attempt', 'int'),
+  language: newCelEnvironment().registerVariable('error', 'map<string, string>').registerVariable('attempt', 'int'),
   vocabulary: {
     values: ['attempt'],
     fields: new Map([['error', ['type', 'module', 'message']]]),
@@ -29,11 +29,11 @@ const dialect: Dialect = {
 };
 
 /** Parses a condition of `retry.when`, as `parseCondition` does for `when`. */
-export const parseRetryCondition: (text: string) => Result<RetryCondition, string> = remembered((text) => {
+export const parseRetryCondition: (text: string) => Result<RetryCondition, string> = memoizeParser((text) => {
   const read = readExpression(text, dialect);
   return read.ok ? ok({ text, root: read.value.root, program: read.value.program }) : read;
 });
 
-export function retryHolds(condition: RetryCondition, { error, attempt }: FailedAttempt): Result<boolean, string> {
-  return holds(condition, { error: new Map(Object.entries(error)), attempt: BigInt(attempt) });
+export function evaluateRetryCondition(condition: RetryCondition, { error, attempt }: FailedAttempt): Result<boolean, string> {
+  return evaluateToBoolean(condition, { error: new Map(Object.entries(error)), attempt: BigInt(attempt) });
 }

@@ -3,10 +3,10 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { celNameOf } from './foreign-words.ts';
-import { callOf, fieldOf, partsOf, type Call, type SyntaxNode } from './syntax.ts';
+import { callOf, fieldOf, childNodesOf, type Call, type SyntaxNode } from './syntax.ts';
 
 /** The names that an expression uses. */
-export interface Survey {
+export interface ExpressionReferences {
   /** The names of all steps, in the order of the text. */
   readonly stepNames: readonly string[];
   /** The steps whose results it reads. */
@@ -29,10 +29,10 @@ const functions = ['has', 'size', 'int', 'double', 'string', 'bool', 'type', 'dy
 const macros = ['all', 'exists', 'exists_one', 'map', 'filter'];
 const methods = [...macros, 'size', 'contains', 'startsWith', 'endsWith', 'lowerAscii', 'upperAscii', 'trim', 'split'];
 /** Names of `size` in other languages. */
-const lengths = ['len', 'length', 'count'];
+const sizeAliases = ['len', 'length', 'count'];
 const typeNames = ['int', 'uint', 'double', 'string', 'bool', 'list', 'map', 'null_type', 'type'];
 /** The library caches every type that it meets, forever. This limit keeps their number small. */
-const deepestType = 4;
+const maxTypeDepth = 4;
 
 interface Findings {
   readonly steps: Set<string>;
@@ -44,9 +44,9 @@ interface Findings {
 /**
  * Collects the names that a parsed expression uses, or returns the first problem that makes it invalid as a condition.
  */
-export function surveyExpression(root: SyntaxNode, vocabulary: Vocabulary): Result<Survey, string> {
-  if (typeDepthOf(root) > deepestType)
-    return fail(`holds lists and maps within each other more than ${deepestType} deep; let a task make such a value`);
+export function collectReferences(root: SyntaxNode, vocabulary: Vocabulary): Result<ExpressionReferences, string> {
+  if (typeDepthOf(root) > maxTypeDepth)
+    return fail(`holds lists and maps within each other more than ${maxTypeDepth} deep; let a task make such a value`);
   const findings: Findings = { steps: new Set(), results: new Set(), usesResult: false, vocabulary };
   const problem = visit(root, findings, []);
   if (problem !== undefined) return fail(problem);
@@ -60,8 +60,8 @@ function visit(node: SyntaxNode, findings: Findings, variables: readonly string[
   const call = callOf(node);
   if (call !== undefined) return visitCall(call, findings, variables);
   const access = visitAccess(node, findings, variables);
-  if (access !== undefined) return access === fine ? undefined : access;
-  return visitAll(partsOf(node), findings, variables);
+  if (access !== undefined) return access === validAccess ? undefined : access;
+  return visitAll(childNodesOf(node), findings, variables);
 }
 
 function visitAll(nodes: readonly SyntaxNode[], findings: Findings, variables: readonly string[]): string | undefined {
@@ -81,18 +81,18 @@ function visitName(name: string, findings: Findings, variables: readonly string[
   }
   if (hasSteps && name === 'steps')
     return 'speaks of steps without a name; write steps.NAME.result or steps.NAME.state';
-  const meant = celNameOf(name);
-  if (meant !== undefined) return `speaks of ${name}; write ${meant}`;
-  const own = fields.get(name);
-  return own === undefined
+  const celName = celNameOf(name);
+  if (celName !== undefined) return `speaks of ${name}; write ${celName}`;
+  const knownFields = fields.get(name);
+  return knownFields === undefined
     ? `speaks of ${name}, which is not known; known are ${known}`
-    : `speaks of ${name} without a field; write ${fieldsText(name, own, 'or')}`;
+    : `speaks of ${name} without a field; write ${fieldsText(name, knownFields, 'or')}`;
 }
 
 /** For example `run.name, run.namespace or run.uid`. */
-function fieldsText(name: string, fields: readonly string[], joint: string): string {
+function fieldsText(name: string, fields: readonly string[], conjunction: string): string {
   const all = fields.map((field) => `${name}.${field}`);
-  return `${all.slice(0, -1).join(', ')} ${joint} ${all.at(-1) ?? ''}`;
+  return `${all.slice(0, -1).join(', ')} ${conjunction} ${all.at(-1) ?? ''}`;
 }
 
 function visitCall(call: Call, findings: Findings, variables: readonly string[]): string | undefined {
@@ -104,17 +104,17 @@ function visitCall(call: Call, findings: Findings, variables: readonly string[])
   if (!isMacro || first?.op !== 'id')
     return visitAll([...(receiver === undefined ? [] : [receiver]), ...args], findings, variables);
   const variable = String(first.args);
-  if (hasMeaning(variable, findings.vocabulary))
+  if (isReservedName(variable, findings.vocabulary))
     return `names a variable ${variable}, which means something else; take another name in ${name}(…)`;
   return visit(receiver, findings, variables) ?? visitAll(args.slice(1), findings, [...variables, variable]);
 }
 
-function hasMeaning(name: string, { values, fields, hasSteps }: Vocabulary): boolean {
+function isReservedName(name: string, { values, fields, hasSteps }: Vocabulary): boolean {
   return values.includes(name) || fields.has(name) || typeNames.includes(name) || (hasSteps && name === 'steps');
 }
 
 function unknownCall(name: string, allowed: readonly string[]): string {
-  if (lengths.includes(name)) return `calls ${name}(), which conditions cannot; write size(…)`;
+  if (sizeAliases.includes(name)) return `calls ${name}(), which conditions cannot; write size(…)`;
   const near = nearestWord(name, allowed);
   return near === undefined
     ? `calls ${name}(), which conditions cannot; they have ${allowed.join(', ')}`
@@ -122,7 +122,7 @@ function unknownCall(name: string, allowed: readonly string[]): string {
 }
 
 /** Result of `visitAccess` for a valid access whose parts need no further check. */
-const fine = '';
+const validAccess = '';
 
 /** Checks access to `steps` and to variables with fields. Returns undefined for any other access. */
 function visitAccess(node: SyntaxNode, findings: Findings, variables: readonly string[]): string | undefined {
@@ -131,7 +131,7 @@ function visitAccess(node: SyntaxNode, findings: Findings, variables: readonly s
   const { of, field } = access;
   for (const [name, fields] of findings.vocabulary.fields)
     if (isName(of, name, variables))
-      return fields.includes(field) ? fine : `asks for ${name}.${field}; there are ${fieldsText(name, fields, 'and')}`;
+      return fields.includes(field) ? validAccess : `asks for ${name}.${field}; there are ${fieldsText(name, fields, 'and')}`;
   return findings.vocabulary.hasSteps ? visitStep(access, findings, variables) : undefined;
 }
 
@@ -147,7 +147,7 @@ function visitStep({ of, field }: Access, findings: Findings, variables: readonl
     return `asks for steps.${step.field}.${field}; there are steps.${step.field}.result and .state`;
   findings.steps.add(step.field);
   if (field === 'result') findings.results.add(step.field);
-  return fine;
+  return validAccess;
 }
 
 function isName(node: SyntaxNode, name: string, variables: readonly string[]): boolean {
@@ -156,7 +156,7 @@ function isName(node: SyntaxNode, name: string, variables: readonly string[]): b
 
 /** The greatest nesting depth of lists and maps in the types that a node can create. */
 function typeDepthOf(node: SyntaxNode): number {
-  const depths = partsOf(node).map(typeDepthOf);
+  const depths = childNodesOf(node).map(typeDepthOf);
   if (node.op === 'list' || node.op === 'map') return 1 + Math.max(0, ...depths);
   // The result of `map` can be as deep as the entries of its receiver plus what the expression puts around them.
   return callOf(node)?.name === 'map' ? 1 + depths.reduce((sum, depth) => sum + depth, 0) : Math.max(0, ...depths);

@@ -12,7 +12,7 @@ export interface SyntaxNode {
 }
 
 /** The child nodes as the author wrote them: for a macro, its receiver and arguments. */
-export function partsOf({ op, args }: SyntaxNode): readonly SyntaxNode[] {
+export function childNodesOf({ op, args }: SyntaxNode): readonly SyntaxNode[] {
   if (op === 'value' || op === 'id') return [];
   if (isNode(args)) return [args];
   const found: readonly unknown[] = Array.isArray(args) ? (args as unknown[]).flat(2) : Object.values(args ?? {});

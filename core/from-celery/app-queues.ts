@@ -3,8 +3,8 @@
 import { stringifyJson } from '#core/base/json-text.ts';
 import { settingOf, textSettingOf } from './celery-settings.ts';
 import type { TranslationWarnings } from './notes.ts';
-import { usualDefaultQueue } from './task-queue-name.ts';
-import { isFields, named, type Fields } from './wire-signature.ts';
+import { celeryDefaultQueue } from './task-queue-name.ts';
+import { isFields, excerpt, type Fields } from './wire-signature.ts';
 
 /** Messages sent to this exchange with a matching routing key reach the queue. */
 export interface Binding {
@@ -39,25 +39,25 @@ export function queueNameIn(value: unknown): string | undefined {
 
 /** Reads `task_queues`, and the settings that apply to queues which it does not list. */
 export function readAppQueues(settings: Fields, warnings: TranslationWarnings): AppQueues {
-  const defaultQueue = textSettingOf(settings, 'task_default_queue') ?? usualDefaultQueue;
-  const usual: Binding = {
+  const defaultQueue = textSettingOf(settings, 'task_default_queue') ?? celeryDefaultQueue;
+  const defaultBinding: Binding = {
     exchange: textSettingOf(settings, 'task_default_exchange') ?? defaultQueue,
     type: textSettingOf(settings, 'task_default_exchange_type') ?? 'direct',
     key: textSettingOf(settings, 'task_default_routing_key') ?? defaultQueue,
   };
   const maxPriority = settingOf(settings, 'task_queue_max_priority');
-  const ofAll = maxPriority === undefined ? {} : { 'x-max-priority': maxPriority };
+  const commonArguments = maxPriority === undefined ? {} : { 'x-max-priority': maxPriority };
   const ofType = (setting: string): Fields =>
     settingOf(settings, setting) === 'quorum' ? { 'x-queue-type': 'quorum' } : {};
-  const declared = entriesIn(settingOf(settings, 'task_queues'), warnings).map((entry) => queueOf(entry, usual, warnings));
-  const own = { name: defaultQueue, arguments: ofType('task_default_queue_type'), bindings: [usual] };
-  const listed = (declared.length > 0 ? declared : [own]).map((queue) => ({
+  const declared = entriesIn(settingOf(settings, 'task_queues'), warnings).map((entry) => queueOf(entry, defaultBinding, warnings));
+  const implicitQueue = { name: defaultQueue, arguments: ofType('task_default_queue_type'), bindings: [defaultBinding] };
+  const listed = (declared.length > 0 ? declared : [implicitQueue]).map((queue) => ({
     ...queue,
-    arguments: { ...ofAll, ...queue.arguments },
+    arguments: { ...commonArguments, ...queue.arguments },
   }));
   const missing = (name: string): AppQueue => ({
     name,
-    arguments: { ...ofAll, ...ofType('task_create_missing_queue_type') },
+    arguments: { ...commonArguments, ...ofType('task_create_missing_queue_type') },
     bindings: [{ exchange: name, type: 'direct', key: name }],
   });
   return { defaultQueue, listed, named: (name) => listed.find((queue) => queue.name === name) ?? missing(name) };
@@ -91,27 +91,27 @@ function entryIn(value: unknown, warnings: TranslationWarnings): readonly Entry[
       }));
     }
   }
-  const text = named(queueNameIn(value) ?? stringifyJson(value));
+  const text = excerpt(queueNameIn(value) ?? stringifyJson(value));
   warnings.add(`entry ${text}`, `task_queues has ${text}, which is no queue that a pool can serve, and is left out`);
   return [];
 }
 
-function queueOf(entry: Entry, usual: Binding, warnings: TranslationWarnings): AppQueue {
+function queueOf(entry: Entry, defaultBinding: Binding, warnings: TranslationWarnings): AppQueue {
   const { name, queue_arguments: declared, bindings } = entry;
   if (entry['durable'] === false || entry['auto_delete'] === true || entry['exclusive'] === true)
-    warnings.add(`transient ${name}`, `the queue ${named(name)} is declared as transient, and a TaskQueue is durable`);
+    warnings.add(`transient ${name}`, `the queue ${excerpt(name)} is declared as transient, and a TaskQueue is durable`);
   const bound = Array.isArray(bindings) ? bindings.filter(isFields) : [];
   return {
     name,
-    arguments: { ...shortHandsOf(entry), ...(isFields(declared) ? declared : {}) },
-    bindings: (bound.length > 0 ? bound : [entry]).map((each) => bindingOf(each, usual)),
+    arguments: { ...shorthandsOf(entry), ...(isFields(declared) ? declared : {}) },
+    bindings: (bound.length > 0 ? bound : [entry]).map((each) => bindingOf(each, defaultBinding)),
   };
 }
 
 /**
  * Options of `kombu.Queue` that are shorthands for queue arguments, each with the factor from its unit to RabbitMQ's.
  */
-const shortHands = [
+const shorthands = [
   ['max_priority', 1],
   ['max_length', 1],
   ['max_length_bytes', 1],
@@ -119,9 +119,9 @@ const shortHands = [
   ['expires', 1_000],
 ] as const;
 
-function shortHandsOf(entry: Fields): Fields {
+function shorthandsOf(entry: Fields): Fields {
   return Object.fromEntries(
-    shortHands.flatMap(([name, factor]) => {
+    shorthands.flatMap(([name, factor]) => {
       const value = entry[name] ?? undefined;
       if (value === undefined) return [];
       return [[`x-${name.replaceAll('_', '-')}`, Math.trunc(Number(stringifyJson(value)) * factor)]];
@@ -129,13 +129,13 @@ function shortHandsOf(entry: Fields): Fields {
   );
 }
 
-function bindingOf(entry: Fields, usual: Binding): Binding {
+function bindingOf(entry: Fields, defaultBinding: Binding): Binding {
   const declared = entry['exchange'];
   const { name, type } = isFields(declared) ? declared : { name: declared, type: entry['exchange_type'] };
   const key = [entry['binding_key'], entry['routing_key']].find((each) => typeof each === 'string' && each !== '');
-  const hasOwn = typeof name === 'string' && name !== '';
+  const hasExchange = typeof name === 'string' && name !== '';
   return {
-    ...(hasOwn ? { exchange: name, type: typeof type === 'string' ? type : 'direct' } : usual),
-    key: typeof key === 'string' ? key : usual.key,
+    ...(hasExchange ? { exchange: name, type: typeof type === 'string' ? type : 'direct' } : defaultBinding),
+    key: typeof key === 'string' ? key : defaultBinding.key,
   };
 }

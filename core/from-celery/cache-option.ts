@@ -2,9 +2,9 @@
 import { parseDurationMs } from '#core/base/duration.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { CachePolicy } from '#core/canvas/element.ts';
-import { msIn, numberOf } from './celery-time.ts';
+import { secondsToMs, numberOf } from './celery-time.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { named, type Fields } from './wire-signature.ts';
+import { excerpt, type Fields } from './wire-signature.ts';
 
 /** The option's name. It becomes `cache` of the task; Celery has no equivalent. */
 export const cacheOption = 'arpeggio_cache';
@@ -19,10 +19,10 @@ export function cachePolicyOf(value: unknown, path: string): CachePolicy | undef
     return sameImage ? { ttlMs, version, sameImage } : { ttlMs, version };
   throw new Untranslatable(
     `${path}.options.${cacheOption}`,
-    `is ${named(stringifyJson(value))}; give ttl as seconds or as text such as 24h, and a version as text if you need one; sameImage is true or false`,
+    `is ${excerpt(stringifyJson(value))}; give ttl as seconds or as text such as 24h, and a version as text if you need one; sameImage is true or false`,
   );
 }
 
 function ttlMsOf(ttl: unknown): number {
-  return (typeof ttl === 'string' ? parseDurationMs(ttl) : msIn(numberOf(ttl) ?? 0)) ?? 0;
+  return (typeof ttl === 'string' ? parseDurationMs(ttl) : secondsToMs(numberOf(ttl) ?? 0)) ?? 0;
 }

@@ -8,19 +8,19 @@ import type { Canvas, Element, TaskElement } from '#core/canvas/element.ts';
 import { elementsIn, tasksIn, withTasks } from '#core/canvas/inner-elements.ts';
 import { decodeSentCanvas } from '#core/canvas/sent-text.ts';
 import { runFields, type WorkflowSpec } from '#core/resources/workflow.ts';
-import { stepsWithoutHidden } from './hidden-arguments.ts';
-import { shownSteps, type ShowValue } from './shown-spec.ts';
-import { isSameInSpec, valuesThatFit } from './shown-value.ts';
+import { redactHiddenSteps } from './hidden-arguments.ts';
+import { stepsToSpec, type ShowValue } from './shown-spec.ts';
+import { isSameInSpec, specValuesWithinBudget } from './shown-value.ts';
 
 /** Returns the stored canvas if it matches the spec. The error is a clause such as "is damaged". */
-export function canvasShownBy(spec: WorkflowSpec, text: string): Result<Canvas, string> {
+export function decodeCanvasMatchingSpec(spec: WorkflowSpec, text: string): Result<Canvas, string> {
   const decoded = decodeSentCanvas(text);
   if (!decoded.ok) return decoded;
   if (![decoded.value.root, ...decoded.value.finally].every(hasAllMembers)) return fail('is damaged');
-  const visible = stepsWithoutHidden(decoded.value);
+  const visible = redactHiddenSteps(decoded.value);
   const steps = Object.entries(spec).filter(([key]) => key === 'finally' || !Object.hasOwn(runFields, key));
-  const isShownBy = (show: ShowValue): boolean => isSameInSpec(shownSteps(visible, show), Object.fromEntries(steps));
-  const { show, isFull } = valuesThatFit();
+  const isShownBy = (show: ShowValue): boolean => isSameInSpec(stepsToSpec(visible, show), Object.fromEntries(steps));
+  const { show, isFull } = specValuesWithinBudget();
   const isShown = isShownBy(undefined) || (isShownBy(show) && !isFull());
   return isShown ? ok(decoded.value) : fail('holds other tasks or arguments than the rest of the spec shows');
 }
@@ -43,13 +43,13 @@ function hasAllMembers(root: Element): boolean {
  * Copies a canvas for a run that no client waits for. The client ids stay with the original, whose results they
  * identify.
  */
-export function asCopy({ root, finally: last, sent }: Canvas, id: string): Canvas {
-  const withoutIds = withTasks(root, ({ sent: own, byMember, ...task }) => {
-    const [{ id: _, ...message }, { ids: __, ...lists }] = [own ?? {}, byMember ?? {}];
+export function copyCanvasWithoutClientIds({ root, finally: last, sent }: Canvas, id: string): Canvas {
+  const withoutIds = withTasks(root, ({ sent: taskMessage, byMember, ...task }) => {
+    const [{ id: _, ...message }, { ids: __, ...lists }] = [taskMessage ?? {}, byMember ?? {}];
     const inPlaceOf = message.inPlaceOf && withoutId(message.inPlaceOf);
     return {
       ...task,
-      ...defined({ sent: own && { ...message, ...defined({ inPlaceOf }) }, byMember: byMember && lists }),
+      ...defined({ sent: taskMessage && { ...message, ...defined({ inPlaceOf }) }, byMember: byMember && lists }),
     };
   });
   return { root: withoutIds, finally: last, sent: { ...sent, id } };

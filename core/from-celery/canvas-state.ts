@@ -9,15 +9,15 @@ import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 const inProgress = 'PROGRESS';
 
 /** The result for a running canvas, from the status of its Workflow. */
-export function progressText(
+export function encodeCanvasProgress(
   id: string,
   { status, total }: { readonly status: WorkflowStatus; readonly total: number },
 ): string {
-  return progressOfTasks(id, { done: status.done ?? 0, total: status.total ?? total }, taskIdsIn(status));
+  return encodeProgressFromCounts(id, { done: status.done ?? 0, total: status.total ?? total }, taskIdsIn(status));
 }
 
 /** The same from the task counts and the ids of the published tasks. */
-export function progressOfTasks(
+export function encodeProgressFromCounts(
   id: string,
   counts: { done: number; total: number },
   taskIds: readonly string[],
@@ -27,7 +27,7 @@ export function progressOfTasks(
 }
 
 /** The result for a canvas that has ended. `stored` is the run's own result from the result store, if it is there. */
-export function endText(
+export function encodeCanvasOutcome(
   id: string,
   { status, stored }: { readonly status: WorkflowStatus; readonly stored?: string | undefined },
 ): string {
@@ -40,7 +40,7 @@ type End = Pick<ResultMeta, 'status' | 'resultText' | 'traceback'>;
 function endOf(status: WorkflowStatus, stored: string | undefined): End {
   if (status.state === 'Cancelled') return exceptionOf('REVOKED', celeryException('TaskRevokedError', 'revoked'));
   if (status.state === 'DeadlineExceeded')
-    return exceptionOf('FAILURE', ownException('DeadlineExceeded', 'the canvas ran longer than its deadline'));
+    return exceptionOf('FAILURE', arpeggioException('DeadlineExceeded', 'the canvas ran longer than its deadline'));
   const decoded = decodeResultMeta(stored ?? '');
   if (decoded.ok && decoded.value.status === (status.state === 'Succeeded' ? 'SUCCESS' : 'FAILURE')) {
     const { status: end, resultText, traceback } = decoded.value;
@@ -51,19 +51,19 @@ function endOf(status: WorkflowStatus, stored: string | undefined): End {
   if (status.state === 'Succeeded')
     return exceptionOf(
       'FAILURE',
-      ownException('ResultLost', 'the canvas succeeded, and its result is gone from the result store'),
+      arpeggioException('ResultLost', 'the canvas succeeded, and its result is gone from the result store'),
     );
   return exceptionOf('FAILURE', failureOf(status));
 }
 
 /** The first failure that status shows; without one, why the Workflow could not run. */
-function failureOf({ failures, conditions, state = 'Failed' }: WorkflowStatus): ReturnType<typeof ownException> {
+function failureOf({ failures, conditions, state = 'Failed' }: WorkflowStatus): ReturnType<typeof arpeggioException> {
   const [first] = failures ?? [];
-  if (first !== undefined) return ownException(first.type, first.message ?? '');
-  return ownException(state, conditions?.find(({ type }) => type === 'Succeeded')?.message ?? '');
+  if (first !== undefined) return arpeggioException(first.type, first.message ?? '');
+  return arpeggioException(state, conditions?.find(({ type }) => type === 'Succeeded')?.message ?? '');
 }
 
-function ownException(type: string, message: string) {
+function arpeggioException(type: string, message: string) {
   return { type, module: 'arpeggio', messageText: stringifyJson([message]) };
 }
 

@@ -3,7 +3,7 @@ import { msOf } from '#core/base/iso-date.ts';
 import { isRawNumber, plainNumber, stringifyJson } from '#core/base/json-text.ts';
 import type { TranslationWarnings } from './notes.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { isFields, named } from './wire-signature.ts';
+import { isFields, excerpt } from './wire-signature.ts';
 
 /** A finite number, also as text such as `"30"`; undefined for anything else. */
 export function numberOf(value: unknown): number | undefined {
@@ -12,17 +12,17 @@ export function numberOf(value: unknown): number | undefined {
   return Number.isFinite(number) ? number : undefined;
 }
 
-export function msIn(seconds: number): number {
+export function secondsToMs(seconds: number): number {
   return Math.max(0, Math.round(seconds * 1_000));
 }
 
 /** Seconds as a duration of a spec: `90s`, `1500ms`. */
-export function spanOf(seconds: number): string {
-  const ms = msIn(seconds);
+export function secondsToDuration(seconds: number): string {
+  const ms = secondsToMs(seconds);
   return ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`;
 }
 
-interface Read {
+interface ParseContext {
   readonly place: string;
   readonly notes: TranslationWarnings;
 }
@@ -31,13 +31,13 @@ interface Read {
  * Parses a datetime as kombu writes it into milliseconds since 1970. kombu before 5.3 writes a bare string, and `str()`
  * puts a space before the time. A datetime without a time zone counts as UTC, Celery's default.
  */
-export function momentOf(value: unknown, { place, notes }: Read): number {
+export function parseKombuDatetime(value: unknown, { place, notes }: ParseContext): number {
   const raw = isFields(value) && value['__type__'] === 'datetime' ? value['__value__'] : value;
   const text = typeof raw === 'string' ? raw.replace(/^(\d{4}-\d\d-\d\d) /, '$1T') : '';
   if (Number.isNaN(msOf(text)))
     throw new Untranslatable(
       place,
-      `is no datetime: ${named(stringifyJson(raw))}; give one such as 2027-01-31T08:00:00+00:00`,
+      `is no datetime: ${excerpt(stringifyJson(raw))}; give one such as 2027-01-31T08:00:00+00:00`,
     );
   if (!/(?:Z|[+-]\d\d:?\d\d)$/.test(text)) notes.add('naive', `${place} has no time zone and counts as UTC`);
   return msOf(text);

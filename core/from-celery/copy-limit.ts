@@ -3,15 +3,15 @@
 import type { JsonPart } from '#core/base/json-part.ts';
 import { limits } from '#core/base/limits.ts';
 import { Untranslatable } from './untranslatable.ts';
-import type { Parts } from './wire-signature.ts';
+import type { RawFields } from './wire-signature.ts';
 
 /** A million copies take about half a second. */
 const maxCopies = 1_000_000;
 
 interface Copied {
   readonly args: readonly JsonPart[];
-  readonly kwargs: Parts;
-  readonly options: Parts;
+  readonly kwargs: RawFields;
+  readonly options: RawFields;
 }
 
 /** Counts the arguments and options that the groups of one canvas copy to their members. */

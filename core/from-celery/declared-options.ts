@@ -8,8 +8,8 @@ import { settingOf } from './celery-settings.ts';
 import { TranslationWarnings } from './notes.ts';
 import { routeEntryFor, readRoutes, type CeleryRoutes } from './read-routes.ts';
 import { destinationOf } from './route-destination.ts';
-import { usualDefaultQueue } from './task-queue-name.ts';
-import { isFields, named, type Fields } from './wire-signature.ts';
+import { celeryDefaultQueue } from './task-queue-name.ts';
+import { isFields, excerpt, type Fields } from './wire-signature.ts';
 
 /**
  * The task attribute in which the launcher stores the decision of the app's own router, as the JSON of a
@@ -20,7 +20,7 @@ export const routeAttribute = 'arpeggio_route';
 const decoratorNames = ['queue', 'routing_key', 'exchange', 'priority', 'expires'] as const;
 
 /** The task attributes that affect sending. All others are known to the worker, which applies them itself. */
-export const declaredNames = [...decoratorNames, routeAttribute] as const;
+export const declaredAttributeNames = [...decoratorNames, routeAttribute] as const;
 
 /** Where clients send a task. */
 export interface ReportedRoute {
@@ -40,7 +40,7 @@ export type DeclaredOptions = Readonly<Record<string, Fields>>;
  * reports the decision of its router. For any other worker, the route is derived from the settings, as far as they can
  * be read.
  */
-export function readDeclared(registered: unknown, conf: unknown): DeclaredOptions {
+export function readDeclaredOptions(registered: unknown, conf: unknown): DeclaredOptions {
   const settings = isFields(conf) ? conf : {};
   const routes = readRoutes(settingOf(settings, 'task_routes'));
   const queues = readAppQueues(settings, new TranslationWarnings());
@@ -56,7 +56,7 @@ export function readDeclared(registered: unknown, conf: unknown): DeclaredOption
   );
 }
 
-const anyName = `(?:${declaredNames.join('|')})=`;
+const anyName = `(?:${declaredAttributeNames.join('|')})=`;
 const withAttributes = new RegExp(`^(.+?) \\[(${anyName}.*)\\]$`, 's');
 const nextOption = new RegExp(` (?=${anyName})`);
 
@@ -78,21 +78,21 @@ function parseReportedRoute(text: string | undefined): Fields | undefined {
 /** As in Celery, the task's own options take precedence over those of `task_routes`. */
 function routeBySettings(
   task: string,
-  own: Fields,
+  taskOptions: Fields,
   { routes, queues }: { readonly routes: CeleryRoutes; readonly queues: AppQueues },
 ): ReportedRoute {
-  const options = { ...routeEntryFor(task, routes)?.options, ...own };
+  const options = { ...routeEntryFor(task, routes)?.options, ...taskOptions };
   const priority = typeof options['priority'] === 'number' ? options['priority'] : undefined;
   const found = destinationOf(options, queues);
   if (!found.ok) return defined({ priority, doubt: found.error });
-  const [unread] = 'queue' in own ? [] : [...routes.functions, ...routes.expressions.map(({ pattern }) => pattern)];
+  const [unread] = 'queue' in taskOptions ? [] : [...routes.functions, ...routes.expressions.map(({ pattern }) => pattern)];
   const isDefault = found.value === queues.defaultQueue && !('queue' in options);
   return defined({
     // Settings without a default queue may be those of a TypeScript worker, whose tasks go to the TaskQueue `default`.
-    ...(isDefault && found.value === usualDefaultQueue
+    ...(isDefault && found.value === celeryDefaultQueue
       ? {}
       : { queue: found.value, ...(isDefault ? { isDefault } : {}) }),
     priority,
-    doubt: unread === undefined ? undefined : `only the workers of a pool can ask ${named(unread)} of task_routes`,
+    doubt: unread === undefined ? undefined : `only the workers of a pool can ask ${excerpt(unread)} of task_routes`,
   });
 }

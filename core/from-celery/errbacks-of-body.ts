@@ -4,16 +4,16 @@ import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
 import { withMembers } from '#core/canvas/inner-elements.ts';
-import { distinct, isAmong, type ErrbackCopies } from './errback-lists.ts';
+import { distinctErrbacks, errbackMatcher, type ErrbackCopyLimit } from './errback-lists.ts';
 
-export interface Placing {
+export interface ErrbackPlacement {
   /** True: an errback is called once for each task that has it. False: once for the element that it was attached to. */
   readonly asCelery: boolean;
-  readonly copies: ErrbackCopies;
+  readonly copies: ErrbackCopyLimit;
 }
 
 /** An errback, and the part of the body that it is attached to. */
-interface Found {
+interface BodyErrback {
   readonly errback: Element;
   readonly of: Element;
   readonly isInGroup: boolean;
@@ -23,9 +23,9 @@ interface Found {
  * Follows `chord_error_from_stack` of celery/backends/base.py, 5.7.0. With `asCelery`, each member of a group counts,
  * and each errback receives its own task of the body as the failed request.
  */
-export function errbacksOfBody(body: Element, { asCelery, copies }: Placing): readonly Element[] {
+export function errbacksOfBody(body: Element, { asCelery, copies }: ErrbackPlacement): readonly Element[] {
   const found = foundIn(body, false, copies);
-  if (!asCelery) return distinct(found.map(({ errback }) => errback));
+  if (!asCelery) return distinctErrbacks(found.map(({ errback }) => errback));
   return found.map((each) => {
     const withCall = withBodyCall(each);
     copies.count([], JSON.stringify(withCall).length);
@@ -37,35 +37,35 @@ export function errbacksOfBody(body: Element, { asCelery, copies }: Placing): re
  * Of the steps after a header, the one that acts as the body and has the errbacks. Groups before it are headers
  * themselves.
  */
-export function bodyIn(steps: readonly Element[]): Element | undefined {
+export function chordBodyIn(steps: readonly Element[]): Element | undefined {
   return steps.find(({ kind }) => kind !== 'Group') ?? steps.at(-1);
 }
 
 /** The cost of visiting one element, in copied characters. */
-const charactersOfVisit = 20;
+const visitCostCharacters = 20;
 
-function foundIn(element: Element, isInGroup: boolean, copies: ErrbackCopies): readonly Found[] {
-  copies.count(element.linkError, charactersOfVisit);
-  const own = element.linkError.map((errback) => ({ errback, of: element, isInGroup }));
+function foundIn(element: Element, isInGroup: boolean, copies: ErrbackCopyLimit): readonly BodyErrback[] {
+  copies.count(element.linkError, visitCostCharacters);
+  const direct = element.linkError.map((errback) => ({ errback, of: element, isInGroup }));
   switch (element.kind) {
     case 'Chord':
-      return [...own, ...foundIn(element.body, isInGroup, copies)];
+      return [...direct, ...foundIn(element.body, isInGroup, copies)];
     case 'Group':
-      return [...own, ...element.members.flatMap((member) => foundIn(member, true, copies))];
+      return [...direct, ...element.members.flatMap((member) => foundIn(member, true, copies))];
     case 'Chain':
-      return [...own, ...foundInChain(element.members, isInGroup, copies)];
+      return [...direct, ...foundInChain(element.members, isInGroup, copies)];
     default:
-      return own;
+      return direct;
   }
 }
 
 /** The first step of a chain is the body. In a group, only the errbacks of the whole chain count: every step has them. */
-function foundInChain(steps: readonly Element[], isInGroup: boolean, copies: ErrbackCopies): readonly Found[] {
-  const [first, last] = [bodyIn(steps), steps.at(-1)];
+function foundInChain(steps: readonly Element[], isInGroup: boolean, copies: ErrbackCopyLimit): readonly BodyErrback[] {
+  const [first, last] = [chordBodyIn(steps), steps.at(-1)];
   if (first === undefined || last === undefined) return [];
   const ofFirst = foundIn(first, isInGroup, copies);
   if (!isInGroup || first === last) return ofFirst;
-  const isOfFirst = isAmong(ofFirst.map(({ errback }) => errback));
+  const isOfFirst = errbackMatcher(ofFirst.map(({ errback }) => errback));
   return foundIn(last, true, copies).filter(({ errback }) => isOfFirst(errback));
 }
 
@@ -73,7 +73,7 @@ function foundInChain(steps: readonly Element[], isInGroup: boolean, copies: Err
  * Makes an errback receive the body's task as the failed call. The arguments of a sent canvas never refer to results,
  * so each is plain JSON text.
  */
-function withBodyCall({ errback, of, isInGroup }: Found): Element {
+function withBodyCall({ errback, of, isInGroup }: BodyErrback): Element {
   if (of.kind !== 'Task') return errback;
   const call = { task: of.task, args: of.args as readonly JsonText[], kwargs: of.kwargs as JsonText };
   const inPlaceOf = { ...defined({ id: of.sent?.id }), ...call, asChordError: !isInGroup };

@@ -4,14 +4,14 @@ import { defined } from '#core/base/defined.ts';
 import { arrayOf } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import type { Element, FailureBound, MapElement, TaskElement } from '#core/canvas/element.ts';
+import type { Element, FailureLimit, MapElement, TaskElement } from '#core/canvas/element.ts';
 import { elementsIn, tasksIn, withTasks } from '#core/canvas/inner-elements.ts';
 import type { SentMessage } from '#core/canvas/sent.ts';
-import { isNamedOrWaits, stepsOf } from './translate-element.ts';
-import { bare } from './translate-task.ts';
+import { hasNameOrDependsOn, flattenChainStep } from './translate-element.ts';
+import { noHandlers } from './translate-task.ts';
 
 /** Groups up to this size are not collapsed, so that their members stay visible individually. */
-export const widestWrittenGroup = 20;
+export const maxUncollapsedGroupSize = 20;
 /**
  * A collapsed group stores one list, as long as the group, for each header name. A group with more names is not
  * collapsed.
@@ -26,9 +26,9 @@ export type CollapseMode = 'Sayable' | 'All';
 
 /** Replaces the wide groups in an element with maps. */
 export function collapseWideGroups(element: Element, mode: CollapseMode, hasInput = false): Element {
-  const collapse = (members: readonly Element[], { maxFailures }: FailureBound): MapElement | undefined => {
+  const collapse = (members: readonly Element[], { maxFailures }: FailureLimit): MapElement | undefined => {
     const map = mapOf(members);
-    return map !== undefined && (mode === 'All' || isSayable(map, hasInput))
+    return map !== undefined && (mode === 'All' || isExpressibleInSpec(map, hasInput))
       ? { ...map, ...defined({ maxFailures }) }
       : undefined;
   };
@@ -44,22 +44,22 @@ export function collapseWideGroups(element: Element, mode: CollapseMode, hasInpu
   if (element.kind === 'Group') return map === undefined ? { ...element, members } : { ...map, ...common };
   const body = collapseWideGroups(element.body, mode, true);
   if (map === undefined) return { ...element, header: members, body };
-  return { kind: 'Chain', members: [map, ...stepsOf(body)], ...bare, ...common };
+  return { kind: 'Chain', members: [map, ...flattenChainStep(body)], ...noHandlers, ...common };
 }
 
 /** The first task of an element, if a single task gets its input. */
-export function headOf(element: Element): TaskElement | undefined {
+export function firstTaskOf(element: Element): TaskElement | undefined {
   if (element.kind === 'Task') return element;
   const [first] = element.kind === 'Chain' ? element.members : [];
-  return first === undefined ? undefined : headOf(first);
+  return first === undefined ? undefined : firstTaskOf(first);
 }
 
 /**
  * A map in a spec passes its first task the item, and not the result of the previous step. Only that task's positional
  * arguments may differ between members.
  */
-function isSayable({ each }: MapElement, hasInput: boolean): boolean {
-  const head = headOf(each);
+function isExpressibleInSpec({ each }: MapElement, hasInput: boolean): boolean {
+  const head = firstTaskOf(each);
   if (head === undefined || (hasInput && !head.immutable)) return false;
   return tasksIn(each).every(
     (task) => task.byMember?.kwargs === undefined && (task === head || task.byMember?.args === undefined),
@@ -72,8 +72,8 @@ function isSayable({ each }: MapElement, hasInput: boolean): boolean {
  */
 function mapOf(members: readonly Element[]): MapElement | undefined {
   const [first] = members;
-  if (first === undefined || members.length <= widestWrittenGroup || members.length > limits.mapItems) return undefined;
-  if (elementsIn(first).some((each) => each.kind === 'Map' || isNamedOrWaits(each))) return undefined;
+  if (first === undefined || members.length <= maxUncollapsedGroupSize || members.length > limits.mapItems) return undefined;
+  if (elementsIn(first).some((each) => each.kind === 'Map' || hasNameOrDependsOn(each))) return undefined;
   const shape = shapeOf(first);
   if (!members.every((member) => shapeOf(member) === shape)) return undefined;
   if (headerNames(members.flatMap(tasksIn)).size > maxHeaderNames) return undefined;
@@ -81,13 +81,13 @@ function mapOf(members: readonly Element[]): MapElement | undefined {
   let next = 0;
   const each = withTasks(first, (task) => {
     const column = next++;
-    return taskForAll(
+    return mergeMemberTasks(
       task,
       rows.map((row) => row[column] ?? task),
     );
   });
   const over = { from: 'Range', start: 0, stop: members.length, step: 1 } as const;
-  return { kind: 'Map', each, over, unpack: false, isFolded: true, ...bare };
+  return { kind: 'Map', each, over, unpack: false, isFolded: true, ...noHandlers };
 }
 
 const noKwargs = '{}' as JsonText;
@@ -104,7 +104,7 @@ function sharedPart({ id: _, rootId: __, parentId: ___, headers: ____, ...rest }
 }
 
 /** Merges the corresponding task of every member into one, with the differences in `byMember`. */
-function taskForAll({ sent: ofFirst, ...first }: TaskElement, all: readonly TaskElement[]): TaskElement {
+function mergeMemberTasks({ sent: ofFirst, ...first }: TaskElement, all: readonly TaskElement[]): TaskElement {
   const args = differing(all.map((task) => arrayOf(task.args as readonly JsonText[])));
   const kwargs = differing(all.map((task) => task.kwargs as JsonText));
   const [ids, rootIds, parentIds] = (['id', 'rootId', 'parentId'] as const).map((name) => {
@@ -118,8 +118,8 @@ function taskForAll({ sent: ofFirst, ...first }: TaskElement, all: readonly Task
     args: args === undefined ? first.args : [],
     kwargs: kwargs === undefined ? first.kwargs : noKwargs,
     ...defined({
-      sent: filled({ ...sharedPart(ofFirst), ...defined({ ...origin, headers: filled(shared) }) }),
-      byMember: filled(defined({ args, kwargs, ids, rootIds, parentIds, headers: filled(own) })),
+      sent: unlessEmpty({ ...sharedPart(ofFirst), ...defined({ ...origin, headers: unlessEmpty(shared) }) }),
+      byMember: unlessEmpty(defined({ args, kwargs, ids, rootIds, parentIds, headers: unlessEmpty(own) })),
     }),
   };
 }
@@ -146,6 +146,6 @@ function differing<T>(values: readonly T[]): readonly T[] | undefined {
   return values.every((value) => value === values[0]) ? undefined : values;
 }
 
-function filled<T extends object>(fields: T): T | undefined {
+function unlessEmpty<T extends object>(fields: T): T | undefined {
   return Object.keys(fields).length === 0 ? undefined : fields;
 }

@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import type { Element, MapElement, Steps, TaskElement } from '#core/canvas/element.ts';
-import { tasksIn, withInner } from '#core/canvas/inner-elements.ts';
+import { tasksIn, withChildren } from '#core/canvas/inner-elements.ts';
 import type { SentMessage } from '#core/canvas/sent.ts';
 import { reprHeaders, type ReprHeader } from '#core/celery/client-headers.ts';
 import { notShown } from './shown-spec.ts';
@@ -23,24 +23,24 @@ function hasHeader({ sent, byMember }: TaskElement, name: ReprHeader): boolean {
 }
 
 /** Replaces the hidden arguments with a placeholder. Idempotent. */
-export function withoutHidden(root: Element): Element {
-  return hidesArguments(root) ? marked(root) : root;
+export function redactHiddenArguments(root: Element): Element {
+  return hidesArguments(root) ? redact(root) : root;
 }
 
 /** Like `redactHiddenArguments`, but also for the tasks of `finally`. */
-export function stepsWithoutHidden({ root, finally: last }: Steps): Steps {
-  return { root: withoutHidden(root), finally: last.map(markedTask) };
+export function redactHiddenSteps({ root, finally: last }: Steps): Steps {
+  return { root: redactHiddenArguments(root), finally: last.map(redactTask) };
 }
 
-function marked(element: Element): Element {
-  if (element.kind === 'Task') return withInner(markedTask(element), marked);
-  return withInner(element.kind === 'Map' ? markedItems(element) : element, marked);
+function redact(element: Element): Element {
+  if (element.kind === 'Task') return withChildren(redactTask(element), redact);
+  return withChildren(element.kind === 'Map' ? redactItems(element) : element, redact);
 }
 
-function markedTask(task: TaskElement): TaskElement {
+function redactTask(task: TaskElement): TaskElement {
   const { sent, byMember } = task;
-  const ofMembers = (texts: readonly JsonText[] | undefined, name: ReprHeader, mark: JsonText) =>
-    texts?.map((text, at) => ((sent?.headers?.[name] ?? byMember?.headers?.[name]?.[at]) == null ? text : mark));
+  const ofMembers = (texts: readonly JsonText[] | undefined, name: ReprHeader, placeholder: JsonText) =>
+    texts?.map((text, at) => ((sent?.headers?.[name] ?? byMember?.headers?.[name]?.[at]) == null ? text : placeholder));
   const args = ofMembers(byMember?.args, 'argsrepr', hiddenList);
   const kwargs = ofMembers(byMember?.kwargs, 'kwargsrepr', hiddenKwargs);
   return {
@@ -61,7 +61,7 @@ function withoutBodyArguments(sent: SentMessage): SentMessage {
 }
 
 /** Items are positional arguments of a task, but keyword arguments of Celery's `map`. So either header hides them. */
-function markedItems(map: MapElement): MapElement {
+function redactItems(map: MapElement): MapElement {
   const { over, each, unpack } = map;
   if (over.from !== 'List' || !hidesArguments(each)) return map;
   return { ...map, over: { ...over, items: over.items.map(() => (unpack ? hiddenList : hiddenValue)) } };

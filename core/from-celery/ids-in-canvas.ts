@@ -18,16 +18,16 @@ export interface IdsInCanvas {
  */
 export function idsInCanvas(argsText: string, kwargsText: string): IdsInCanvas {
   const [ids, queues] = [new Set<string>(), new Set<string>()];
-  const open: unknown[] = [parsePythonJson(argsText), Object.values(fieldsOf(parsePythonJson(kwargsText)))];
-  while (open.length > 0) {
-    const next = open.pop();
-    if (Array.isArray(next)) for (const each of next) open.push(each);
+  const pending: unknown[] = [parsePythonJson(argsText), Object.values(fieldsOf(parsePythonJson(kwargsText)))];
+  while (pending.length > 0) {
+    const next = pending.pop();
+    if (Array.isArray(next)) for (const each of next) pending.push(each);
     const { task, subtask_type: type, kwargs, options } = fieldsOf(next);
     if (typeof task !== 'string') continue;
     const { task_id: id, queue, link } = fieldsOf(options);
     const { tasks, header, body, element } = fieldsOf(kwargs);
-    open.push(link);
-    if (composites.has(type)) open.push(tasks, header, body, element);
+    pending.push(link);
+    if (composites.has(type)) pending.push(tasks, header, body, element);
     else addText(ids, id);
     addText(queues, queue);
   }

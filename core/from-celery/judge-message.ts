@@ -1,7 +1,7 @@
 // Decides what the operator does with a message from a canvas queue: run the canvas that it carries, start a
 // WorkflowTemplate, or reject it with a result that the Celery client sees.
 import { defined } from '#core/base/defined.ts';
-import { JsonPart, parseSpelled } from '#core/base/json-part.ts';
+import { JsonPart, parseLosslessJson } from '#core/base/json-part.ts';
 import { arrayOf, objectOf } from '#core/base/json-span.ts';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
@@ -13,9 +13,9 @@ import { celeryException, type CeleryException } from '#core/celery/exception.ts
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import { readRunArguments } from './run-arguments.ts';
-import { headersUpTo } from './sent-message.ts';
+import { headerSizeCheck } from './sent-message.ts';
 import { templateCallOf } from './template-call.ts';
-import { translateCanvas, type Surroundings, type Translation } from './translate-canvas.ts';
+import { translateCanvas, type TranslateOptions, type Translation } from './translate-canvas.ts';
 import { Untranslatable } from './untranslatable.ts';
 import type { Fields } from './wire-signature.ts';
 
@@ -28,13 +28,13 @@ export type CanvasVerdict =
   | { readonly verdict: 'Template'; readonly call: TemplateCall; readonly caller: TemplateCaller }
   | { readonly verdict: 'End'; readonly status: 'FAILURE' | 'REVOKED'; readonly exception: CeleryException };
 
-export interface CanvasContext extends Pick<Surroundings, 'taskQueueOf' | 'declaredOf' | 'servesHighestFirst'> {
+export interface CanvasContext extends Pick<TranslateOptions, 'taskQueueOf' | 'declaredOf' | 'servesHighestFirst'> {
   readonly nowMs: number;
   /** See `BrokerTraits`. Default: no limit. */
   readonly maxHeaderBytes?: number;
 }
 
-export function judgeMessage(message: TaskMessage, { nowMs, ...context }: CanvasContext): CanvasVerdict {
+export function classifyCanvasMessage(message: TaskMessage, { nowMs, ...context }: CanvasContext): CanvasVerdict {
   const { task, expires } = message;
   if (task !== runTask) return ended('FAILURE', celeryException('NotRegistered', task));
   if (expires !== null && msOf(expires) <= nowMs)
@@ -44,14 +44,14 @@ export function judgeMessage(message: TaskMessage, { nowMs, ...context }: Canvas
   if (misuse !== undefined) return refused(`${misuse}; write send_task('${runTask}', [canvas])`);
   const [name] = /^\s*\[\s*"/.test(message.argsText) ? (parseJson(message.argsText) as string[]) : [];
   return name === undefined
-    ? judgeCanvas(message, args[0], { nowMs, ...context })
-    : judgeCall(name, message, { nowMs, ...context });
+    ? classifyCanvas(message, args[0], { nowMs, ...context })
+    : classifyTemplateCall(name, message, { nowMs, ...context });
 }
 
 /** The caller's headers are stored in an annotation, and all annotations of an object are limited to 256 KiB. */
 const maxCallerHeaderBytes = 64 * 1024;
 
-function judgeCall(name: string, message: TaskMessage, { nowMs, maxHeaderBytes }: CanvasContext): CanvasVerdict {
+function classifyTemplateCall(name: string, message: TaskMessage, { nowMs, maxHeaderBytes }: CanvasContext): CanvasVerdict {
   const call = templateCallOf(name, message, nowMs);
   if (!call.ok) return refused(call.error);
   const { headers } = sentRunOf(message, false);
@@ -61,13 +61,13 @@ function judgeCall(name: string, message: TaskMessage, { nowMs, maxHeaderBytes }
   return { verdict: 'Template', call: call.value, caller: defined({ headers }) };
 }
 
-function judgeCanvas(
+function classifyCanvas(
   message: TaskMessage,
   canvas: JsonPart | string | undefined,
   { nowMs, ...context }: CanvasContext,
 ): CanvasVerdict {
   const { eta, embed } = message;
-  const { as_celery: asCelery, finally: last, ...run } = parseSpelled(message.kwargsText) as Fields;
+  const { as_celery: asCelery, finally: last, ...run } = parseLosslessJson(message.kwargsText) as Fields;
   const options = new Map([
     ['link', arrayOf(embed.callbacks)],
     ['link_error', arrayOf(embed.errbacks)],
@@ -82,12 +82,12 @@ function judgeCanvas(
 }
 
 function sentRunOf({ id, rootId, parentId, headers, stamps, stampedHeaders }: TaskMessage, asCelery: boolean): SentRun {
-  const own = [...headers].filter(([name]) => isClientHeader(name));
-  if (stamps !== '{}') own.push(['stamped_headers', stampedHeaders], ['stamps', stamps]);
+  const clientHeaders = [...headers].filter(([name]) => isClientHeader(name));
+  if (stamps !== '{}') clientHeaders.push(['stamped_headers', stampedHeaders], ['stamps', stamps]);
   return {
     id,
     ...defined({ rootId: rootId === id ? undefined : rootId || undefined, parentId: parentId || undefined }),
-    ...(own.length === 0 ? {} : { headers: Object.fromEntries(own) }),
+    ...(clientHeaders.length === 0 ? {} : { headers: Object.fromEntries(clientHeaders) }),
     ...(asCelery ? { asCelery } : {}),
   };
 }
@@ -105,14 +105,14 @@ function ended(status: 'FAILURE' | 'REVOKED', exception: CeleryException): Canva
 function translated(
   canvas: JsonPart | string,
   sent: SentRun,
-  surroundings: Surroundings & Pick<CanvasContext, 'maxHeaderBytes'>,
+  options: TranslateOptions & Pick<CanvasContext, 'maxHeaderBytes'>,
 ): CanvasVerdict {
   try {
-    const checkHeaders = headersUpTo(surroundings.maxHeaderBytes ?? Infinity, sent.headers);
+    const checkHeaders = headerSizeCheck(options.maxHeaderBytes ?? Infinity, sent.headers);
     const result = translateCanvas(canvas, {
-      ...surroundings,
+      ...options,
       checkHeaders,
-      run: readRunArguments(surroundings.run ?? {}),
+      run: readRunArguments(options.run ?? {}),
     });
     if (!result.ok) return refused(result.error);
     const { root, finally: last } = result.value;
@@ -123,11 +123,11 @@ function translated(
   }
 }
 
-function refused(sentence: string): CanvasVerdict {
-  return ended('FAILURE', canvasError(sentence));
+function refused(reason: string): CanvasVerdict {
+  return ended('FAILURE', canvasError(reason));
 }
 
 /** The exception for a canvas that cannot be translated. Celery clients create the class dynamically. */
-export function canvasError(sentence: string): CeleryException {
-  return { type: 'CanvasError', module: 'arpeggio', messageText: stringifyJson([sentence]) };
+export function canvasError(reason: string): CeleryException {
+  return { type: 'CanvasError', module: 'arpeggio', messageText: stringifyJson([reason]) };
 }

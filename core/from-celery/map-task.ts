@@ -5,4 +5,4 @@
 export const mapTask = 'arpeggio.map';
 
 /** The `kwargs` that set limits on a map. A group or chord has only the first. */
-export const mapBounds = ['maxFailures', 'maxParallel', 'batch'] as const;
+export const mapLimitNames = ['maxFailures', 'maxParallel', 'batch'] as const;

@@ -5,11 +5,11 @@
 export class TranslationWarnings {
   readonly #byKind = new Map<string, string>();
 
-  add(kind: string, sentence: string): void {
-    if (!this.#byKind.has(kind)) this.#byKind.set(kind, sentence);
+  add(kind: string, message: string): void {
+    if (!this.#byKind.has(kind)) this.#byKind.set(kind, message);
   }
 
-  get sentences(): readonly string[] {
+  get messages(): readonly string[] {
     return [...this.#byKind.values()];
   }
 }

@@ -4,19 +4,19 @@
 import { defined } from '#core/base/defined.ts';
 import type { Element } from '#core/canvas/element.ts';
 import { elementsIn, withMembers } from '#core/canvas/inner-elements.ts';
-import { handlersMax } from '#core/resources/element.ts';
-import { distinct, ErrbackCopies, isAmong, withErrbacks } from './errback-lists.ts';
-import { bodyIn, errbacksOfBody, type Placing } from './errbacks-of-body.ts';
-import { bare } from './translate-task.ts';
+import { maxHandlers } from '#core/resources/element.ts';
+import { distinctErrbacks, ErrbackCopyLimit, errbackMatcher, withErrbacks } from './errback-lists.ts';
+import { chordBodyIn, errbacksOfBody, type ErrbackPlacement } from './errbacks-of-body.ts';
+import { noHandlers } from './translate-task.ts';
 
 /** Runs before groups are collapsed, so a map here is a single Celery task. Throws `Untranslatable`. */
-export function relocateErrbacks(root: Element, { asCelery }: Pick<Placing, 'asCelery'>): Element {
-  return elementsIn(root).some(hasHandlers) ? placed(root, { asCelery, copies: new ErrbackCopies() }) : root;
+export function relocateErrbacks(root: Element, { asCelery }: Pick<ErrbackPlacement, 'asCelery'>): Element {
+  return elementsIn(root).some(hasHandlers) ? relocate(root, { asCelery, copies: new ErrbackCopyLimit() }) : root;
 }
 
-function placed(element: Element, placing: Placing): Element {
-  const moved = placing.asCelery ? handedDown(element, [], placing) : gatheredUp(element);
-  return withPlacedHandlers(withHeaderCopies(moved, placing), placing);
+function relocate(element: Element, placement: ErrbackPlacement): Element {
+  const moved = placement.asCelery ? pushDownToTasks(element, [], placement) : hoistToComposites(element);
+  return withRelocatedHandlers(withHeaderCopies(moved, placement), placement);
 }
 
 function hasHandlers({ link, linkError }: Element): boolean {
@@ -26,13 +26,13 @@ function hasHandlers({ link, linkError }: Element): boolean {
 /**
  * Moves all errbacks down to tasks, as Celery does when it sends a canvas. Those of a chord do not apply to its header.
  */
-function handedDown(element: Element, inherited: readonly Element[], placing: Placing): Element {
-  placing.copies.count(inherited);
-  const errbacks = distinct([...element.linkError, ...inherited]);
+function pushDownToTasks(element: Element, inherited: readonly Element[], placement: ErrbackPlacement): Element {
+  placement.copies.count(inherited);
+  const errbacks = distinctErrbacks([...element.linkError, ...inherited]);
   // Celery calls every errback in the task's own list, even duplicates.
-  const more = errbacks.slice(distinct(element.linkError).length);
+  const more = errbacks.slice(distinctErrbacks(element.linkError).length);
   if (element.kind === 'Task' || element.kind === 'Map') return withErrbacks(element, [...element.linkError, ...more]);
-  const down = (member: Element, isHeader = false): Element => handedDown(member, isHeader ? [] : errbacks, placing);
+  const down = (member: Element, isHeader = false): Element => pushDownToTasks(member, isHeader ? [] : errbacks, placement);
   if (element.kind === 'Chord')
     return {
       ...element,
@@ -46,20 +46,20 @@ function handedDown(element: Element, inherited: readonly Element[], placing: Pl
 }
 
 /** Gives a chord the errbacks of its body, and removes the copies that the client made within an element. */
-function gatheredUp(element: Element): Element {
-  const within = withMembers(element, gatheredUp);
-  const whole =
+function hoistToComposites(element: Element): Element {
+  const within = withMembers(element, hoistToComposites);
+  const hoisted =
     within.kind === 'Chord'
       ? { ...within, body: withErrbacks(within.body, []), linkError: [...within.linkError, ...within.body.linkError] }
       : within;
-  return whole.linkError.length === 0 ? whole : withoutCopiesWithin(whole, isAmong(whole.linkError));
+  return hoisted.linkError.length === 0 ? hoisted : withoutCopiesWithin(hoisted, errbackMatcher(hoisted.linkError));
 }
 
 type IsCopy = (errback: Element) => boolean;
 
 function withoutCopies(element: Element, isCopy: IsCopy): Element {
-  const own = element.linkError.filter((errback) => !isCopy(errback));
-  return withErrbacks(element, own);
+  const remaining = element.linkError.filter((errback) => !isCopy(errback));
+  return withErrbacks(element, remaining);
 }
 
 /** A task in a header keeps its copy: only `task_allow_error_cb_on_chord_header`, or the user, puts one there. */
@@ -74,13 +74,13 @@ function withoutCopiesWithin(element: Element, isCopy: IsCopy): Element {
  * A chord whose header gets errbacks becomes a chain of header and body, because a header is not an element and cannot
  * have any.
  */
-function withHeaderCopies(element: Element, placing: Placing): Element {
+function withHeaderCopies(element: Element, placement: ErrbackPlacement): Element {
   const copiesOf = (body: Element | undefined): readonly Element[] =>
-    body === undefined ? [] : errbacksOfBody(body, placing);
-  const inner = (member: Element): Element => withHeaderCopies(member, placing);
+    body === undefined ? [] : errbacksOfBody(body, placement);
+  const inner = (member: Element): Element => withHeaderCopies(member, placement);
   if (element.kind === 'Chain') {
     const members = element.members.map((step, at, steps) =>
-      withCopiesAtEnd(inner(step), () => copiesOf(bodyIn(steps.slice(at + 1)))),
+      withCopiesAtEnd(inner(step), () => copiesOf(chordBodyIn(steps.slice(at + 1)))),
     );
     return { ...element, members };
   }
@@ -88,7 +88,7 @@ function withHeaderCopies(element: Element, placing: Placing): Element {
   if (element.kind !== 'Chord' || copies.length === 0) return withMembers(element, inner);
   const { header, body, maxFailures, ...place } = element;
   const group = withCopiesAtEnd(
-    inner({ kind: 'Group', members: header, ...defined({ maxFailures }), ...bare }),
+    inner({ kind: 'Group', members: header, ...defined({ maxFailures }), ...noHandlers }),
     () => copies,
   );
   return { ...place, kind: 'Chain', members: [group, inner(body)] };
@@ -101,7 +101,7 @@ function withCopiesAtEnd(step: Element, copiesOf: () => readonly Element[]): Ele
     return withMembers(step, (each) => (each === step.members.at(-1) ? withCopiesAtEnd(each, copiesOf) : each));
   const copies = step.kind === 'Group' ? copiesOf() : [];
   if (copies.length === 0) return step;
-  const isCopy = isAmong(copies);
+  const isCopy = errbackMatcher(copies);
   const header = withMembers(step, (member) => withoutInnerCopies(member, isCopy));
   return withErrbacks(header, [...step.linkError, ...copies]);
 }
@@ -116,15 +116,15 @@ function withoutInnerCopies(element: Element, isCopy: IsCopy): Element {
  * Flattens a handler that is a plain group into its members, as long as a spec can list that many. Also relocates the
  * errbacks within handlers.
  */
-function withPlacedHandlers(element: Element, placing: Placing): Element {
-  const within = withMembers(element, (member) => withPlacedHandlers(member, placing));
+function withRelocatedHandlers(element: Element, placement: ErrbackPlacement): Element {
+  const within = withMembers(element, (member) => withRelocatedHandlers(member, placement));
   if (!hasHandlers(within)) return within;
   const all = (handlers: readonly Element[]): readonly Element[] => {
-    const members = handlers.flatMap(ungrouped).map((handler) => placed(handler, placing));
-    return members.length <= handlersMax ? members : [{ kind: 'Group', members, ...bare }];
+    const members = handlers.flatMap(ungrouped).map((handler) => relocate(handler, placement));
+    return members.length <= maxHandlers ? members : [{ kind: 'Group', members, ...noHandlers }];
   };
-  const errbacks = placing.asCelery ? within.linkError : distinct(within.linkError);
-  return { ...within, link: all(distinct(within.link)), linkError: all(errbacks) };
+  const errbacks = placement.asCelery ? within.linkError : distinctErrbacks(within.linkError);
+  return { ...within, link: all(distinctErrbacks(within.link)), linkError: all(errbacks) };
 }
 
 function ungrouped(handler: Element): readonly Element[] {

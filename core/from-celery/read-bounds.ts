@@ -1,17 +1,17 @@
 // Reads `maxFailures`, `maxParallel` and `batch`, which `arpeggio/client` writes into the `kwargs` of a group, chord or
 // map signature.
-import { parseSpelled } from '#core/base/json-part.ts';
+import { parseLosslessJson } from '#core/base/json-part.ts';
 import type { MapElement } from '#core/canvas/element.ts';
 import { isNonNull, type WireSignature } from './wire-signature.ts';
 
-type Bounds = Pick<MapElement, 'maxFailures' | 'maxParallel' | 'batch'>;
+type CompositeLimits = Pick<MapElement, 'maxFailures' | 'maxParallel' | 'batch'>;
 
 /** The values are not validated here, but later, as part of the spec that displays the canvas. */
-export function readBounds({ kwargs }: WireSignature, names: readonly (keyof Bounds)[] = ['maxFailures']): Bounds {
+export function readCompositeLimits({ kwargs }: WireSignature, names: readonly (keyof CompositeLimits)[] = ['maxFailures']): CompositeLimits {
   return Object.fromEntries(
     names.flatMap((name) => {
       const part = kwargs.get(name);
-      return isNonNull(part) ? [[name, parseSpelled(part.text)]] : [];
+      return isNonNull(part) ? [[name, parseLosslessJson(part.text)]] : [];
     }),
   );
 }

@@ -29,9 +29,9 @@ export function readRoutes(value: unknown): CeleryRoutes {
   const lines: RouteEntry[] = [];
   for (const table of tables) {
     const earlier = [...lines];
-    const isHidden = (pattern: string): boolean =>
+    const isShadowed = (pattern: string): boolean =>
       earlier.some((entry) => (isGlob(pattern) ? entry.pattern === pattern : matchesGlob(entry.pattern, pattern)));
-    lines.push(...(table ?? []).filter(({ pattern }) => !isExpression(pattern) && !isHidden(pattern)));
+    lines.push(...(table ?? []).filter(({ pattern }) => !isExpression(pattern) && !isShadowed(pattern)));
   }
   return {
     lines,

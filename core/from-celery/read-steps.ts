@@ -9,10 +9,10 @@ import { relocateErrbacks } from './place-errbacks.ts';
 import { taskQueueName } from './task-queue-name.ts';
 import { translateElement, translateHandlers } from './translate-element.ts';
 import { translateFinally } from './translate-finally.ts';
-import { nothingInherited, type Reading } from './translate-task.ts';
-import { noParts } from './wire-signature.ts';
+import { nothingInherited, type TranslationContext } from './translate-task.ts';
+import { noRawFields } from './wire-signature.ts';
 
-export interface StepSurroundings extends Partial<Omit<Reading, 'notes' | 'copyLimit'>> {
+export interface ReadStepsOptions extends Partial<Omit<TranslationContext, 'notes' | 'copyLimit'>> {
   /** Options of the call that sent the canvas, as the text of an object: `eta`, `link`, `link_error`. */
   readonly options?: JsonText;
   /** The signatures that run after everything else has ended. */
@@ -20,7 +20,7 @@ export interface StepSurroundings extends Partial<Omit<Reading, 'notes' | 'copyL
 }
 
 /** Throws `Untranslatable`. */
-export function readSteps(canvas: JsonPart, surroundings: StepSurroundings, notes: TranslationWarnings): Steps {
+export function readSteps(canvas: JsonPart, surroundings: ReadStepsOptions, notes: TranslationWarnings): Steps {
   const {
     taskQueueOf = taskQueueName,
     declaredOf = () => ({}),
@@ -28,7 +28,7 @@ export function readSteps(canvas: JsonPart, surroundings: StepSurroundings, note
     asCelery = false,
   } = surroundings;
   const { checkHeaders = () => undefined } = surroundings;
-  const reading: Reading = {
+  const reading: TranslationContext = {
     checkHeaders,
     notes,
     copyLimit: new CopyLimit(),
@@ -37,7 +37,7 @@ export function readSteps(canvas: JsonPart, surroundings: StepSurroundings, note
     servesHighestFirst,
     asCelery,
   };
-  const all = JsonPart.of(surroundings.options ?? '{}').fields() ?? noParts;
+  const all = JsonPart.of(surroundings.options ?? '{}').fields() ?? noRawFields;
   const options = new Map([...all].filter(([name]) => name !== 'link' && name !== 'link_error'));
   // Nothing can wait for the root, so a canvas with a name can also be sent alone.
   const { name: _, ...root } = translateElement(canvas, { ...nothingInherited, options, path: 'canvas', reading });

@@ -7,13 +7,13 @@ import { fail, ok, type Result } from '#core/base/result.ts';
 import { retryDefaults } from '#core/resources/retry-defaults.ts';
 import { retrySchema, sentRetrySchema, type RetryPolicy as WrittenRetry } from '#core/resources/retry.ts';
 import { unknownField } from '#core/resources/spec-walk.ts';
-import { numberOf, spanOf } from './celery-time.ts';
+import { numberOf, secondsToDuration } from './celery-time.ts';
 import type { Fields } from './wire-signature.ts';
 
 /** The option's name. Celery's own `retry` option is about publishing the message. */
 export const retryOption = 'arpeggio_retry';
 
-const spans: ReadonlySet<string> = new Set(['backoff', 'maxBackoff']);
+const durationFields: ReadonlySet<string> = new Set(['backoff', 'maxBackoff']);
 
 /**
  * Accepts the fields of a Workflow's `retry`, where a duration may also be a number of seconds. The error names the
@@ -22,7 +22,7 @@ const spans: ReadonlySet<string> = new Set(['backoff', 'maxBackoff']);
 export function readRetry(value: unknown): Result<RetryPolicy, string> {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return fail('give an object such as { maxRetries: 3 }');
-  const fields = Object.entries(defined(value as Fields)).map(withSpan);
+  const fields = Object.entries(defined(value as Fields)).map(withDuration);
   const known = Object.keys(retrySchema.shape);
   const [unknown] = fields.find(([name]) => !known.includes(name)) ?? [];
   if (unknown !== undefined) return fail(`${unknown.slice(0, 64)}: ${unknownField(unknown, known)}`);
@@ -36,13 +36,13 @@ export function readRetry(value: unknown): Result<RetryPolicy, string> {
   );
 }
 
-function withSpan([name, value]: readonly [string, unknown]): readonly [string, unknown] {
-  const seconds = spans.has(name) ? numberOf(value) : undefined;
-  return [name, seconds !== undefined && seconds >= 0 ? spanOf(seconds) : value];
+function withDuration([name, value]: readonly [string, unknown]): readonly [string, unknown] {
+  const seconds = durationFields.has(name) ? numberOf(value) : undefined;
+  return [name, seconds !== undefined && seconds >= 0 ? secondsToDuration(seconds) : value];
 }
 
 /** Converts a policy to the `retry` of a spec, omitting defaults except for the number of retries. */
-export function shownRetry({
+export function retryToSpec({
   backoffMs,
   maxBackoffMs,
   jitter,
@@ -53,8 +53,8 @@ export function shownRetry({
   return {
     ...others,
     ...defined({
-      backoff: backoffMs === retryDefaults.backoffMs ? undefined : spanOf(backoffMs / 1_000),
-      maxBackoff: maxBackoffMs === retryDefaults.maxBackoffMs ? undefined : spanOf(maxBackoffMs / 1_000),
+      backoff: backoffMs === retryDefaults.backoffMs ? undefined : secondsToDuration(backoffMs / 1_000),
+      maxBackoff: maxBackoffMs === retryDefaults.maxBackoffMs ? undefined : secondsToDuration(maxBackoffMs / 1_000),
       jitter: jitter === retryDefaults.jitter ? undefined : jitter,
       for: names && [...names],
       onLost: onLost === retryDefaults.onLost ? undefined : onLost,

@@ -3,15 +3,15 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { queueNameIn, type AppQueues, type Binding } from './app-queues.ts';
 import { hiddenValue } from './celery-settings.ts';
-import { named, type Fields } from './wire-signature.ts';
+import { excerpt, type Fields } from './wire-signature.ts';
 
 /**
  * The error is a clause that says why no single queue is known. Follows Celery's `send_task_message` and then the
  * bindings, as the launcher's `app_routes.py` does.
  */
 export function destinationOf(options: Fields, queues: AppQueues): Result<string, string> {
-  const address = { exchange: nameIn(options['exchange']), key: nameIn(options['routing_key']) };
-  const queue = nameIn(options['queue']);
+  const address = { exchange: withWorkflowNames(options['exchange']), key: withWorkflowNames(options['routing_key']) };
+  const queue = withWorkflowNames(options['queue']);
   if (queue === hiddenValue) return fail('celery inspect conf hides its queue');
   if (queue === undefined && address.exchange !== undefined) return boundTo(address, queues);
   const name = queue ?? queues.defaultQueue;
@@ -23,12 +23,12 @@ export function destinationOf(options: Fields, queues: AppQueues): Result<string
 }
 
 /** Undefined if Celery sends straight to the queue, as it does when the queue's own exchange is direct. */
-function usedExchange(options: Fields, own: Binding | undefined): string | undefined {
-  const isDirect = (nameIn(options['exchange_type']) ?? own?.type) === 'direct';
-  return nameIn(options['exchange']) ?? (isDirect ? undefined : own?.exchange);
+function usedExchange(options: Fields, queueBinding: Binding | undefined): string | undefined {
+  const isDirect = (withWorkflowNames(options['exchange_type']) ?? queueBinding?.type) === 'direct';
+  return withWorkflowNames(options['exchange']) ?? (isDirect ? undefined : queueBinding?.exchange);
 }
 
-function nameIn(value: unknown): string | undefined {
+function withWorkflowNames(value: unknown): string | undefined {
   const name = queueNameIn(value);
   // Python prints an exchange as `Exchange jobs(topic)`.
   return name === '' ? undefined : name?.replace(/^(?:<(?:unbound )?)?Exchange (\S+)\(\w+\)>?$/, '$1');
@@ -45,20 +45,20 @@ function boundTo({ exchange = '', key = '' }: Address, { listed }: AppQueues): R
     bindings: bindings.filter((binding) => binding.exchange === exchange),
   }));
   if (key === hiddenValue) return fail('celery inspect conf hides its routing key');
-  const names = candidates.filter(({ bindings }) => bindings.some((each) => fits(each, key))).map(({ name }) => name);
+  const names = candidates.filter(({ bindings }) => bindings.some((each) => matchesBinding(each, key))).map(({ name }) => name);
   const [name, other] = names;
   if (name !== undefined && other === undefined) return ok(name);
   const reached = names.join(' and ') || 'no queue of task_queues';
-  return fail(`the exchange ${named(exchange)} sends the routing key ${named(key)} to ${named(reached)}`);
+  return fail(`the exchange ${excerpt(exchange)} sends the routing key ${excerpt(key)} to ${excerpt(reached)}`);
 }
 
-function fits({ type, key: pattern }: Binding, key: string): boolean {
-  if (type === 'topic') return fitsTopic(pattern.split('.'), key.split('.'));
+function matchesBinding({ type, key: pattern }: Binding, key: string): boolean {
+  if (type === 'topic') return matchesTopic(pattern.split('.'), key.split('.'));
   return type === 'fanout' || pattern === key;
 }
 
 /** In a binding, `*` stands for one word and `#` for any number of words. */
-function fitsTopic(pattern: readonly string[], words: readonly string[]): boolean {
+function matchesTopic(pattern: readonly string[], words: readonly string[]): boolean {
   // The numbers of words that the pattern can have matched so far, in ascending order.
   let counts = [0];
   for (const part of pattern) {

@@ -1,12 +1,12 @@
 // Parses the keyword arguments of `arpeggio.run`, with which a Celery client sets options of the entire run, such as
 // its deadline.
-import { numberOf, spanOf } from './celery-time.ts';
+import { numberOf, secondsToDuration } from './celery-time.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { named, type Fields } from './wire-signature.ts';
+import { excerpt, type Fields } from './wire-signature.ts';
 
 /** Fields of a Workflow's spec that a client can give as keyword arguments of `arpeggio.run`. */
 const runArguments = ['deadline', 'ttlAfterFinished', 'maxParallel', 'defaultQueue', 'showResult', 'noCache'] as const;
-const spans: ReadonlySet<string> = new Set(['deadline', 'ttlAfterFinished']);
+const durationFields: ReadonlySet<string> = new Set(['deadline', 'ttlAfterFinished']);
 
 /**
  * Also accepts Python's spelling: `ttl_after_finished=3600`. A numeric duration is in seconds. Throws `Untranslatable`.
@@ -18,10 +18,10 @@ export function readRunArguments(kwargs: Fields, other?: string): Fields {
       if (!runArguments.some((known) => known === name))
         throw new Untranslatable(
           'arpeggio.run',
-          `has no argument ${named(key)}; beside ${other === undefined ? 'the canvas it takes' : `the template it takes ${other},`} ${runArguments.join(', ')}`,
+          `has no argument ${excerpt(key)}; beside ${other === undefined ? 'the canvas it takes' : `the template it takes ${other},`} ${runArguments.join(', ')}`,
         );
-      const seconds = spans.has(name) ? numberOf(value) : undefined;
-      return [name, seconds === undefined ? value : spanOf(seconds)];
+      const seconds = durationFields.has(name) ? numberOf(value) : undefined;
+      return [name, seconds === undefined ? value : secondsToDuration(seconds)];
     }),
   );
 }

@@ -10,7 +10,7 @@ import type { SentMessage } from '#core/canvas/sent.ts';
 import { isTaskHeader } from '#core/celery/client-headers.ts';
 import type { TranslationWarnings } from './notes.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { isNonNull, named, noParts, partsOf, type Parts } from './wire-signature.ts';
+import { isNonNull, excerpt, noRawFields, readRawFields, type RawFields } from './wire-signature.ts';
 
 /** Options that Celery sends as a header, with the name of the header. */
 const asHeaders = [
@@ -27,7 +27,7 @@ export const messageOptions: readonly string[] = [
   ...asHeaders.map(([option]) => option),
 ];
 
-export interface MessageReading {
+export interface MessageOptionsContext {
   readonly notes: TranslationWarnings;
   /** Throws `Untranslatable` if no message can carry these headers of a task. */
   readonly checkHeaders: (headers: ReadonlyMap<string, JsonText>, path: string) => void;
@@ -36,31 +36,31 @@ export interface MessageReading {
 const maxHeaderNameBytes = 255;
 
 /** Builds the check that a task's headers, together with those of the entire canvas, fit into `maxBytes`. */
-export function headersUpTo(maxBytes: number, ofCanvas: SentMessage['headers'] = {}): MessageReading['checkHeaders'] {
+export function headerSizeCheck(maxBytes: number, ofCanvas: SentMessage['headers'] = {}): MessageOptionsContext['checkHeaders'] {
   const sizeOf = (headers: Iterable<readonly [string, string]>): number =>
     [...headers].reduce((sum, [name, text]) => sum + name.length + text.length, 0);
   const remainingBytes = maxBytes - sizeOf(Object.entries(ofCanvas));
   return (headers, path) => {
     const long = [...headers.keys()].find((name) => utf8Length(name) > maxHeaderNameBytes);
     if (long !== undefined)
-      throw new Untranslatable(path, `has the header ${named(long)}; give it a name of at most 255 bytes`);
+      throw new Untranslatable(path, `has the header ${excerpt(long)}; give it a name of at most 255 bytes`);
     if (sizeOf(headers) > remainingBytes)
       throw new Untranslatable(path, `has more than ${maxBytes} bytes of headers and stamps; pass them as arguments`);
   };
 }
 
 /** The id and the headers that Celery would derive from these options. Throws `Untranslatable`. */
-export function sentMessageIn(options: Parts, path: string, { notes, checkHeaders }: MessageReading): SentMessage {
+export function readMessageOptions(options: RawFields, path: string, { notes, checkHeaders }: MessageOptionsContext): SentMessage {
   const headers = new Map<string, JsonText>();
   for (const [option, header] of asHeaders) {
     const value = options.get(option);
     if (isNonNull(value)) headers.set(header, value.text);
   }
   const stamps = stampsIn(options);
-  if (stamps.size > 0) headers.set('stamped_headers', stringifyJson([...stamps.keys()])).set('stamps', textOf(stamps));
-  for (const [name, value] of partsOf(options.get('headers'), `${path}.options.headers`)) {
+  if (stamps.size > 0) headers.set('stamped_headers', stringifyJson([...stamps.keys()])).set('stamps', partsToJson(stamps));
+  for (const [name, value] of readRawFields(options.get('headers'), `${path}.options.headers`)) {
     if (isTaskHeader(name)) headers.set(name, value.text);
-    else notes.add(`header ${name}`, `${path} has the header ${named(name)}, which only Arpeggio sets; rename it`);
+    else notes.add(`header ${name}`, `${path} has the header ${excerpt(name)}, which only Arpeggio sets; rename it`);
   }
   checkHeaders(headers, path);
   const id = idIn(options, 'task_id', path);
@@ -74,21 +74,21 @@ export function sentMessageIn(options: Parts, path: string, { notes, checkHeader
   });
 }
 
-function idIn(options: Parts, name: string, path: string): string | undefined {
+function idIn(options: RawFields, name: string, path: string): string | undefined {
   const value = options.get(name);
   if (!isNonNull(value)) return undefined;
   // kombu writes a `UUID` as an object with its hex digits.
   const digits = value.fields()?.get('__value__')?.fields()?.get('hex')?.string;
   const id = value.string ?? digits?.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   if (id === undefined)
-    throw new Untranslatable(`${path}.options.${name}`, `is no text: ${named(value.text)}; write str(…) around it`);
+    throw new Untranslatable(`${path}.options.${name}`, `is no text: ${excerpt(value.text)}; write str(…) around it`);
   return id === '' ? undefined : id;
 }
 
 /** What `stamp()` put into the options, by name. */
-export function stampsIn(options: Parts): Parts {
+export function stampsIn(options: RawFields): RawFields {
   const names = options.get('stamped_headers')?.items();
-  if (names === undefined) return noParts;
+  if (names === undefined) return noRawFields;
   return new Map(
     names.flatMap(({ string: name = '' }) => {
       const value = options.get(name);
@@ -101,7 +101,7 @@ export function stampsIn(options: Parts): Parts {
  * Merges the options of a signature with those that it inherits. As in Celery, the inherited ones take precedence,
  * except for the group and the stamps. Headers and stamps of both are kept.
  */
-export function mergedOptions(own: Parts, inherited: Parts): Parts {
+export function mergedOptions(own: RawFields, inherited: RawFields): RawFields {
   if (inherited.size === 0) return own;
   const merged = new Map([...own, ...inherited, ...stampsIn(own)]);
   const group = own.get('group_id');
@@ -109,11 +109,11 @@ export function mergedOptions(own: Parts, inherited: Parts): Parts {
   const stamped = new Set([...stampsIn(own).keys(), ...stampsIn(inherited).keys()]);
   if (stamped.size > 0) merged.set('stamped_headers', JsonPart.of(stringifyJson([...stamped])));
   const headers = [own, inherited].flatMap((options) => [...(options.get('headers')?.fields() ?? [])]);
-  if (headers.length > 0) merged.set('headers', JsonPart.of(textOf(new Map(headers))));
+  if (headers.length > 0) merged.set('headers', JsonPart.of(partsToJson(new Map(headers))));
   return merged;
 }
 
 /** The text of an object with these fields. */
-export function textOf(fields: Parts): JsonText {
+export function partsToJson(fields: RawFields): JsonText {
   return objectOf(new Map([...fields].map(([name, { text }]) => [name, text])));
 }

@@ -7,11 +7,11 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { CachePolicy, Element, Expiry, MapElement, Steps, TaskElement } from '#core/canvas/element.ts';
 import { withTasks } from '#core/canvas/inner-elements.ts';
 import type { Element as SpecElement, MapSpec } from '#core/resources/element.ts';
-import type { CachedSignature, Signature } from '#core/resources/signature.ts';
-import { spanOf } from './celery-time.ts';
-import { headOf } from './fold-members.ts';
-import { shownRetry } from './retry-option.ts';
-import { isNamedOrWaits } from './translate-element.ts';
+import type { StepSignature, Signature } from '#core/resources/signature.ts';
+import { secondsToDuration } from './celery-time.ts';
+import { firstTaskOf } from './fold-members.ts';
+import { retryToSpec } from './retry-option.ts';
+import { hasNameOrDependsOn } from './translate-element.ts';
 import type { Fields } from './wire-signature.ts';
 
 /** The placeholder in `args` of an abridged spec, for all arguments of a task. */
@@ -21,66 +21,66 @@ export const notShown = '(not shown)';
 export type ShowValue = ((text: JsonText, task: string) => unknown) | undefined;
 
 /** The part of a spec that lists the steps of a sent canvas. */
-export function shownSteps({ root, finally: last }: Steps, show: ShowValue): SpecElement & { finally?: Signature[] } {
+export function stepsToSpec({ root, finally: last }: Steps, show: ShowValue): SpecElement & { finally?: Signature[] } {
   return {
-    ...shownElement(root, show),
-    ...(last.length === 0 ? {} : { finally: last.map((task) => shownTask(task, show)) }),
+    ...elementToSpec(root, show),
+    ...(last.length === 0 ? {} : { finally: last.map((task) => taskToSpec(task, show)) }),
   };
 }
 
 /** Renders one element. The element and its spec have the same steps at the same paths. */
-export function shownElement(element: Element, show: ShowValue): SpecElement {
+export function elementToSpec(element: Element, show: ShowValue): SpecElement {
   const handlers = (all: Element['link']) =>
-    all.length === 0 ? undefined : all.map((each) => shownElement(each, show));
+    all.length === 0 ? undefined : all.map((each) => elementToSpec(each, show));
   return {
-    ...(isNamedOrWaits(element) ? defined({ name: element.name, dependsOn: element.dependsOn }) : {}),
-    ...shownKind(element, show),
+    ...(hasNameOrDependsOn(element) ? defined({ name: element.name, dependsOn: element.dependsOn }) : {}),
+    ...kindToSpec(element, show),
     ...defined({ link: handlers(element.link), linkError: handlers(element.linkError) }),
   };
 }
 
-function shownKind(element: Element, show: ShowValue): SpecElement {
-  const all = (members: readonly Element[]) => members.map((each) => shownElement(each, show));
+function kindToSpec(element: Element, show: ShowValue): SpecElement {
+  const all = (members: readonly Element[]) => members.map((each) => elementToSpec(each, show));
   switch (element.kind) {
     case 'Task':
-      return shownTask(element, show);
+      return taskToSpec(element, show);
     case 'Chain':
       return { chain: all(element.members) };
     case 'Group':
-      return { group: all(element.members), ...shownBounds(element) };
+      return { group: all(element.members), ...limitsToSpec(element) };
     case 'Chord':
       return {
-        chord: { header: all(element.header), body: shownElement(element.body, show), ...shownBounds(element) },
+        chord: { header: all(element.header), body: elementToSpec(element.body, show), ...limitsToSpec(element) },
       };
     case 'Map':
-      return { map: { ...shownMap(element, show), ...shownBounds(element) } };
+      return { map: { ...mapToSpec(element, show), ...limitsToSpec(element) } };
   }
 }
 
-type Bounds = Pick<MapElement, 'batch' | 'maxParallel' | 'maxFailures'>;
+type CompositeLimits = Pick<MapElement, 'batch' | 'maxParallel' | 'maxFailures'>;
 
-function shownBounds({ batch, maxParallel, maxFailures }: Bounds): Bounds {
+function limitsToSpec({ batch, maxParallel, maxFailures }: CompositeLimits): CompositeLimits {
   return defined({ batch, maxParallel, maxFailures });
 }
 
-function shownTask(element: TaskElement, show: ShowValue): CachedSignature {
+function taskToSpec(element: TaskElement, show: ShowValue): StepSignature {
   const { task, immutable, queue, priority, countdownMs, etaMs, expires, timeLimitMs, softTimeLimitMs } = element;
-  const span = (ms: number | undefined) => (ms === undefined ? undefined : spanOf(ms / 1_000));
+  const duration = (ms: number | undefined) => (ms === undefined ? undefined : secondsToDuration(ms / 1_000));
   return {
     task,
-    ...shownArguments(element, show),
+    ...argumentsToSpec(element, show),
     ...defined({
-      ...{ immutable: immutable ? true : undefined, queue, priority, countdown: span(countdownMs) },
-      eta: etaMs === undefined ? undefined : shownMoment(etaMs),
-      expires: expires === undefined ? undefined : shownExpiry(expires),
-      ...{ timeLimit: span(timeLimitMs), softTimeLimit: span(softTimeLimitMs) },
-      retry: element.retry && shownRetry(element.retry),
-      cache: element.cache && shownCache(element.cache),
+      ...{ immutable: immutable ? true : undefined, queue, priority, countdown: duration(countdownMs) },
+      eta: etaMs === undefined ? undefined : timeToSpec(etaMs),
+      expires: expires === undefined ? undefined : expiryToSpec(expires),
+      ...{ timeLimit: duration(timeLimitMs), softTimeLimit: duration(softTimeLimitMs) },
+      retry: element.retry && retryToSpec(element.retry),
+      cache: element.cache && cacheToSpec(element.cache),
     }),
   };
 }
 
-function shownArguments(element: TaskElement, show: ShowValue): Pick<Signature, 'args' | 'kwargs'> {
+function argumentsToSpec(element: TaskElement, show: ShowValue): Pick<Signature, 'args' | 'kwargs'> {
   const { task, byMember = {} } = element;
   const [args, kwargs] = [element.args as readonly JsonText[], element.kwargs as JsonText];
   if ((byMember.args ?? byMember.kwargs) !== undefined) return { args: [notShown] };
@@ -92,37 +92,37 @@ function shownArguments(element: TaskElement, show: ShowValue): Pick<Signature, 
   });
 }
 
-function shownCache({ ttlMs, version, sameImage }: CachePolicy): NonNullable<CachedSignature['cache']> {
-  return { ttl: spanOf(ttlMs / 1_000), ...(version === '' ? {} : { version }), ...defined({ sameImage }) };
+function cacheToSpec({ ttlMs, version, sameImage }: CachePolicy): NonNullable<StepSignature['cache']> {
+  return { ttl: secondsToDuration(ttlMs / 1_000), ...(version === '' ? {} : { version }), ...defined({ sameImage }) };
 }
 
-function shownExpiry(expires: Expiry): string {
-  return 'afterMs' in expires ? spanOf(expires.afterMs / 1_000) : shownMoment(expires.atMs);
+function expiryToSpec(expires: Expiry): string {
+  return 'afterMs' in expires ? secondsToDuration(expires.afterMs / 1_000) : timeToSpec(expires.atMs);
 }
 
-function shownMoment(ms: number): string {
+function timeToSpec(ms: number): string {
   return isoOf(ms).replace(/(?:[.]000)?000[+]00:00$/, 'Z');
 }
 
-function shownMap(map: MapElement, show: ShowValue): MapSpec {
+function mapToSpec(map: MapElement, show: ShowValue): MapSpec {
   const { each, over, unpack, chunk } = map;
   if (over.from === 'Range') return collapsedGroupToSpec(each, over.stop, show);
   // Only `each` can say that a task ignores its item.
-  const what = each.kind === 'Task' && each.immutable ? { each: shownElement(each, show) } : shownEach(each, show);
-  if (over.from === 'Input') return what;
-  if (show === undefined) return { ...what, range: over.items.length, ...defined({ chunk }) };
-  const items = over.items.map((text) => show(text, headOf(each)?.task ?? 'a map'));
-  return { ...what, over: items, ...(unpack ? { unpack } : {}), ...defined({ chunk }) };
+  const body = each.kind === 'Task' && each.immutable ? { each: elementToSpec(each, show) } : eachToSpec(each, show);
+  if (over.from === 'Input') return body;
+  if (show === undefined) return { ...body, range: over.items.length, ...defined({ chunk }) };
+  const items = over.items.map((text) => show(text, firstTaskOf(each)?.task ?? 'a map'));
+  return { ...body, over: items, ...(unpack ? { unpack } : {}), ...defined({ chunk }) };
 }
 
 function collapsedGroupToSpec(each: Element, count: number, show: ShowValue): MapSpec {
-  const head = headOf(each);
-  if (show === undefined || head === undefined) return { ...shownEach(each, show), range: count };
-  return shownCalls({ each, head, count }, show);
+  const head = firstTaskOf(each);
+  if (show === undefined || head === undefined) return { ...eachToSpec(each, show), range: count };
+  return callsToSpec({ each, head, count }, show);
 }
 
 /** Renders a collapsed group as a map whose items are the positional arguments of its first task. */
-function shownCalls(
+function callsToSpec(
   { each, head, count }: { readonly each: Element; readonly head: TaskElement; readonly count: number },
   show: NonNullable<ShowValue>,
 ): MapSpec {
@@ -130,13 +130,13 @@ function shownCalls(
   const calls = head.byMember?.args ?? Array.from({ length: count }, () => arrayOf(head.args as readonly JsonText[]));
   const { items, rest } = splitCalls(calls);
   const { byMember: _, ...alone } = head;
-  const what = shownEach(
+  const body = eachToSpec(
     withTasks(each, (task) => (task === head ? { ...alone, args: rest ?? [], immutable: false } : task)),
     show,
   );
-  if (rest === undefined) return { ...what, over: values(calls), unpack: true };
+  if (rest === undefined) return { ...body, over: values(calls), unpack: true };
   const range = rangeOf(items);
-  return range === undefined ? { ...what, over: values(items) } : { ...what, range };
+  return range === undefined ? { ...body, over: values(items) } : { ...body, range };
 }
 
 /** The first argument of each call. `rest` is undefined unless all calls have one, and agree in the others. */
@@ -159,9 +159,9 @@ function rangeOf(items: readonly JsonText[]): MapSpec['range'] {
 }
 
 /** A task without handlers or a name is written inline next to `over`, anything else as `each`. */
-function shownEach(each: Element, show: ShowValue): MapSpec {
-  if (each.kind !== 'Task' || each.link.length + each.linkError.length > 0 || isNamedOrWaits(each))
-    return { each: shownElement(each, show) };
-  const { immutable: _, ...task } = shownTask(each, show);
+function eachToSpec(each: Element, show: ShowValue): MapSpec {
+  if (each.kind !== 'Task' || each.link.length + each.linkError.length > 0 || hasNameOrDependsOn(each))
+    return { each: elementToSpec(each, show) };
+  const { immutable: _, ...task } = taskToSpec(each, show);
   return task;
 }

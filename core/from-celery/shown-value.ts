@@ -12,56 +12,56 @@ const int64Max = 2n ** 63n - 1n;
  * Called when the value in the spec differs from the one that was sent, with a clause such as `NaN, which becomes
  * text`.
  */
-export type Differs = (kind: string, clause: string) => void;
+export type OnLossyConversion = (kind: string, clause: string) => void;
 
 /** Converts JSON text, reporting each difference to `onLoss`. */
-export function shownValue(text: JsonText, differs?: Differs): unknown {
+export function toSpecValue(text: JsonText, onLoss?: OnLossyConversion): unknown {
   const strict = strictJson(text);
-  if (strict !== text) differs?.('NaN', 'NaN or Infinity, which YAML gives to the task as text');
-  return nearest(parseJson(strict), differs);
+  if (strict !== text) onLoss?.('NaN', 'NaN or Infinity, which YAML gives to the task as text');
+  return nearest(parseJson(strict), onLoss);
 }
 
 /**
  * A `toSpecValue` with a size budget for the arguments of one spec. Once it is exceeded, `isFull` is true and the
  * values are meaningless.
  */
-export function valuesThatFit(): { readonly show: (text: JsonText) => unknown; readonly isFull: () => boolean } {
+export function specValuesWithinBudget(): { readonly show: (text: JsonText) => unknown; readonly isFull: () => boolean } {
   let remainingBytes: number = limits.shownSpecBytes;
   const show = (text: JsonText): unknown => {
     remainingBytes -= text.length;
-    return remainingBytes < 0 ? {} : shownValue(text);
+    return remainingBytes < 0 ? {} : toSpecValue(text);
   };
   return { show, isFull: () => remainingBytes < 0 };
 }
 
-function nearest(value: unknown, differs: Differs | undefined): unknown {
+function nearest(value: unknown, onLoss: OnLossyConversion | undefined): unknown {
   if (typeof value === 'string') return value.toWellFormed();
-  if (isRawNumber(value)) return isKept(value.rawJSON, differs) ? value : value.rawJSON;
+  if (isRawNumber(value)) return isRepresentable(value.rawJSON, onLoss) ? value : value.rawJSON;
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((item: unknown) => nearest(item, differs));
+  if (Array.isArray(value)) return value.map((item: unknown) => nearest(item, onLoss));
   if (Object.hasOwn(value, namedResultKey))
-    differs?.(
+    onLoss?.(
       'key',
       `the key ${namedResultKey}, which stands for the result of a step in YAML and is written $${namedResultKey}`,
     );
   return Object.fromEntries(
     Object.entries(value).map(([key, item]) => [
       key === namedResultKey ? `$${key}` : key.toWellFormed(),
-      nearest(item, differs),
+      nearest(item, onLoss),
     ]),
   );
 }
 
-function isKept(number: string, differs: Differs | undefined): boolean {
+function isRepresentable(number: string, onLoss: OnLossyConversion | undefined): boolean {
   const fits = longInteger.test(number) ? isInt64(BigInt(number)) : Number.isFinite(Number(number));
-  if (!fits) differs?.('long', 'a number of more than 64 bits, which YAML gives to the task as text');
+  if (!fits) onLoss?.('long', 'a number of more than 64 bits, which YAML gives to the task as text');
   else if (/[.e]/i.test(number) && Number.isInteger(Number(number)))
-    differs?.('float', `${number}, which YAML gives to the task as an integer`);
+    onLoss?.('float', `${number}, which YAML gives to the task as an integer`);
   return fits;
 }
 
-function isInt64(whole: bigint): boolean {
-  return whole <= int64Max && whole >= -int64Max - 1n;
+function isInt64(integer: bigint): boolean {
+  return integer <= int64Max && integer >= -int64Max - 1n;
 }
 
 /**

@@ -4,7 +4,7 @@ import { taskQueueSpecSchema } from '#core/resources/task-queue.ts';
 import type { AppQueue } from './app-queues.ts';
 import { numberOf } from './celery-time.ts';
 import { defaultTaskQueue, taskQueueName } from './task-queue-name.ts';
-import { named, type Fields } from './wire-signature.ts';
+import { excerpt, type Fields } from './wire-signature.ts';
 
 /** A queue of an app, with the names or globs of the tasks that go there. */
 export interface RoutedAppQueue extends Pick<AppQueue, 'name' | 'arguments'> {
@@ -20,16 +20,16 @@ export interface TranslatedQueue {
 /** `leftOut` is called with a warning for each value that a TaskQueue cannot express. */
 export function taskQueuesOfApp(
   queues: readonly RoutedAppQueue[],
-  { defaultQueue, leftOut }: { readonly defaultQueue: string; readonly leftOut: (sentence: string) => void },
+  { defaultQueue, leftOut }: { readonly defaultQueue: string; readonly leftOut: (warning: string) => void },
 ): readonly TranslatedQueue[] {
   const taken = new Set([defaultTaskQueue]);
   return queues.flatMap((queue) => {
-    const wanted = taskQueueName(queue.name, defaultQueue);
-    if (wanted === undefined || !isAccepted({ queueName: queue.name })) {
-      leftOut(`the queue ${named(queue.name)} has a name that no TaskQueue can have; rename it`);
+    const preferred = taskQueueName(queue.name, defaultQueue);
+    if (preferred === undefined || !isAccepted({ queueName: queue.name })) {
+      leftOut(`the queue ${excerpt(queue.name)} has a name that no TaskQueue can have; rename it`);
       return [];
     }
-    const name = queue.name === defaultQueue ? wanted : freeName(wanted, taken);
+    const name = queue.name === defaultQueue ? preferred : uniqueName(preferred, taken);
     const spec = {
       ...(name === queue.name ? {} : { queueName: queue.name }),
       ...argumentFieldsOf(queue, leftOut),
@@ -43,9 +43,9 @@ export function taskQueuesOfApp(
  * Adds a number if the name is taken: `high_priority` and `high-priority` are different queues, but map to the same
  * name.
  */
-function freeName(wanted: string, taken: Set<string>): string {
-  let name = wanted;
-  for (let number = 2; taken.has(name); number += 1) name = `${wanted}-${number}`;
+function uniqueName(preferred: string, taken: Set<string>): string {
+  let name = preferred;
+  for (let number = 2; taken.has(name); number += 1) name = `${preferred}-${number}`;
   taken.add(name);
   return name;
 }
@@ -54,26 +54,26 @@ function isAccepted(spec: Fields): boolean {
   return taskQueueSpecSchema.safeParse(spec).success;
 }
 
-function routesOf({ name, routes }: RoutedAppQueue, leftOut: (sentence: string) => void): Fields {
+function routesOf({ name, routes }: RoutedAppQueue, leftOut: (warning: string) => void): Fields {
   const accepted = [...new Set(routes)].filter((route) => {
     if (isAccepted({ routes: [route] })) return true;
-    leftOut(`the route ${named(route)} of the queue ${named(name)} is no name that a TaskQueue can list`);
+    leftOut(`the route ${excerpt(route)} of the queue ${excerpt(name)} is no name that a TaskQueue can list`);
     return false;
   });
   if (accepted.length === 0) return {};
   if (isAccepted({ routes: accepted })) return { routes: accepted };
-  leftOut(`the queue ${named(name)} has ${accepted.length} routes, which are too many for a TaskQueue; write globs`);
+  leftOut(`the queue ${excerpt(name)} has ${accepted.length} routes, which are too many for a TaskQueue; write globs`);
   return {};
 }
 
-function argumentFieldsOf(queue: RoutedAppQueue, leftOut: (sentence: string) => void): Fields {
+function argumentFieldsOf(queue: RoutedAppQueue, leftOut: (warning: string) => void): Fields {
   const fields: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(queue.arguments)) {
     const field = fieldOf(name, value, fields);
     if (isAccepted({ ...fields, ...field })) Object.assign(fields, field);
     else
       leftOut(
-        `the queue ${named(queue.name)} has the argument ${named(name)}: ${named(stringifyJson(value))}, which a TaskQueue cannot have; on RabbitMQ, let the app create the queue before you apply this`,
+        `the queue ${excerpt(queue.name)} has the argument ${excerpt(name)}: ${excerpt(stringifyJson(value))}, which a TaskQueue cannot have; on RabbitMQ, let the app create the queue before you apply this`,
       );
   }
   return fields;

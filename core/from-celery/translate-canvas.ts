@@ -11,11 +11,11 @@ import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { collapseWideGroups } from './fold-members.ts';
-import { stepsWithoutHidden } from './hidden-arguments.ts';
+import { redactHiddenSteps } from './hidden-arguments.ts';
 import { TranslationWarnings } from './notes.ts';
-import { readSteps, type StepSurroundings } from './read-steps.ts';
-import { shownSteps, type ShowValue } from './shown-spec.ts';
-import { shownValue, valuesThatFit } from './shown-value.ts';
+import { readSteps, type ReadStepsOptions } from './read-steps.ts';
+import { stepsToSpec, type ShowValue } from './shown-spec.ts';
+import { toSpecValue, specValuesWithinBudget } from './shown-value.ts';
 import { Untranslatable } from './untranslatable.ts';
 import type { Fields } from './wire-signature.ts';
 import { warnAboutYamlLosses } from './yaml-losses.ts';
@@ -32,7 +32,7 @@ export interface Translation extends Steps {
   readonly stamps?: JsonText;
 }
 
-export interface Surroundings extends StepSurroundings {
+export interface TranslateOptions extends ReadStepsOptions {
   /** Fields of the run: `deadline`, `maxParallel`… */
   readonly run?: Fields;
   /**
@@ -49,48 +49,48 @@ export interface Surroundings extends StepSurroundings {
  */
 export function translateCanvas(
   canvas: string | JsonPart,
-  surroundings: Surroundings = {},
+  options: TranslateOptions = {},
 ): Result<Translation, string> {
-  const { run = {}, isForYaml = false } = surroundings;
+  const { run = {}, isForYaml = false } = options;
   const warnings = new TranslationWarnings();
   try {
-    const written = readSteps(typeof canvas === 'string' ? JsonPart.of(canvas) : canvas, surroundings, warnings);
-    const shown = isForYaml ? shownAsYaml(written, run, warnings) : shownAsObject(written, run);
-    return shown.ok ? ok({ ...shown.value, notes: warnings.sentences, ...stampsOf(written.root) }) : shown;
+    const written = readSteps(typeof canvas === 'string' ? JsonPart.of(canvas) : canvas, options, warnings);
+    const rendered = isForYaml ? renderForYaml(written, run, warnings) : renderForWorkflow(written, run);
+    return rendered.ok ? ok({ ...rendered.value, notes: warnings.messages, ...stampsOf(written.root) }) : rendered;
   } catch (error) {
     if (error instanceof Untranslatable) return fail(error.message);
     throw error;
   }
 }
 
-type Shown = Result<Pick<Translation, 'root' | 'finally' | 'spec'>, string>;
+type Rendered = Result<Pick<Translation, 'root' | 'finally' | 'spec'>, string>;
 
-function shownWith(steps: Steps, run: Fields, show: ShowValue, visible = stepsWithoutHidden(steps)): Shown {
-  const parsed = parseWorkflowSpec({ ...shownSteps(visible, show), ...run });
+function renderWith(steps: Steps, run: Fields, show: ShowValue, visible = redactHiddenSteps(steps)): Rendered {
+  const parsed = parseWorkflowSpec({ ...stepsToSpec(visible, show), ...run });
   return parsed.ok ? ok({ ...steps, spec: parsed.value }) : fail(summariseProblems(parsed.error));
 }
 
-function shownAsYaml(written: Steps, run: Fields, warnings: TranslationWarnings): Shown {
+function renderForYaml(written: Steps, run: Fields, warnings: TranslationWarnings): Rendered {
   for (const each of [written.root, ...written.finally]) warnAboutYamlLosses(each, warnings);
   const steps = { ...written, root: collapseWideGroups(written.root, 'Sayable') };
   const show: ShowValue = (text, task) =>
-    shownValue(text, (kind, clause) => warnings.add(kind, `the arguments of ${task} hold ${clause}`));
+    toSpecValue(text, (kind, clause) => warnings.add(kind, `the arguments of ${task} hold ${clause}`));
   // YAML runs exactly what it shows, so nothing can be redacted.
-  const shown = shownWith(steps, run, show, steps);
-  if (shown.ok && stringifyJson(shown.value.spec).length > limits.specBytes)
+  const rendered = renderWith(steps, run, show, steps);
+  if (rendered.ok && stringifyJson(rendered.value.spec).length > limits.specBytes)
     warnings.add(
       'size',
       'the Workflow is larger than Kubernetes keeps, which is about 1.5 MiB; send the canvas to arpeggio.run',
     );
-  return shown;
+  return rendered;
 }
 
 /** The spec has all arguments that are not hidden if they fit, and otherwise none. */
-function shownAsObject(written: Steps, run: Fields): Shown {
-  const { show, isFull } = valuesThatFit();
-  const whole = shownWith({ ...written, root: collapseWideGroups(written.root, 'Sayable') }, run, show);
-  if (whole.ok && !isFull() && stringifyJson(whole.value.spec).length <= limits.shownSpecBytes) return whole;
-  return shownWith({ ...written, root: collapseWideGroups(written.root, 'All') }, run, undefined);
+function renderForWorkflow(written: Steps, run: Fields): Rendered {
+  const { show, isFull } = specValuesWithinBudget();
+  const withArguments = renderWith({ ...written, root: collapseWideGroups(written.root, 'Sayable') }, run, show);
+  if (withArguments.ok && !isFull() && stringifyJson(withArguments.value.spec).length <= limits.shownSpecBytes) return withArguments;
+  return renderWith({ ...written, root: collapseWideGroups(written.root, 'All') }, run, undefined);
 }
 
 /** Of stamps with the same name, the last one wins. */

@@ -4,16 +4,16 @@ import { defined } from '#core/base/defined.ts';
 import { JsonPart } from '#core/base/json-part.ts';
 import type { Element } from '#core/canvas/element.ts';
 import { tasksIn } from '#core/canvas/inner-elements.ts';
-import { mapBounds, mapTask } from './map-task.ts';
-import { readBounds } from './read-bounds.ts';
+import { mapLimitNames, mapTask } from './map-task.ts';
+import { readCompositeLimits } from './read-bounds.ts';
 import { mergedOptions } from './sent-message.ts';
 import { stepTask } from './step-task.ts';
 import { translateMap } from './translate-map.ts';
-import { bare, nothingInherited, translateCall, type Inherited, type SignatureScope, type Reading } from './translate-task.ts';
+import { noHandlers, nothingInherited, translateTaskSignature, type Inherited, type SignatureScope, type TranslationContext } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { isNonNull, noParts, readSignature, signaturesIn, type Parts, type WireSignature } from './wire-signature.ts';
+import { isNonNull, noRawFields, readSignature, signaturesIn, type RawFields, type WireSignature } from './wire-signature.ts';
 
-type Translate = (found: WireSignature, scope: SignatureScope) => Element;
+type Translate = (sig: WireSignature, scope: SignatureScope) => Element;
 
 const translators: ReadonlyMap<string, Translate> = new Map<string, Translate>([
   ['celery.chain', translateChain],
@@ -30,14 +30,14 @@ const translators: ReadonlyMap<string, Translate> = new Map<string, Translate>([
  * each fan-out of a flat chain into the previous one, and the translation flattens that chain again.
  */
 export function translateElement(value: JsonPart | undefined, scope: SignatureScope): Element {
-  const found = readSignature(value, scope.path);
-  if (found.task === stepTask) return translateStep(found, scope);
+  const sig = readSignature(value, scope.path);
+  if (sig.task === stepTask) return translateStep(sig, scope);
   // The caller waits for the whole list under one id, so these stay the single tasks that they are in Celery.
   const element =
-    scope.reading.asCelery && /^celery[.](star)?map$/.test(found.task)
-      ? translateCall({ ...found, immutable: true }, scope)
-      : (translators.get(found.task) ?? translateCall)(found, scope);
-  return { ...element, ...translateHandlers(found.options, scope.path, scope.reading) };
+    scope.reading.asCelery && /^celery[.](star)?map$/.test(sig.task)
+      ? translateTaskSignature({ ...sig, immutable: true }, scope)
+      : (translators.get(sig.task) ?? translateTaskSignature)(sig, scope);
+  return { ...element, ...translateHandlers(sig.options, scope.path, scope.reading) };
 }
 
 /** A member that waits for others gets their results, and not the arguments with which its group is called. */
@@ -51,9 +51,9 @@ function translateStep({ kwargs }: WireSignature, scope: SignatureScope): Elemen
 
 /** `link` and `link_error` of a signature, which are lists, or one signature alone. Throws `Untranslatable`. */
 export function translateHandlers(
-  options: Parts,
+  options: RawFields,
   path: string,
-  reading: Reading,
+  reading: TranslationContext,
 ): Pick<Element, 'link' | 'linkError'> {
   const handlersIn = (option: string): readonly Element[] =>
     signaturesIn(options.get(option)).map((each, at) =>
@@ -63,57 +63,57 @@ export function translateHandlers(
 }
 
 /** Options that identify a signature's result, and so apply to one task at most. */
-const ofResult = ['task_id', 'group_id', 'group_index'];
-const notPassed = [...ofResult, 'link', 'link_error', 'chord', 'chain', 'parent_id', 'reply_to'];
+const resultOptions = ['task_id', 'group_id', 'group_index'];
+const uninheritedOptions = [...resultOptions, 'link', 'link_error', 'chord', 'chain', 'parent_id', 'reply_to'];
 
-function without(options: Parts, names: readonly string[]): Parts {
+function without(options: RawFields, names: readonly string[]): RawFields {
   return new Map([...options].filter(([name]) => !names.includes(name)));
 }
 
 /** What a composite passes on to its members: `apply_async` merges its own arguments and options into theirs. */
-function passedOn({ args, kwargs, options, immutable }: WireSignature, inherited: Inherited): Inherited {
+function inheritedByMembers({ args, kwargs, options, immutable }: WireSignature, inherited: Inherited): Inherited {
   return {
     args: immutable ? args : [...inherited.args, ...args],
     kwargs: new Map([...(kwargs.get('kwargs')?.fields() ?? []), ...inherited.kwargs]),
-    options: mergedOptions(without(options, notPassed), inherited.options),
-    ofLast: new Map([...inherited.ofLast, ...[...options].filter(([name, own]) => ofResult.includes(name) && !own.isNull)]),
+    options: mergedOptions(without(options, uninheritedOptions), inherited.options),
+    ofLast: new Map([...inherited.ofLast, ...[...options].filter(([name, option]) => resultOptions.includes(name) && !option.isNull)]),
   };
 }
 
 /** Only the first step gets the options of a chain. */
-function translateChain(found: WireSignature, scope: SignatureScope): Element {
+function translateChain(sig: WireSignature, scope: SignatureScope): Element {
   const { path, reading } = scope;
-  const inherited = passedOn(found, scope);
-  const steps = signaturesIn(found.kwargs.get('tasks')).map((each, at, all) =>
+  const inherited = inheritedByMembers(sig, scope);
+  const steps = signaturesIn(sig.kwargs.get('tasks')).map((each, at, all) =>
     translateElement(each, {
       ...(at === 0 ? inherited : nothingInherited),
-      ofLast: at === all.length - 1 ? inherited.ofLast : noParts,
+      ofLast: at === all.length - 1 ? inherited.ofLast : noRawFields,
       path: `${path}.tasks[${at}]`,
       reading,
     }),
   );
-  return { kind: 'Chain', members: steps.flatMap(stepsOf), ...bare };
+  return { kind: 'Chain', members: steps.flatMap(flattenChainStep), ...noHandlers };
 }
 
 /** Flattens a chain or chord within a chain into its steps, unless it has handlers, a name or `dependsOn`. */
-export function stepsOf(element: Element): readonly Element[] {
-  if (element.link.length + element.linkError.length > 0 || isNamedOrWaits(element)) return [element];
+export function flattenChainStep(element: Element): readonly Element[] {
+  if (element.link.length + element.linkError.length > 0 || hasNameOrDependsOn(element)) return [element];
   if (element.kind === 'Chain') return element.members;
   if (element.kind !== 'Chord') return [element];
   const { header, body, maxFailures } = element;
-  return [{ kind: 'Group', members: header, ...defined({ maxFailures }), ...bare }, ...stepsOf(body)];
+  return [{ kind: 'Group', members: header, ...defined({ maxFailures }), ...noHandlers }, ...flattenChainStep(body)];
 }
 
-export function isNamedOrWaits({ name, dependsOn }: Element): boolean {
+export function hasNameOrDependsOn({ name, dependsOn }: Element): boolean {
   return name !== undefined || dependsOn !== undefined;
 }
 
-function translateGroup(found: WireSignature, scope: SignatureScope): Element {
+function translateGroup(sig: WireSignature, scope: SignatureScope): Element {
   const { path, reading } = scope;
-  const inherited = passedOn(found, scope);
+  const inherited = inheritedByMembers(sig, scope);
   const within = { ...inherited, path: `${path}.tasks`, reading };
-  const members = translateMembers(found.kwargs.get('tasks'), inherited.ofLast.get('task_id'), within);
-  return { kind: 'Group', members, ...readBounds(found), ...bare };
+  const members = translateMembers(sig.kwargs.get('tasks'), inherited.ofLast.get('task_id'), within);
+  return { kind: 'Group', members, ...readCompositeLimits(sig), ...noHandlers };
 }
 
 /** As in Celery, an empty chain is dropped: it would add a `None` to the results. */
@@ -124,42 +124,42 @@ function translateMembers(
 ): readonly Element[] {
   const members: Element[] = [];
   for (const [at, each] of signaturesIn(value).entries()) {
-    const ofLast = isNonNull(groupId) ? groupPositionOptions(groupId, members.length) : noParts;
+    const ofLast = isNonNull(groupId) ? groupPositionOptions(groupId, members.length) : noRawFields;
     const member = translateElement(each, { ...scope, ofLast, path: `${scope.path}[${at}]` });
     if (member.kind !== 'Chain' || member.members.length > 0) members.push(member);
   }
   return members;
 }
 
-function groupPositionOptions(groupId: JsonPart, index: number): Parts {
+function groupPositionOptions(groupId: JsonPart, index: number): RawFields {
   return new Map([
     ['group_id', groupId],
     ['group_index', JsonPart.of(String(index))],
   ]);
 }
 
-function translateChord(found: WireSignature, scope: SignatureScope): Element {
+function translateChord(sig: WireSignature, scope: SignatureScope): Element {
   const { path, reading } = scope;
-  const body = found.kwargs.get('body');
+  const body = sig.kwargs.get('body');
   if (!isNonNull(body))
     throw new Untranslatable(path, 'is a chord without a body; give it one, or send its header as a group');
-  const inherited = passedOn(found, scope);
-  const { members, options } = headerOf(found.kwargs.get('header'));
+  const inherited = inheritedByMembers(sig, scope);
+  const { members, options } = headerOf(sig.kwargs.get('header'));
   const header = translateMembers(members, options.get('task_id'), {
     ...{ ...inherited, path: `${path}.header`, reading },
-    options: mergedOptions(without(options, notPassed), inherited.options),
+    options: mergedOptions(without(options, uninheritedOptions), inherited.options),
   });
   const inner = translateElement(body, {
     ...{ ...nothingInherited, path: `${path}.body`, reading },
     options: without(inherited.options, ['countdown', 'eta']),
     ofLast: inherited.ofLast,
   });
-  return { kind: 'Chord', header, body: inner, ...readBounds(found), ...bare };
+  return { kind: 'Chord', header, body: inner, ...readCompositeLimits(sig), ...noHandlers };
 }
 
 /** The header is a list, or a group with options of its own. */
-function headerOf(value: JsonPart | undefined): { readonly members: JsonPart | undefined; readonly options: Parts } {
-  if (value?.fields()?.get('task')?.string !== 'celery.group') return { members: value, options: noParts };
+function headerOf(value: JsonPart | undefined): { readonly members: JsonPart | undefined; readonly options: RawFields } {
+  if (value?.fields()?.get('task')?.string !== 'celery.group') return { members: value, options: noRawFields };
   const { kwargs, options } = readSignature(value, 'header');
   return { members: kwargs.get('tasks'), options };
 }
@@ -168,14 +168,14 @@ function headerOf(value: JsonPart | undefined): { readonly members: JsonPart | u
  * Translates `arpeggio.map`. Without its own items it iterates over the argument of the call, or else over the result
  * of the previous step.
  */
-function translateParallelMap(found: WireSignature, scope: SignatureScope): Element {
+function translateParallelMap(sig: WireSignature, scope: SignatureScope): Element {
   const { path, reading } = scope;
-  const { args, options } = passedOn(found, scope);
-  const list = found.kwargs.get('it') ?? args[0];
+  const { args, options } = inheritedByMembers(sig, scope);
+  const list = sig.kwargs.get('it') ?? args[0];
   const items = list?.items()?.map(({ text }) => text);
   if (list !== undefined && items === undefined) throw new Untranslatable(`${path}.it`, 'is no list');
-  const each = translateElement(found.kwargs.get('each'), { ...nothingInherited, options, path: `${path}.each`, reading });
-  if (isNonNull(found.options.get('task_id')) || tasksIn(each).some(({ sent }) => sent?.id !== undefined))
+  const each = translateElement(sig.kwargs.get('each'), { ...nothingInherited, options, path: `${path}.each`, reading });
+  if (isNonNull(sig.options.get('task_id')) || tasksIn(each).some(({ sent }) => sent?.id !== undefined))
     throw new Untranslatable(path, 'is a map with a task id, which all of its items would share; remove the id');
   const over = items === undefined ? ({ from: 'Input' } as const) : ({ from: 'List', items } as const);
   return {
@@ -183,7 +183,7 @@ function translateParallelMap(found: WireSignature, scope: SignatureScope): Elem
     each,
     over,
     unpack: false,
-    ...readBounds(found, mapBounds),
-    ...bare,
+    ...readCompositeLimits(sig, mapLimitNames),
+    ...noHandlers,
   };
 }

@@ -2,17 +2,17 @@
 // whatever its outcome.
 import type { JsonPart } from '#core/base/json-part.ts';
 import type { TaskElement } from '#core/canvas/element.ts';
-import { isNamedOrWaits, translateElement } from './translate-element.ts';
-import { nothingInherited, type Reading } from './translate-task.ts';
+import { hasNameOrDependsOn, translateElement } from './translate-element.ts';
+import { nothingInherited, type TranslationContext } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { signaturesIn } from './wire-signature.ts';
 
 /** Each signature must be a single task without handlers, a name or an id. Throws `Untranslatable`. */
-export function translateFinally(signatures: JsonPart | undefined, reading: Reading): readonly TaskElement[] {
+export function translateFinally(signatures: JsonPart | undefined, reading: TranslationContext): readonly TaskElement[] {
   return signaturesIn(signatures).map((each, at) => {
     const path = `finally[${at}]`;
     const task = translateElement(each, { ...nothingInherited, path, reading });
-    if (task.kind !== 'Task' || task.link.length + task.linkError.length > 0 || isNamedOrWaits(task))
+    if (task.kind !== 'Task' || task.link.length + task.linkError.length > 0 || hasNameOrDependsOn(task))
       throw new Untranslatable(path, 'is more than one call; give a single task without callbacks and without a name');
     if (task.sent?.id !== undefined)
       throw new Untranslatable(path, 'has a task id, but is called anew in each round; remove the id');

@@ -1,29 +1,29 @@
 // Translates Celery's `task.map(items)`, `task.starmap(items)` and `task.chunks(items, n)` into map elements of a
 // canvas.
 import { chunksOf } from '#core/base/chunks.ts';
-import { parseSpelled } from '#core/base/json-part.ts';
+import { parseLosslessJson } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
 import { numberOf } from './celery-time.ts';
-import { bare, nothingInherited, translateCall, type SignatureScope } from './translate-task.ts';
+import { noHandlers, nothingInherited, translateTaskSignature, type SignatureScope } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { noParts, readSignature, type WireSignature } from './wire-signature.ts';
+import { noRawFields, readSignature, type WireSignature } from './wire-signature.ts';
 
 /** As in Celery, one worker runs all items of a map sequentially, and `chunks` returns one list for each chunk. */
-export function translateMap(found: WireSignature, scope: SignatureScope): Element {
+export function translateMap(sig: WireSignature, scope: SignatureScope): Element {
   const { path, reading } = scope;
-  const items = found.kwargs.get('it')?.items();
+  const items = sig.kwargs.get('it')?.items();
   if (items === undefined) throw new Untranslatable(`${path}.it`, 'is no list');
   const texts = items.map(({ text }) => text);
-  const { task } = readSignature(found.kwargs.get('task'), `${path}.task`);
+  const { task } = readSignature(sig.kwargs.get('task'), `${path}.task`);
   // The options of the map itself say how its message is sent. Those of the task have no effect in Celery.
-  const call = { task, args: [], kwargs: noParts, options: found.options, immutable: false };
-  const each = translateCall(call, { ...nothingInherited, options: scope.options, ofLast: scope.ofLast, path, reading });
-  const unpack = found.task !== 'celery.map';
-  if (found.task !== 'celery.chunks') return mapOf(each, texts, unpack);
-  const size = Math.max(1, Math.trunc(numberOf(parseSpelled(found.kwargs.get('n')?.text ?? '1')) ?? 1));
+  const call = { task, args: [], kwargs: noRawFields, options: sig.options, immutable: false };
+  const each = translateTaskSignature(call, { ...nothingInherited, options: scope.options, ofLast: scope.ofLast, path, reading });
+  const unpack = sig.task !== 'celery.map';
+  if (sig.task !== 'celery.chunks') return mapOf(each, texts, unpack);
+  const size = Math.max(1, Math.trunc(numberOf(parseLosslessJson(sig.kwargs.get('n')?.text ?? '1')) ?? 1));
   const members = chunksOf(texts, size).map((chunk) => mapOf(withoutId(each), chunk, unpack));
-  return { kind: 'Group', members, ...bare };
+  return { kind: 'Group', members, ...noHandlers };
 }
 
 /** A single item needs no chunk, unless the caller expects the list under an id. */
@@ -35,7 +35,7 @@ function mapOf(each: TaskElement, items: readonly JsonText[], unpack: boolean): 
     over: { from: 'List', items },
     unpack,
     ...(isChunk ? { chunk: items.length } : {}),
-    ...bare,
+    ...noHandlers,
   };
 }
 

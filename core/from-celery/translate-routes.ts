@@ -8,7 +8,7 @@ import { TranslationWarnings } from './notes.ts';
 import { readRoutes, type CeleryRoutes, type RouteEntry } from './read-routes.ts';
 import { destinationOf } from './route-destination.ts';
 import { taskQueuesOfApp, type TranslatedQueue } from './task-queues-of-app.ts';
-import { isFields, named, type Fields } from './wire-signature.ts';
+import { isFields, excerpt, type Fields } from './wire-signature.ts';
 
 export interface TranslatedRoutes {
   readonly queues: readonly TranslatedQueue[];
@@ -21,7 +21,7 @@ interface CeleryRoute {
   readonly queue: string;
 }
 
-const askTheApp = 'kubectl arpeggio init asks the app itself';
+const useInitAdvice = 'kubectl arpeggio init asks the app itself';
 
 /** Accepts the output of `celery inspect conf --json`, the app's settings, or the bare `task_routes`. */
 export function translateRoutes(value: unknown): Result<TranslatedRoutes, string> {
@@ -36,7 +36,7 @@ export function translateRoutes(value: unknown): Result<TranslatedRoutes, string
   const routes = read.lines.flatMap((entry) => routeOf(entry, app, warnings));
   const names = new Set([
     ...routes.map(({ queue }) => queue),
-    ...queuesOfUnread(read, warnings),
+    ...queuesOfUnsupportedRoutes(read, warnings),
     ...app.listed.map(({ name }) => name),
     app.defaultQueue,
   ]);
@@ -44,9 +44,9 @@ export function translateRoutes(value: unknown): Result<TranslatedRoutes, string
     ...app.named(name),
     routes: routes.filter(({ queue }) => queue === name).map(({ pattern }) => pattern),
   }));
-  const queues = taskQueuesOfApp(routed, { ...app, leftOut: (sentence) => warnings.add(sentence, sentence) });
+  const queues = taskQueuesOfApp(routed, { ...app, leftOut: (warning) => warnings.add(warning, warning) });
   warnAboutGlobOrder(routes, warnings);
-  return ok({ queues, notes: warnings.sentences });
+  return ok({ queues, notes: warnings.messages });
 }
 
 const routingSettings = ['task_routes', 'task_queues', 'task_default_queue', 'task_queue_max_priority'];
@@ -59,58 +59,58 @@ function settingsIn(value: unknown, warnings: TranslationWarnings): Fields | und
   if (Array.isArray(value)) return { task_routes: value };
   if (!isFields(value)) return undefined;
   if (isSettings(value)) return value;
-  const answers = Object.entries(value).filter(([name, answer]) => name.includes('@') && isFields(answer));
-  if (answers.length > 0) return firstAnswer(answers as [string, Fields][], warnings);
+  const replies = Object.entries(value).filter(([name, reply]) => name.includes('@') && isFields(reply));
+  if (replies.length > 0) return firstWorkerSettings(replies as [string, Fields][], warnings);
   if (Object.keys(value).some((key) => /^(CELERY|BROKER)_|^(broker_url|result_backend)$/.test(key))) return value;
   const isRoutes = Object.values(value).every((route) => typeof route === 'string' || isFields(route));
   return isRoutes ? { task_routes: value } : undefined;
 }
 
 /** Each worker's reply to `inspect conf` is under its own name. Warns if their routes differ. */
-function firstAnswer(answers: readonly (readonly [string, Fields])[], warnings: TranslationWarnings): Fields {
-  const [[worker, settings] = ['', {}], ...others] = answers.filter(([, answer]) => isSettings(answer));
+function firstWorkerSettings(replies: readonly (readonly [string, Fields])[], warnings: TranslationWarnings): Fields {
+  const [[worker, settings] = ['', {}], ...others] = replies.filter(([, reply]) => isSettings(reply));
   // Python prints a function with its address, which differs between workers.
-  const routingOf = (answer: Fields): string =>
-    JSON.stringify(routingSettings.map((name) => settingOf(answer, name))).replaceAll(/ at 0x\w+|bcast[.][\w-]+/g, '');
-  const [other] = others.find(([, answer]) => routingOf(answer) !== routingOf(settings)) ?? [];
+  const routingOf = (reply: Fields): string =>
+    JSON.stringify(routingSettings.map((name) => settingOf(reply, name))).replaceAll(/ at 0x\w+|bcast[.][\w-]+/g, '');
+  const [other] = others.find(([, reply]) => routingOf(reply) !== routingOf(settings)) ?? [];
   if (other !== undefined)
     warnings.add(
       'workers',
-      `${named(other)} has other routes than ${named(worker)}, and is left out; ask it alone with -d`,
+      `${excerpt(other)} has other routes than ${excerpt(worker)}, and is left out; ask it alone with -d`,
     );
   return settings;
 }
 
 function routeOf({ pattern, options }: RouteEntry, app: AppQueues, warnings: TranslationWarnings): readonly CeleryRoute[] {
-  const route = `the route of ${named(pattern)}`;
+  const route = `the route of ${excerpt(pattern)}`;
   const found = destinationOf(options, app);
   if (!found.ok) {
-    warnings.add(`route ${pattern}`, `${route} is left out, because ${found.error}; ${askTheApp}`);
+    warnings.add(`route ${pattern}`, `${route} is left out, because ${found.error}; ${useInitAdvice}`);
     return [];
   }
   const { queue, routing_key: key, ...others } = options;
   if (queueNameIn(queue) === undefined && typeof key === 'string' && found.value === app.defaultQueue)
     warnings.add(
       `key ${pattern}`,
-      `${route} has the routing key ${named(key)} and no queue, so Celery sends it to the default queue ${named(found.value)}`,
+      `${route} has the routing key ${excerpt(key)} and no queue, so Celery sends it to the default queue ${excerpt(found.value)}`,
     );
   for (const other of Object.keys(others).filter((name) => !name.startsWith('exchange')))
     warnings.add(
       `option ${other} of ${pattern}`,
-      `${route} sets ${named(other)}, which a TaskQueue cannot; set it where the task is called`,
+      `${route} sets ${excerpt(other)}, which a TaskQueue cannot; set it where the task is called`,
     );
   return [{ pattern, queue: found.value }];
 }
 
 /** Warns about the routes that only Python can evaluate, and returns the queues that they name. */
-function queuesOfUnread({ functions, expressions }: CeleryRoutes, warnings: TranslationWarnings): readonly string[] {
+function queuesOfUnsupportedRoutes({ functions, expressions }: CeleryRoutes, warnings: TranslationWarnings): readonly string[] {
   for (const router of functions)
     warnings.add(
       `router ${router}`,
-      `task_routes has ${named(router)}, which only Celery can ask, so its queues may be missing; ${askTheApp}`,
+      `task_routes has ${excerpt(router)}, which only Celery can ask, so its queues may be missing; ${useInitAdvice}`,
     );
   for (const { pattern } of expressions)
-    warnings.add(`pattern ${pattern}`, `the route ${named(pattern)} is no name and no glob with * or ?; ${askTheApp}`);
+    warnings.add(`pattern ${pattern}`, `the route ${excerpt(pattern)} is no name and no glob with * or ?; ${useInitAdvice}`);
   return expressions
     .flatMap(({ options }) => queueNameIn(options['queue']) ?? [])
     .filter((name) => name !== hiddenValue);
@@ -128,6 +128,6 @@ function warnAboutGlobOrder(routes: readonly CeleryRoute[], warnings: Translatio
       )
         warnings.add(
           `order ${later.pattern}`,
-          `Celery sends what both ${first.pattern} and ${later.pattern} match to ${named(first.queue)}, because that line is the first; TaskQueues ask for the longest beginning, so write such tasks out`,
+          `Celery sends what both ${first.pattern} and ${later.pattern} match to ${excerpt(first.queue)}, because that line is the first; TaskQueues ask for the longest beginning, so write such tasks out`,
         );
 }

@@ -27,7 +27,7 @@ export interface UniqueEntry {
 }
 
 /** `remarks` tell the user how the entry differs from the lock, or why there is no equivalent. */
-export interface UniqueOfLock {
+export interface UniqueSuggestion {
   readonly entry?: UniqueEntry;
   readonly remarks: readonly string[];
 }
@@ -35,8 +35,8 @@ export interface UniqueOfLock {
 type Key = { readonly key?: string; readonly remark?: string } | { readonly obstacle: string };
 
 /** Builds the entry of `unique` that replaces a lock. */
-export function uniqueOfLock(task: string, lock: TaskLock): UniqueOfLock {
-  const refused = (obstacle: string): UniqueOfLock => ({ remarks: [`${task} needs its lock, because ${obstacle}`] });
+export function suggestUniqueForLock(task: string, lock: TaskLock): UniqueSuggestion {
+  const refused = (obstacle: string): UniqueSuggestion => ({ remarks: [`${task} needs its lock, because ${obstacle}`] });
   if (lock.isBlocking === true)
     return refused('with blocking a repeated call waits and runs too, and unique would merge it');
   const found = keyOf(task, lock);
@@ -47,8 +47,8 @@ export function uniqueOfLock(task: string, lock: TaskLock): UniqueOfLock {
   // A lock is taken when the call is sent, whatever its countdown.
   const entry = { task, ...key, ...keep, includeScheduled: true as const };
   if (!uniqueSchema.safeParse([entry]).success) return refused('a TaskQueue cannot name this task or its key');
-  const ofLast = `Of the waiting calls of ${task}, the lock keeps the first and keep: Last the newest, with its arguments and countdown. To batch a steady stream of calls, replace the countdown with debounce and maxDelay. A call during a run waits for its end`;
-  return { entry, remarks: [remark ?? [], lock.endsBeforeRun ? ofLast : []].flat() };
+  const keepLastRemark = `Of the waiting calls of ${task}, the lock keeps the first and keep: Last the newest, with its arguments and countdown. To batch a steady stream of calls, replace the countdown with debounce and maxDelay. A call during a run waits for its end`;
+  return { entry, remarks: [remark ?? [], lock.endsBeforeRun ? keepLastRemark : []].flat() };
 }
 
 function keyOf(task: string, lock: TaskLock): Key {

@@ -1,6 +1,6 @@
 // Reads one level of a serialized Celery signature, leaving its arguments and options as unparsed JSON. The translation
 // of sent canvases builds on these helpers.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import type { JsonPart } from '#core/base/json-part.ts';
 import { isRawNumber } from '#core/base/json-text.ts';
 import { Untranslatable } from './untranslatable.ts';
@@ -8,31 +8,31 @@ import { Untranslatable } from './untranslatable.ts';
 export type Fields = Readonly<Record<string, unknown>>;
 
 /** The fields of a JSON object, each unparsed. */
-export type Parts = ReadonlyMap<string, JsonPart>;
+export type RawFields = ReadonlyMap<string, JsonPart>;
 
 /** A serialised signature of any kind. */
 export interface WireSignature {
   readonly task: string;
   readonly args: readonly JsonPart[];
-  readonly kwargs: Parts;
+  readonly kwargs: RawFields;
   /** The arguments of `apply_async`, and what `set()`, `link()` and `stamp()` add to them. */
-  readonly options: Parts;
+  readonly options: RawFields;
   readonly immutable: boolean;
 }
 
-export const noParts: Parts = new Map();
+export const noRawFields: RawFields = new Map();
 
 /** Reads one signature. `path` locates it in error messages: `canvas.tasks[1]`. Throws `Untranslatable`. */
 export function readSignature(value: JsonPart | undefined, path: string): WireSignature {
-  const fields = value?.fields() ?? noParts;
+  const fields = value?.fields() ?? noRawFields;
   const task = fields.get('task')?.string;
   if (task === undefined)
     throw new Untranslatable(path, 'is no signature; send what task.s(…), chain(…), group(…) or chord(…) returns');
   return {
     task,
     args: listOf(fields.get('args'), `${path}.args`),
-    kwargs: partsOf(fields.get('kwargs'), `${path}.kwargs`),
-    options: partsOf(fields.get('options'), `${path}.options`),
+    kwargs: readRawFields(fields.get('kwargs'), `${path}.kwargs`),
+    options: readRawFields(fields.get('options'), `${path}.options`),
     immutable: fields.get('immutable')?.text === 'true',
   };
 }
@@ -52,8 +52,8 @@ export function isFields(value: unknown): value is Fields {
 }
 
 /** Truncates user-provided text for use in a message. */
-export function named(text: string): string {
-  return cutText(text, 100);
+export function excerpt(text: string): string {
+  return truncateText(text, 100);
 }
 
 function listOf(value: JsonPart | undefined, path: string): readonly JsonPart[] {
@@ -63,8 +63,8 @@ function listOf(value: JsonPart | undefined, path: string): readonly JsonPart[] 
 }
 
 /** Throws `Untranslatable`. */
-export function partsOf(value: JsonPart | undefined, path: string): Parts {
-  const fields = isNonNull(value) ? value.fields() : noParts;
+export function readRawFields(value: JsonPart | undefined, path: string): RawFields {
+  const fields = isNonNull(value) ? value.fields() : noRawFields;
   if (fields !== undefined) return fields;
   throw new Untranslatable(path, 'is no object');
 }

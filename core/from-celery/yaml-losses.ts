@@ -5,13 +5,13 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
 import { tasksIn } from '#core/canvas/inner-elements.ts';
 import type { TranslationWarnings } from './notes.ts';
-import { named } from './wire-signature.ts';
+import { excerpt } from './wire-signature.ts';
 
-const wayOut = 'send the canvas to arpeggio.run if that matters';
+const advice = 'send the canvas to arpeggio.run if that matters';
 
 export function warnAboutYamlLosses(root: Element, warnings: TranslationWarnings): void {
   for (const element of tasksIn(root))
-    for (const [kind, loss] of lossesOf(element)) warnings.add(kind, `${named(element.task)} has ${loss}; ${wayOut}`);
+    for (const [kind, loss] of lossesOf(element)) warnings.add(kind, `${excerpt(element.task)} has ${loss}; ${advice}`);
 }
 
 function lossesOf({ args, kwargs, sent = {} }: TaskElement): readonly (readonly [kind: string, loss: string])[] {
@@ -22,8 +22,8 @@ function lossesOf({ args, kwargs, sent = {} }: TaskElement): readonly (readonly 
     ...(sent.priority === undefined
       ? []
       : [['priority', `the priority ${sent.priority}, which is 9 in YAML`] as const]),
-    ...headers.map((name) => [`header ${name}`, `the header ${named(name)}, which YAML leaves out`] as const),
-    ...(values.some(hasOwnOrder) ? [['order', 'a dictionary whose keys Kubernetes will sort'] as const] : []),
+    ...headers.map((name) => [`header ${name}`, `the header ${excerpt(name)}, which YAML leaves out`] as const),
+    ...(values.some(hasUnsortedKeys) ? [['order', 'a dictionary whose keys Kubernetes will sort'] as const] : []),
   ];
 }
 
@@ -31,7 +31,7 @@ function innerOf(value: JsonPart): readonly JsonPart[] {
   return value.items() ?? [...(value.fields()?.values() ?? [])];
 }
 
-function hasOwnOrder(value: JsonPart): boolean {
+function hasUnsortedKeys(value: JsonPart): boolean {
   const keys = [...(value.fields()?.keys() ?? [])];
-  return keys.some((key, at) => key < (keys[at - 1] ?? '')) || innerOf(value).some(hasOwnOrder);
+  return keys.some((key, at) => key < (keys[at - 1] ?? '')) || innerOf(value).some(hasUnsortedKeys);
 }

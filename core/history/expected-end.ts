@@ -25,8 +25,8 @@ const maxSeconds = 1e9;
 export function parsePastTimes(text: string): PastTimes | undefined {
   try {
     const { seconds, ends, hits, steps } = JSON.parse(text) as Partial<PastTimes>;
-    const isSound = typeof seconds === 'number' && seconds >= 0 && seconds < maxSeconds && typeof ends === 'object';
-    if (!isSound || (ends as unknown) === null) return undefined;
+    const isValid = typeof seconds === 'number' && seconds >= 0 && seconds < maxSeconds && typeof ends === 'object';
+    if (!isValid || (ends as unknown) === null) return undefined;
     return { seconds, ends, ...(Array.isArray(hits) ? { hits } : {}), ...(steps instanceof Object ? { steps } : {}) };
   } catch {
     return undefined;
@@ -39,7 +39,7 @@ export function stepTimesIn(past: readonly PastTimes[]): readonly RunStepTimes[]
 }
 
 /** The progress of a run: the milestone that ended last, and when. */
-export interface Reached {
+export interface ReachedMilestone {
   readonly step: number;
   readonly seconds: number;
 }
@@ -59,7 +59,7 @@ export function pastTimesOf(view: RunView, times: TaskTimes): PastTimes {
 /**
  * Selects the past runs that can predict the remaining time: those with no cache hit in a step that is still to come.
  */
-export function comparableTo({ evaluation }: RunView, past: readonly PastTimes[]): readonly PastTimes[] {
+export function comparablePastTimes({ evaluation }: RunView, past: readonly PastTimes[]): readonly PastTimes[] {
   return past.filter(({ hits = [] }) => hits.every((step) => isOver(evaluation.states[step] ?? 'Waiting')));
 }
 
@@ -67,8 +67,8 @@ export function comparableTo({ evaluation }: RunView, past: readonly PastTimes[]
  * Returns the milestone that ended last. `ends` memoizes the end times of milestones and is updated in place, because
  * they are expensive to compute for a wide map.
  */
-export function reachedBy(view: RunView, times: TaskTimes, ends = new Map<number, number>()): Reached | undefined {
-  let last: Reached | undefined;
+export function lastMilestoneOf(view: RunView, times: TaskTimes, ends = new Map<number, number>()): ReachedMilestone | undefined {
+  let last: ReachedMilestone | undefined;
   for (const step of milestonesOf(view.plan)) {
     if (!isOver(view.evaluation.states[step] ?? 'Waiting')) continue;
     const seconds = ends.get(step) ?? secondsOf(times.endOf(step, 0));
@@ -84,7 +84,7 @@ export function reachedBy(view: RunView, times: TaskTimes, ends = new Map<number
  */
 export function expectedSeconds(
   past: readonly PastTimes[],
-  reached: Reached | undefined,
+  reached: ReachedMilestone | undefined,
   nowSeconds: number,
 ): number | undefined {
   const since = reached?.seconds ?? 0;
@@ -92,6 +92,6 @@ export function expectedSeconds(
     .map(({ seconds, ends }) => seconds - (reached === undefined ? 0 : (ends[reached.step] ?? Infinity)))
     .filter((remaining) => remaining >= nowSeconds - since)
     .sort((one, other) => one - other);
-  const middle = remainingTimes[Math.floor((remainingTimes.length - 1) / 2)];
-  return middle === undefined ? undefined : since + middle;
+  const median = remainingTimes[Math.floor((remainingTimes.length - 1) / 2)];
+  return median === undefined ? undefined : since + median;
 }

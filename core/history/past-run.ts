@@ -1,17 +1,17 @@
 // Builds, encodes and parses the history record of an ended run: a summary for lists, and details for the view of a
 // single run. The operator stores both in Redis, and the data API serves them as a PastWorkflow.
-import { cutText } from '../base/cut-text.ts';
+import { truncateText } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
 import { fieldsOf, jsonIn, type Fields } from '../base/json-fields.ts';
 import { parseJson, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { run48Of } from '../base/task-id.ts';
-import { alikeOf } from '../canvas/alike.ts';
+import { routingRepresentativesOf } from '../canvas/alike.ts';
 import type { PastFailure, PastStep, PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
 import { runUidOf } from '../resources/run-uid.ts';
 import type { WorkflowStatus } from '../resources/workflow-status.ts';
 import type { Workflow } from '../resources/workflow.ts';
 import type { RunView } from '../workflow/evaluate/run-view.ts';
-import { begunMapsOf } from '../workflow/state/begun-map.ts';
+import { mapInstancesOf } from '../workflow/state/begun-map.ts';
 import { slotOf } from '../workflow/state/layout.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
 import { stepDurations } from './step-durations.ts';
@@ -57,14 +57,14 @@ export function pastSummary({ workflow, status, view, queueOf }: EndedRun): Past
   const [{ message } = { message: '' }] = conditions;
   const { tasks, queues } = tasksAndQueuesOf(view, queueOf);
   return {
-    ...{ uid: runUidOf(workflow), workflow: name, state, message: cutText(message, recordLimits.messageCharacters) },
+    ...{ uid: runUidOf(workflow), workflow: name, state, message: truncateText(message, recordLimits.messageCharacters) },
     ...defined({ startedAt, duration, run: status.run === run48Of(runUidOf(workflow)) ? undefined : status.run }),
     ...{ finishedAt, total, done, failed, tasks, queues },
     labels: Object.fromEntries(Object.entries(labels).slice(0, recordLimits.labels)),
   };
 }
 
-export function runOfPast({ uid, run }: PastSummary): string {
+export function runIdOfSummary({ uid, run }: PastSummary): string {
   return typeof run === 'string' ? run : run48Of(uid);
 }
 
@@ -86,11 +86,11 @@ export function pastDetails({ workflow: { spec }, status, view, times }: EndedRu
  */
 function tasksAndQueuesOf({ plan, state }: RunView, queueOf: EndedRun['queueOf']): Pick<PastSummary, 'tasks' | 'queues'> {
   const [tasks, queues] = [new Set<string>(), new Set<string>()];
-  const firsts = alikeOf(plan);
+  const firsts = routingRepresentativesOf(plan);
   for (const step of plan.steps) {
     if (step.kind !== 'Task' || firsts[step.index] !== step.index) continue;
     tasks.add(step.task);
-    const member = step.map === -1 ? 0 : begunMapsOf(plan, state.maps, step.map).find(({ count }) => count > 0)?.first;
+    const member = step.map === -1 ? 0 : mapInstancesOf(plan, state.maps, step.map).find(({ count }) => count > 0)?.first;
     const queue = member === undefined ? undefined : queueOf(slotOf(plan, state.maps, step.index, member));
     if (queue !== undefined) queues.add(queue);
   }
@@ -102,7 +102,7 @@ export function parseSummary(text: string): PastSummary | undefined {
   const summary = fieldsOf(jsonIn(text, parseJson));
   const { uid, workflow } = summary;
   if (typeof uid !== 'string' || typeof workflow !== 'string') return undefined;
-  return { ...summary, ...soundFields(summary, emptySummary), uid, workflow };
+  return { ...summary, ...validFields(summary, emptySummary), uid, workflow };
 }
 
 const emptySummary = {
@@ -113,20 +113,20 @@ const emptyDetails = { failures: [], steps: [] };
 
 export function parseDetails(text: string): PastDetails {
   const details = fieldsOf(jsonIn(text, parseJson));
-  return { ...details, ...soundFields(details, emptyDetails) };
+  return { ...details, ...validFields(details, emptyDetails) };
 }
 
 /**
  * Returns the fields of `empty`, each with the stored value if that has the right type, and with the default otherwise.
  * A list across all namespaces must not fail because the Redis of one namespace contains malformed data.
  */
-function soundFields<Empty extends Fields>(read: Fields, empty: Empty): Empty {
-  const isSound = ([key, like]: readonly [string, unknown]): boolean =>
+function validFields<Empty extends Fields>(read: Fields, empty: Empty): Empty {
+  const isValid = ([key, like]: readonly [string, unknown]): boolean =>
     typeof read[key] === typeof like && read[key] !== null && Array.isArray(read[key]) === Array.isArray(like);
-  const sound = Object.entries(empty).map((field) => [field[0], isSound(field) ? read[field[0]] : field[1]]);
-  return Object.fromEntries(sound) as Empty;
+  const valid = Object.entries(empty).map((field) => [field[0], isValid(field) ? read[field[0]] : field[1]]);
+  return Object.fromEntries(valid) as Empty;
 }
 
-export function encodePast(part: PastSummary | PastDetails): JsonText {
+export function encodePastRunPart(part: PastSummary | PastDetails): JsonText {
   return stringifyJson(part);
 }

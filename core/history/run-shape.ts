@@ -21,13 +21,13 @@ function shapeOfStep(step: PlanStep): string {
   const prefix = `${step.path} ${step.kind}`;
   if (step.kind === 'Task') return `${prefix} ${step.task} ${step.queue ?? ''} ${step.countdownMs ?? ''}`;
   if (step.kind !== 'Map') return prefix;
-  const items = itemsOf(step);
+  const items = staticItemCountOf(step);
   const size = items === undefined ? 'Input' : Math.round(Math.log2(items / (step.chunk ?? 1) + 1));
   return `${prefix} ${size}${step.maxParallel === undefined ? '' : ` by ${step.maxParallel}`}`;
 }
 
 /** Returns the number of items of a map, or undefined if an earlier step returns the items. */
-export function itemsOf({ over }: MapStep): number | undefined {
+export function staticItemCountOf({ over }: MapStep): number | undefined {
   if (over.from === 'Input') return undefined;
   return over.from === 'List' ? over.items.length : Math.max(0, (over.stop - over.start) / over.step);
 }

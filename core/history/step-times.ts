@@ -22,15 +22,15 @@ export interface StepTimes {
 export type RunStepTimes = Readonly<Record<string, StepTimes | undefined>>;
 
 const burstTicks = 5_000 / tickMs;
-const known = new WeakMap<Plan, readonly number[]>();
+const timingKeysByPlan = new WeakMap<Plan, readonly number[]>();
 
 /**
  * Returns for each step the index under which its timings are stored. In a large plan, similar members of a group share
  * one entry, which has the longest time.
  */
-export function timedAs(plan: Plan): readonly number[] {
-  const found = known.get(plan) ?? firstAlike(plan.steps);
-  known.set(plan, found);
+export function timingKeysOf(plan: Plan): readonly number[] {
+  const found = timingKeysByPlan.get(plan) ?? firstAlike(plan.steps);
+  timingKeysByPlan.set(plan, found);
   return found;
 }
 
@@ -48,18 +48,18 @@ function firstAlike(steps: readonly PlanStep[]): readonly number[] {
 export function stepTimesOf(view: RunView, times: TaskTimes): RunStepTimes {
   const { plan } = view;
   const found = new Map<number, StepTimes>();
-  const keys = timedAs(plan);
-  const answered = mapsOfHits(view);
+  const keys = timingKeysOf(plan);
+  const fullyCached = fullyCachedMaps(view);
   for (const step of timedSteps(plan.steps)) {
-    if (!hasRun(view, step.index) || answered.has(step.index)) continue;
+    if (!hasRun(view, step.index) || fullyCached.has(step.index)) continue;
     const key = keys[step.index] ?? step.index;
     const took = secondsOf(Math.max(0, times.endOf(step.index, 0) - times.dueAt(step, 0)));
     found.set(key, { took: Math.max(took, found.get(key)?.took ?? 0) });
   }
-  for (const [step, dues] of duesInMaps(view, times)) {
-    const first = dues.reduce((earliest, due) => Math.min(earliest, due));
+  for (const [step, dueTimes] of dueTimesInMaps(view, times)) {
+    const first = dueTimes.reduce((earliest, due) => Math.min(earliest, due));
     const after = secondsOf(Math.max(0, first - times.dueAt(outermostOf(plan, step), 0)));
-    found.set(keys[step.index] ?? step.index, { after, tasks: dues.filter((due) => due < first + burstTicks).length });
+    found.set(keys[step.index] ?? step.index, { after, tasks: dueTimes.filter((due) => due < first + burstTicks).length });
   }
   return Object.fromEntries([...found].slice(0, 2 * maxTimedSteps));
 }
@@ -71,7 +71,7 @@ function hasRun({ evaluation, state }: RunView, slot: number): boolean {
 }
 
 /** Returns the outermost maps that had cache hits, and in which no task ran. */
-function mapsOfHits(view: RunView): ReadonlySet<number> {
+function fullyCachedMaps(view: RunView): ReadonlySet<number> {
   const { plan, state } = view;
   const [withHits, withWork] = [new Set<number>(), new Set<number>()];
   forEachTaskSlot(plan, state.maps, (step, _member, slot) => {
@@ -82,15 +82,15 @@ function mapsOfHits(view: RunView): ReadonlySet<number> {
   return new Set([...withHits].filter((map) => !withWork.has(map)));
 }
 
-function duesInMaps(view: RunView, times: TaskTimes): ReadonlyMap<PlanStep, readonly number[]> {
-  const dues = new Map<PlanStep, number[]>();
+function dueTimesInMaps(view: RunView, times: TaskTimes): ReadonlyMap<PlanStep, readonly number[]> {
+  const dueTimes = new Map<PlanStep, number[]>();
   forEachTaskSlot(view.plan, view.state.maps, (step, member, slot) => {
     if (step.map === -1 || step.role !== 'Member' || !hasRun(view, slot)) return;
-    const ofStep = dues.get(step) ?? [];
+    const ofStep = dueTimes.get(step) ?? [];
     ofStep.push(times.dueAt(step, member));
-    dues.set(step, ofStep);
+    dueTimes.set(step, ofStep);
   });
-  return dues;
+  return dueTimes;
 }
 
 /** Sanity limit for stored timings. Invalid values are ignored, because others can write to the same Redis. */
@@ -99,11 +99,11 @@ const maxSeconds = 1e9;
 /** Returns one timing field of a step across earlier runs, in ascending order. */
 export function pastValues(past: readonly RunStepTimes[], key: number, field: keyof StepTimes): readonly number[] {
   const values = past.map((run) => run[key]?.[field]);
-  const sound = values.filter((value): value is number => typeof value === 'number' && value >= 0);
-  return sound.filter((value) => value < maxSeconds).sort((one, other) => one - other);
+  const valid = values.filter((value): value is number => typeof value === 'number' && value >= 0);
+  return valid.filter((value) => value < maxSeconds).sort((one, other) => one - other);
 }
 
 /** The lower median. */
-export function usualOf(sorted: readonly number[]): number | undefined {
+export function lowerMedianOf(sorted: readonly number[]): number | undefined {
   return sorted[Math.floor((sorted.length - 1) / 2)];
 }

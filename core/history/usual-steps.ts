@@ -6,14 +6,14 @@ import { maxTimedSteps } from './step-durations.ts';
 export type TimedRun = Pick<PastWorkflowFields, 'state' | 'total' | 'tasks' | 'queues' | 'steps'>;
 
 /** How long a step took across several runs, in seconds. `usual` is the median. */
-export interface UsualTime {
+export interface TypicalDuration {
   readonly usual: number;
   readonly shortest: number;
   readonly longest: number;
 }
 
 /** Whether `other` may have the same steps as `run`, judging only by its summary. */
-export function mayBeAlike(run: TimedRun, other: TimedRun): boolean {
+export function mayHaveSameSteps(run: TimedRun, other: TimedRun): boolean {
   if (run.tasks.join() !== other.tasks.join() || run.queues.some((name) => !other.queues.includes(name))) return false;
   // The task count cannot be compared if a map determines it, and a run that ended early may not have reached its map.
   const isFixed = run.state === 'Succeeded' && (run.steps ?? []).every(({ members }) => members === undefined);
@@ -25,7 +25,7 @@ export function mayBeAlike(run: TimedRun, other: TimedRun): boolean {
  * overlap is enough for them.
  */
 export function hasStepsOf({ steps = [] }: TimedRun, other: TimedRun): boolean {
-  const shared = steps.filter((step) => twinIn(other, step) !== undefined).length;
+  const shared = steps.filter((step) => matchingStepIn(other, step) !== undefined).length;
   return shared === steps.length || (shared > 0 && other.steps?.length === maxTimedSteps);
 }
 
@@ -33,9 +33,9 @@ export function hasStepsOf({ steps = [] }: TimedRun, other: TimedRun): boolean {
  * Returns the typical duration of a step, or undefined if none of the runs has it. Steps with cache hits are ignored,
  * because they do not show how long the tasks take.
  */
-export function usualTimeOf(step: PastStep, runs: readonly TimedRun[]): UsualTime | undefined {
-  const twins = runs.flatMap((run) => twinIn(run, step) ?? []).filter(({ cached }) => cached === undefined);
-  const times = twins.map(({ seconds }) => seconds).sort((one, other) => one - other);
+export function typicalDurationOf(step: PastStep, runs: readonly TimedRun[]): TypicalDuration | undefined {
+  const matches = runs.flatMap((run) => matchingStepIn(run, step) ?? []).filter(({ cached }) => cached === undefined);
+  const times = matches.map(({ seconds }) => seconds).sort((one, other) => one - other);
   const usual = times[Math.floor((times.length - 1) / 2)];
   return usual === undefined ? undefined : { usual, shortest: Math.min(...times), longest: Math.max(...times) };
 }
@@ -43,8 +43,8 @@ export function usualTimeOf(step: PastStep, runs: readonly TimedRun[]): UsualTim
 /**
  * Finds the step with the same task at the same path. A map matches if it has between half and twice as many members.
  */
-function twinIn({ steps = [] }: TimedRun, { path, task, members = 0 }: PastStep): PastStep | undefined {
-  const twin = steps.find((step) => step.path === path && step.task === task);
-  const size = twin?.members ?? 0;
-  return size <= 2 * members && members <= 2 * size ? twin : undefined;
+function matchingStepIn({ steps = [] }: TimedRun, { path, task, members = 0 }: PastStep): PastStep | undefined {
+  const match = steps.find((step) => step.path === path && step.task === task);
+  const size = match?.members ?? 0;
+  return size <= 2 * members && members <= 2 * size ? match : undefined;
 }

@@ -11,15 +11,15 @@ export const logStates = ['Failed', 'Retried', 'Lost', 'Revoked', 'Requeued', 'S
 export type LogState = (typeof logStates)[number];
 
 /** The values of `keepLogs` in a WorkerPool. */
-export const logKeepings = ['Failures', 'All', 'None'] as const;
+export const keepLogsModes = ['Failures', 'All', 'None'] as const;
 
-export type LogKeeping = (typeof logKeepings)[number];
+export type KeepLogsMode = (typeof keepLogsModes)[number];
 
 /**
  * The tail of what one attempt wrote to the log of its pod. Both runtimes store this as JSON (for Python, see
  * `python/arpeggio_launcher/kept_logs/`). A later record with the same id and start time replaces it.
  */
-export interface KeptLog {
+export interface StoredLog {
   readonly id: string;
   readonly task: string;
   readonly retries: number;
@@ -50,11 +50,11 @@ export const logLimits = {
 } as const;
 
 /** Returns undefined for invalid text, which anybody with access to the Redis may have written. */
-export function decodeKeptLog(text: string | null): KeptLog | undefined {
-  const log = (jsonIn(text) ?? {}) as Readonly<Record<keyof KeptLog, unknown>>;
+export function decodeStoredLog(text: string | null): StoredLog | undefined {
+  const log = (jsonIn(text) ?? {}) as Readonly<Record<keyof StoredLog, unknown>>;
   const hasTexts = [log.id, log.task, log.pod, log.pool, log.text].every((each) => typeof each === 'string');
   const hasNumbers = [log.retries, log.beganAtMs, log.savedAtMs].every(
     (each) => Number.isInteger(each) && Number(each) >= 0 && Number(each) < 1e14,
   );
-  return hasTexts && hasNumbers && logStates.some((each) => each === log.state) ? (log as KeptLog) : undefined;
+  return hasTexts && hasNumbers && logStates.some((each) => each === log.state) ? (log as StoredLog) : undefined;
 }

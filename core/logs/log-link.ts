@@ -23,15 +23,15 @@ export interface LogLinkContext {
 }
 
 /** The pool of an attempt. Its pods are named `<pool>-<template>-<pod>`. */
-export function poolAt<Pool extends LoggingPool>(pools: readonly Pool[], { pool, pod }: LogLinkContext): Pool | undefined {
+export function poolOfAttempt<Pool extends LoggingPool>(pools: readonly Pool[], { pool, pod }: LogLinkContext): Pool | undefined {
   const name = pool ?? pod?.replace(/(?:-[a-z0-9]+)?-[a-z0-9]+$/, '');
   return pools.find(({ metadata }) => metadata.name === name);
 }
 
 /** If the pool of an attempt is unknown, a template is used only if all pools have the same one. */
-export function logTemplateAt(pools: readonly LoggingPool[], context: LogLinkContext): string | undefined {
-  const own = poolAt(pools, context);
-  const templates = new Set((own ? [own] : pools).map(({ metadata }) => metadata.annotations?.[logUrlAnnotation]));
+export function logUrlTemplateFor(pools: readonly LoggingPool[], context: LogLinkContext): string | undefined {
+  const pool = poolOfAttempt(pools, context);
+  const templates = new Set((pool ? [pool] : pools).map(({ metadata }) => metadata.annotations?.[logUrlAnnotation]));
   return templates.size === 1 ? [...templates][0] : undefined;
 }
 
@@ -48,7 +48,7 @@ export function logLink(template: string, context: LogLinkContext, nowMs: number
   const values: Readonly<Record<string, string | undefined>> = {
     ...{ namespace, workflow, pool, pod, taskId, from, to, fromMs, toMs },
   };
-  return template.replaceAll(/\{(\w+)\}/g, (whole, name: string) =>
-    Object.hasOwn(values, name) ? encodeURIComponent((values[name] ?? '').toWellFormed()) : whole,
+  return template.replaceAll(/\{(\w+)\}/g, (placeholder, name: string) =>
+    Object.hasOwn(values, name) ? encodeURIComponent((values[name] ?? '').toWellFormed()) : placeholder,
   );
 }

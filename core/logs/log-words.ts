@@ -17,22 +17,22 @@ const endings: Readonly<Record<LogState, string>> = {
 };
 
 /** The heading above a stored log. */
-export function keptLogHeading({ pod, state, startTime, truncated }: TaskLogFields): string {
+export function storedLogHeading({ pod, state, startTime, truncated }: TaskLogFields): string {
   const [what, began] = [truncated ? 'The end of the log' : 'The log', startTime.replace(/\.\d+Z$/, 'Z')];
   return `${what} of the attempt that began at ${began} in ${pod} and ${endings[state]}`;
 }
 
 /** Why the data API may have no log of a task. */
-export const whyNoKeptLog =
+export const logRetentionHint =
   'Pools keep the logs of attempts that did not succeed, for up to 7 days; keepLogs of a WorkerPool changes that';
 
 /**
  * The text for an attempt without a log, shown below the logs of `otherLogs` other attempts. It has no initial capital
  * and no full stop.
  */
-export function lackOfLog(others: number): string {
-  if (others === 0) return `no log of this attempt is kept. ${whyNoKeptLog}`;
-  return others === 1 ? 'the log above is that of another attempt' : 'the logs above are those of its other attempts';
+export function describeMissingLog(otherLogs: number): string {
+  if (otherLogs === 0) return `no log of this attempt is kept. ${logRetentionHint}`;
+  return otherLogs === 1 ? 'the log above is that of another attempt' : 'the logs above are those of its other attempts';
 }
 
 /**

@@ -5,11 +5,11 @@ import { taskObject, timeOf } from '../attempts/show/task-object.ts';
 import type { ApiObject } from '../queue-contents/api-object.ts';
 import { ageText, type Column } from '../queue-contents/table.ts';
 import type { TaskLogFields } from '../resources/queue-contents/task-log.ts';
-import type { KeptLog } from './kept-log.ts';
+import type { StoredLog } from './kept-log.ts';
 
 export type TaskLog = ApiObject<'TaskLog'> & TaskLogFields;
 
-export function showTaskLog(log: KeptLog, namespace: string): TaskLog {
+export function toTaskLogObject(log: StoredLog, namespace: string): TaskLog {
   const { task, id, retries, state, pod, pool, beganAtMs, savedAtMs, isCut, text } = log;
   return {
     ...taskObject('TaskLog', namespace, attemptName(log)),

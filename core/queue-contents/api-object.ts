@@ -2,7 +2,7 @@
 // tasks and dead letters. These objects are computed from Redis on request, and are not stored in the cluster.
 import { isoOf, msOf } from '../base/iso-date.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
-import { contentName, contentUid, type EntryRef } from './content-name.ts';
+import { entryNameOf, entryUidOf, type EntryRef } from './content-name.ts';
 
 /** The part that all objects of the data API have in common. */
 export interface ApiObject<Kind extends string = string> {
@@ -17,7 +17,7 @@ export interface ApiObject<Kind extends string = string> {
   };
 }
 
-export interface ObjectFacts {
+export interface ApiObjectOptions {
   readonly namespace: string;
   readonly place: EntryRef;
   /** Values that Kubernetes does not allow in labels are omitted. */
@@ -29,28 +29,28 @@ const labelValue = /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
 export function apiObject<Kind extends string>(
   kind: Kind,
-  { namespace, place, labels, createdAt }: ObjectFacts,
+  { namespace, place, labels, createdAt }: ApiObjectOptions,
 ): ApiObject<Kind> {
   return {
     apiVersion: dataApiGroupVersion,
     kind,
     metadata: {
-      name: contentName(place),
+      name: entryNameOf(place),
       namespace,
-      uid: contentUid(place),
-      creationTimestamp: secondsOf(createdAt),
-      labels: fitLabels(labels),
+      uid: entryUidOf(place),
+      creationTimestamp: metadataTimeOf(createdAt),
+      labels: validLabels(labels),
     },
   };
 }
 
 /** Returns the labels whose values Kubernetes allows. */
-export function fitLabels(labels: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+export function validLabels(labels: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(labels).filter(([, value]) => labelValue.test(value)));
 }
 
 /** Formats a time as Kubernetes does in metadata, without fractions of a second. */
-function secondsOf(time: string | undefined): string | null {
+function metadataTimeOf(time: string | undefined): string | null {
   const atMs = msOf(time ?? '');
   return Number.isNaN(atMs) ? null : isoOf(atMs).replace(/\.\d+\+00:00$/, 'Z');
 }

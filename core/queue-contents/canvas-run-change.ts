@@ -7,7 +7,7 @@ import type { CanvasRun } from './show-canvas-run.ts';
 /** What the operator can be asked to do with a CanvasRun. `Workflow` promotes it. */
 export type CanvasRunAction = 'Workflow' | 'Cancel' | 'Retry';
 
-const mayRunAgain: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
+const retryableStates: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
 
 /**
  * Returns the action that a merge patch requests, or undefined if it changes nothing. Fails with a message that says
@@ -19,29 +19,29 @@ export function actionOfPatch(patch: unknown, run: CanvasRun): Result<CanvasRunA
   const { uid: _uid, resourceVersion: _resourceVersion, ...inMetadata } = fieldsOf(metadata);
   const { promote, cancel, retryFailed, ...inSpec } = fieldsOf(spec);
   const [other] = [...pathsOf('spec.', inSpec), ...pathsOf('metadata.', inMetadata), ...pathsOf('', others)];
-  const way = `kubectl arpeggio promote ${name} -n ${namespace}`;
-  if (other !== undefined) return fail(`${other} cannot change while ${name} has no Workflow; ${way} creates it`);
-  const odd = Object.entries({ promote, cancel }).find(([, value]) => typeof (value ?? false) !== 'boolean');
-  if (odd !== undefined) return fail(`spec.${odd[0]} is ${JSON.stringify(odd[1])}; give true or false`);
-  const steered = steeringIn({ cancel, retryFailed }, run);
-  if (!steered.ok || promote !== true) return steered;
-  return steered.value === undefined
+  const promoteCommand = `kubectl arpeggio promote ${name} -n ${namespace}`;
+  if (other !== undefined) return fail(`${other} cannot change while ${name} has no Workflow; ${promoteCommand} creates it`);
+  const invalid = Object.entries({ promote, cancel }).find(([, value]) => typeof (value ?? false) !== 'boolean');
+  if (invalid !== undefined) return fail(`spec.${invalid[0]} is ${JSON.stringify(invalid[1])}; give true or false`);
+  const action = cancelOrRetryOf({ cancel, retryFailed }, run);
+  if (!action.ok || promote !== true) return action;
+  return action.value === undefined
     ? ok('Workflow')
     : fail('spec.promote cannot be combined with another change; set it first');
 }
 
-function steeringIn({ cancel, retryFailed }: Fields, run: CanvasRun): Result<CanvasRunAction | undefined, string> {
+function cancelOrRetryOf({ cancel, retryFailed }: Fields, run: CanvasRun): Result<CanvasRunAction | undefined, string> {
   const now = fieldsOf(run.spec);
   const before = Number(now['retryFailed'] ?? 0);
-  if (retryFailed !== undefined && retryFailed !== before) return retryIn({ cancel, retryFailed }, before, run);
+  if (retryFailed !== undefined && retryFailed !== before) return validateRetry({ cancel, retryFailed }, before, run);
   if (cancel === true) return ok(now['cancel'] === true ? undefined : 'Cancel');
-  const isTakenBack = cancel !== undefined && now['cancel'] === true;
-  return isTakenBack
+  const undoesCancel = cancel !== undefined && now['cancel'] === true;
+  return undoesCancel
     ? fail('spec.cancel goes back to false only if retryFailed is raised at the same time')
     : ok(undefined);
 }
 
-function retryIn(
+function validateRetry(
   { cancel, retryFailed }: Fields,
   before: number,
   { metadata, status }: CanvasRun,
@@ -49,13 +49,13 @@ function retryIn(
   if (retryFailed !== before + 1) return fail(`spec.retryFailed is ${JSON.stringify(retryFailed)}; give ${before + 1}`);
   if (cancel === true) return fail('spec.cancel is true, so nothing would run again; leave it out');
   const { state = 'Pending' } = status ?? {};
-  return mayRunAgain.has(state)
+  return retryableStates.has(state)
     ? ok('Retry')
     : fail(`${metadata.name} is ${state}; only a run that failed or was cancelled can run again`);
 }
 
 /** The UID that a patch names as its precondition, if any. */
-export function uidIn(patch: unknown): unknown {
+export function uidOfPatch(patch: unknown): unknown {
   return fieldsOf(fieldsOf(patch)['metadata'])['uid'];
 }
 

@@ -1,10 +1,10 @@
 // Finds one page of the tasks of a run that match a selector, for the data API's list of WorkflowTasks. Can list failed
 // tasks first.
 import type { TaskStep } from '../canvas/plan.ts';
-import { shownState, type TaskSlot } from '../workflow/status/step-rows.ts';
+import { displayState, type TaskSlot } from '../workflow/status/step-rows.ts';
 import type { RunIdentity } from '../workflow/publish/message.ts';
 import type { RunView } from '../workflow/evaluate/run-view.ts';
-import { begunMapAt, begunMapsOf, memberAt, positionsOf } from '../workflow/state/begun-map.ts';
+import { mapInstanceAt, mapInstancesOf, memberAt, positionsOf } from '../workflow/state/begun-map.ts';
 import { memberOffset } from '../workflow/state/expanded-map.ts';
 import { slotStateAt } from '../workflow/state/slots.ts';
 import { isSelected, type Requirement } from './selector.ts';
@@ -41,17 +41,17 @@ export interface FoundTasks {
   readonly last?: TaskCursor;
 }
 
-const bad: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
+const failedStates: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
 
 /** Finds a page of the tasks of a run. A map has no tasks until it has been expanded. */
 export function findTasks(run: ShownRun, { wanted, failedFirst, limit, after }: TaskSearch): FoundTasks {
   const tasks: TaskSlot[] = [];
   const passes = failedFirst ? [0, 1] : [0];
   for (const pass of passes.slice(after?.pass ?? 0)) {
-    const isOfPass = (state: string): boolean => !failedFirst || bad.has(state) === (pass === 0);
+    const isOfPass = (state: string): boolean => !failedFirst || failedStates.has(state) === (pass === 0);
     for (const slot of slotsAfter(run.view, pass, after)) {
       const state = stateOf(run.view, slot);
-      if (!isOfPass(state) || !isWanted(run, slot, { state, wanted })) continue;
+      if (!isOfPass(state) || !matchesSelector(run, slot, { state, wanted })) continue;
       tasks.push(slot);
       if (tasks.length >= limit) return { tasks, last: { pass, step: slot.step.index, member: slot.member } };
     }
@@ -60,12 +60,12 @@ export function findTasks(run: ShownRun, { wanted, failedFirst, limit, after }: 
 }
 
 function stateOf({ state, evaluation }: RunView, { at }: TaskSlot): string {
-  return shownState(evaluation.states[at] ?? 'Waiting', slotStateAt(state.slots, at));
+  return displayState(evaluation.states[at] ?? 'Waiting', slotStateAt(state.slots, at));
 }
 
 const isOnState = ({ key }: Requirement): boolean => key === 'state';
 
-function isWanted(
+function matchesSelector(
   run: ShownRun,
   slot: TaskSlot,
   { state, wanted }: { readonly state: string; readonly wanted: readonly Requirement[] },
@@ -73,11 +73,11 @@ function isWanted(
   if (wanted.length === 0) return true;
   // Checks the state first, so that most tasks of a large run are rejected before their name is built.
   const [byState, others] = [wanted.filter(isOnState), wanted.filter((each) => !isOnState(each))];
-  return isSelected({ state }, byState) && (others.length === 0 || isSelected(taskTexts(run, slot, state), others));
+  return isSelected({ state }, byState) && (others.length === 0 || isSelected(selectableFieldsOf(run, slot, state), others));
 }
 
 /** The labels and fields by which tasks are selected. */
-function taskTexts(
+function selectableFieldsOf(
   { workflow, namespace, view }: ShownRun,
   { step, member }: TaskSlot,
   state: string,
@@ -111,8 +111,8 @@ function* slotsAfter(view: RunView, pass: number, last: TaskCursor | undefined):
  * them.
  */
 function* membersAfter({ plan, state }: RunView, step: TaskStep, last: number): Generator<TaskSlot> {
-  const all = begunMapsOf(plan, state.maps, step.map);
-  const ofLast = last === -1 ? undefined : begunMapAt(plan, state.maps, { step: step.map, member: last });
+  const all = mapInstancesOf(plan, state.maps, step.map);
+  const ofLast = last === -1 ? undefined : mapInstanceAt(plan, state.maps, { step: step.map, member: last });
   const from = all.findIndex(({ slot }) => slot === ofLast?.slot);
   for (const begun of all.slice(Math.max(0, from))) {
     const first = begun.slot === ofLast?.slot ? Math.floor(last / begun.stride) + 1 : 0;

@@ -21,12 +21,12 @@ export interface ShownMessage {
 }
 
 /** Extracts the message from an entry of a queue's list. */
-export function messageIn({ head, tail }: ListEntry): ShownMessage {
+export function messageOfEntry({ head, tail }: ListEntry): ShownMessage {
   if (tail === undefined) return { text: head, isCut: false };
   return { text: withoutBody(tail), isCut: true };
 }
 
-export interface BuriedMessage {
+export interface ParsedDeadLetter {
   readonly reason: string;
   readonly message: string;
   readonly at: string | undefined;
@@ -34,12 +34,12 @@ export interface BuriedMessage {
 }
 
 /** Parses an entry of a dead letter list. An entry that cannot be parsed gets the reason `Unreadable`. */
-export function letterIn(entry: ListEntry): BuriedMessage {
-  return entry.tail === undefined ? wholeLetter(entry.head) : cutLetter(entry.head, entry.tail);
+export function parseDeadLetterEntry(entry: ListEntry): ParsedDeadLetter {
+  return entry.tail === undefined ? parseCompleteLetter(entry.head) : parseTruncatedLetter(entry.head, entry.tail);
 }
 
-function wholeLetter(text: string): BuriedMessage {
-  const letter = objectIn(text);
+function parseCompleteLetter(text: string): ParsedDeadLetter {
+  const letter = parseObjectOrUndefined(text);
   if (typeof letter?.['text'] !== 'string') return { ...unreadable, shown: { text, isCut: false } };
   const { reason, message, at } = letter;
   return {
@@ -53,11 +53,11 @@ function wholeLetter(text: string): BuriedMessage {
 const unreadable = { reason: 'Unreadable', message: 'this entry is no dead letter', at: undefined };
 
 /** Parses a truncated dead letter. The message is a JSON string within the dead letter, and its last value. */
-function cutLetter(head: string, tail: string): BuriedMessage {
-  const fields = objectIn(`${head.slice(0, Math.max(0, head.search(/,\s*"text":/)))}}`) ?? {};
+function parseTruncatedLetter(head: string, tail: string): ParsedDeadLetter {
+  const fields = parseObjectOrUndefined(`${head.slice(0, Math.max(0, head.search(/,\s*"text":/)))}}`) ?? {};
   const { reason, message, at } = fields;
   const afterBody = tail.indexOf('\\"');
-  const messageTail = afterBody === -1 ? undefined : objectIn(`{"text":"${tail.slice(afterBody)}`)?.['text'];
+  const messageTail = afterBody === -1 ? undefined : parseObjectOrUndefined(`{"text":"${tail.slice(afterBody)}`)?.['text'];
   return {
     reason: stringOf(reason) ?? unreadable.reason,
     message: stringOf(message) ?? '',
@@ -75,7 +75,7 @@ function withoutBody(tail: string): string {
   return end === -1 ? '' : `{"body":"${tail.slice(end)}`;
 }
 
-export function objectIn(text: string): Readonly<Record<string, unknown>> | undefined {
+export function parseObjectOrUndefined(text: string): Readonly<Record<string, unknown>> | undefined {
   try {
     const value = parsePythonJson(text);
     return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : undefined;

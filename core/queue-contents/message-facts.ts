@@ -3,9 +3,9 @@
 import { shorten } from '../base/cut-text.ts';
 import { fieldsOf, stringOf } from '../base/json-fields.ts';
 import { decodeTaskMessage, type Inflate } from '../celery/decode-task-message.ts';
-import { taskIn } from '../celery/large-value.ts';
-import { keyHeader, sentAgainHeader } from '../celery/task-message.ts';
-import { objectIn, type ShownMessage } from './list-entry.ts';
+import { realTaskNameOf } from '../celery/large-value.ts';
+import { keyHeader, resentHeader } from '../celery/task-message.ts';
+import { parseObjectOrUndefined, type ShownMessage } from './list-entry.ts';
 
 /** The fields of a message that are shown to users, or are needed to send it again. */
 export interface MessageFacts {
@@ -24,33 +24,33 @@ export interface MessageFacts {
   readonly before: { readonly count: number; readonly firstTime: string } | undefined;
 }
 
-export interface Shown {
+export interface ArgumentDisplayOptions {
   /** Maximum number of characters of the arguments that are shown. */
   readonly maxCharacters: number;
   readonly inflate?: Inflate;
 }
 
 /** Extracts whatever fields are readable. Never throws. */
-export function factsOf(message: ShownMessage, shown: Shown): MessageFacts {
-  const parts = objectIn(message.text) ?? {};
+export function messageFactsOf(message: ShownMessage, options: ArgumentDisplayOptions): MessageFacts {
+  const parts = parseObjectOrUndefined(message.text) ?? {};
   const headers = fieldsOf(parts['headers']);
   const properties = fieldsOf(parts['properties']);
   const { priority } = properties;
   return {
-    ...argumentsOf(message, shown),
-    task: stringOf(taskIn(headers)) ?? '',
+    ...argumentsOf(message, options),
+    task: stringOf(realTaskNameOf(headers)) ?? '',
     id: stringOf(headers['id']) ?? stringOf(properties['correlation_id']) ?? '',
     priority: typeof priority === 'number' ? priority : 0,
     expires: stringOf(headers['expires']),
     eta: stringOf(headers['eta']),
     workflowUid: stringOf(headers[keyHeader])?.split('/')[0],
-    before: beforeOf(headers[sentAgainHeader]),
+    before: earlierDeadLettersOf(headers[resentHeader]),
   };
 }
 
 function argumentsOf(
   { text, isCut }: ShownMessage,
-  { maxCharacters, inflate }: Shown,
+  { maxCharacters, inflate }: ArgumentDisplayOptions,
 ): Pick<MessageFacts, 'args' | 'kwargs'> {
   const decoded = isCut ? undefined : decodeTaskMessage(text, inflate);
   if (decoded?.ok !== true) return { args: undefined, kwargs: undefined };
@@ -58,7 +58,7 @@ function argumentsOf(
   return { args: shorten(argsText, maxCharacters), kwargs: shorten(kwargsText, maxCharacters) };
 }
 
-function beforeOf(value: unknown): MessageFacts['before'] {
+function earlierDeadLettersOf(value: unknown): MessageFacts['before'] {
   const [count, firstTime] = Array.isArray(value) ? (value as unknown[]) : [];
   return typeof count === 'number' && typeof firstTime === 'string' ? { count, firstTime } : undefined;
 }

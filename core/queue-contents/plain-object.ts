@@ -4,19 +4,19 @@ import { isRawNumber } from '../base/json-text.ts';
 import { plainJson, plainText } from '../base/plain-text.ts';
 
 /** Fields that programs read, and that therefore stay unchanged. */
-const exact: ReadonlySet<string> = new Set(['metadata', 'spec', 'result', 'taskId']);
+const verbatimFields: ReadonlySet<string> = new Set(['metadata', 'spec', 'result', 'taskId']);
 /** Fields whose value is a string that contains JSON. */
-const json: ReadonlySet<string> = new Set(['args', 'kwargs']);
+const jsonFields: ReadonlySet<string> = new Set(['args', 'kwargs']);
 
 /** Returns a copy of the object without control characters in its human-readable strings. */
-export function plainObject<Item extends object>(item: Item): Item {
-  return plainValue(item, '') as Item;
+export function sanitizeObject<Item extends object>(item: Item): Item {
+  return sanitizeValue(item, '') as Item;
 }
 
-function plainValue(value: unknown, key: string): unknown {
-  if (exact.has(key) || isRawNumber(value)) return value;
-  if (typeof value === 'string') return json.has(key) ? plainJson(value) : plainText(value);
-  if (Array.isArray(value)) return value.map((each) => plainValue(each, key));
+function sanitizeValue(value: unknown, key: string): unknown {
+  if (verbatimFields.has(key) || isRawNumber(value)) return value;
+  if (typeof value === 'string') return jsonFields.has(key) ? plainJson(value) : plainText(value);
+  if (Array.isArray(value)) return value.map((each) => sanitizeValue(each, key));
   if (value === null || typeof value !== 'object') return value;
-  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, plainValue(each, name)]));
+  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, sanitizeValue(each, name)]));
 }

@@ -5,14 +5,14 @@ import { isSelected, type Requirement } from './selector.ts';
 import type { CanvasRun } from './show-canvas-run.ts';
 
 /** The lists in which Redis stores CanvasRuns. `Failed` has all ended runs that did not succeed. */
-export const runShelves = ['Live', 'Failed', 'Succeeded'] as const;
-export type CanvasRunListName = (typeof runShelves)[number];
+export const canvasRunListNames = ['Live', 'Failed', 'Succeeded'] as const;
+export type CanvasRunListName = (typeof canvasRunListNames)[number];
 
 /**
  * Field selectors for the same three lists. A client that reads them separately sees failures even among thousands of
  * successes.
  */
-export const canvasRunParts = ['ended=false', 'ended=true,state!=Succeeded', 'state=Succeeded'] as const;
+export const canvasRunListSelectors = ['ended=false', 'ended=true,state!=Succeeded', 'state=Succeeded'] as const;
 
 export interface CanvasRunSelection {
   /** The lists that may contain matching runs. */
@@ -29,7 +29,7 @@ export interface CanvasRunSelection {
   readonly isWanted: (run: CanvasRun) => boolean;
 }
 
-const known = ['state', 'ended', 'queue', 'text', 'metadata.name', 'metadata.namespace'];
+const selectableFields = ['state', 'ended', 'queue', 'text', 'metadata.name', 'metadata.namespace'];
 
 /** The states of a worker-driven run. In every other state, the engine drives the run or it has ended. */
 const smallStates = ['Running', 'Finalizing'];
@@ -42,11 +42,11 @@ export function canvasRunSelectionOf(
   labels: readonly Requirement[],
   fields: readonly Requirement[],
 ): Result<CanvasRunSelection, string> {
-  const unknown = fields.find(({ key }) => !known.includes(key));
-  if (unknown !== undefined) return fail(`there is no field ${unknown.key} to select by: ${known.join(', ')}`);
+  const unknown = fields.find(({ key }) => !selectableFields.includes(key));
+  if (unknown !== undefined) return fail(`there is no field ${unknown.key} to select by: ${selectableFields.join(', ')}`);
   const ends = fields.filter(({ key }) => key === 'ended');
-  const odd = ends.flatMap(({ values }) => values).find((value) => value !== 'true' && value !== 'false');
-  if (odd !== undefined) return fail(`ended is "${odd}"; give true or false`);
+  const invalid = ends.flatMap(({ values }) => values).find((value) => value !== 'true' && value !== 'false');
+  if (invalid !== undefined) return fail(`ended is "${invalid}"; give true or false`);
   const states = fields.filter(({ key }) => key === 'state');
   const isOnlySuccess = states.some(({ operator, values }) => operator === 'In' && values.join() === 'Succeeded');
   // A run stays in the list `Live` until its client has been notified of its end.
@@ -56,7 +56,7 @@ export function canvasRunSelectionOf(
     Succeeded: isSelected({ ended: 'true', state: 'Succeeded' }, [...ends, ...states]),
   };
   return ok({
-    shelves: runShelves.filter((list) => mayHave[list]),
+    shelves: canvasRunListNames.filter((list) => mayHave[list]),
     skipsSmall: !smallStates.some((state) => isSelected({ ended: 'false', state }, [...ends, ...states])),
     smallWith: fields
       .flatMap(({ key, operator, values }) =>
@@ -67,20 +67,20 @@ export function canvasRunSelectionOf(
     name: fields.find(
       ({ key, operator, values }) => key === 'metadata.name' && operator === 'In' && values.length === 1,
     )?.values[0],
-    isWanted: (run) => isSelected(run.metadata.labels, labels) && fields.every((each) => holds(run, each)),
+    isWanted: (run) => isSelected(run.metadata.labels, labels) && fields.every((each) => matchesRequirement(run, each)),
   });
 }
 
-function holds(run: CanvasRun, requirement: Requirement): boolean {
+function matchesRequirement(run: CanvasRun, requirement: Requirement): boolean {
   const { key, operator, values } = requirement;
-  if (key === 'text') return values.some((word) => textOf(run).includes(word.toLowerCase())) === (operator === 'In');
+  if (key === 'text') return values.some((word) => searchTextOf(run).includes(word.toLowerCase())) === (operator === 'In');
   const { metadata, queue, status: { state = 'Pending', finishedAt } = {} } = run;
   const names = { 'metadata.name': metadata.name, 'metadata.namespace': metadata.namespace };
   return isSelected({ ...names, queue, state, ended: String(finishedAt !== undefined) }, [requirement]);
 }
 
 /** The text in which the selector `text` searches. */
-function textOf({ metadata: { name, namespace }, taskId, queue, status = {} }: CanvasRun): string {
+function searchTextOf({ metadata: { name, namespace }, taskId, queue, status = {} }: CanvasRun): string {
   const { state = 'Pending', step, conditions = [] } = status;
   return [name, namespace, taskId, `queue=${queue}`, `state=${state}`, step, conditions[0]?.message]
     .join('\n')

@@ -16,8 +16,8 @@ export interface PastSelection {
   readonly isWanted: (run: PastWorkflow) => boolean;
 }
 
-const times: ReadonlySet<string> = new Set(['since', 'until']);
-const known = ['workflow', 'state', 'task', 'queue', 'text', 'since', 'until', 'metadata.name', 'metadata.namespace'];
+const timeFields: ReadonlySet<string> = new Set(['since', 'until']);
+const selectableFields = ['workflow', 'state', 'task', 'queue', 'text', 'since', 'until', 'metadata.name', 'metadata.namespace'];
 
 /** Builds the filter from the selectors of a list request. Fails with a message for the user. */
 export function pastSelectionOf(
@@ -25,9 +25,9 @@ export function pastSelectionOf(
   fields: readonly Requirement[],
   nowMs: number,
 ): Result<PastSelection, string> {
-  const unknown = fields.find(({ key }) => !known.includes(key));
-  if (unknown !== undefined) return fail(`there is no field ${unknown.key} to select by: ${known.join(', ')}`);
-  const [since, until] = ['since', 'until'].map((key) => timeIn(fields, key, nowMs));
+  const unknown = fields.find(({ key }) => !selectableFields.includes(key));
+  if (unknown !== undefined) return fail(`there is no field ${unknown.key} to select by: ${selectableFields.join(', ')}`);
+  const [since, until] = ['since', 'until'].map((key) => parseTime(fields, key, nowMs));
   if (Number.isNaN(since) || Number.isNaN(until))
     return fail('since and until take a time or how long ago it was: since=24h, until=2027-01-31T08:00:00Z');
   const named = [...labels, ...fields].find(({ key, operator }) => key === 'workflow' && operator === 'In');
@@ -35,7 +35,7 @@ export function pastSelectionOf(
     workflow: named?.values.length === 1 ? named.values[0] : undefined,
     sinceMs: since ?? -Infinity,
     untilMs: until ?? Infinity,
-    isWanted: (run) => isSelected(run.metadata.labels, labels) && fields.every((each) => holds(run, each)),
+    isWanted: (run) => isSelected(run.metadata.labels, labels) && fields.every((each) => matchesRequirement(run, each)),
   });
 }
 
@@ -43,7 +43,7 @@ export function pastSelectionOf(
  * Parses a time, or a duration before now. Returns NaN if the value is neither, and undefined if no selector sets the
  * field.
  */
-function timeIn(fields: readonly Requirement[], key: string, nowMs: number): number | undefined {
+function parseTime(fields: readonly Requirement[], key: string, nowMs: number): number | undefined {
   const found = fields.find((each) => each.key === key);
   if (found === undefined) return undefined;
   const [text = ''] = found.operator === 'In' ? found.values : [];
@@ -55,7 +55,7 @@ function timeIn(fields: readonly Requirement[], key: string, nowMs: number): num
  * The text in which the selector `text` searches. Values that are not strings are skipped, because whoever owns the
  * Redis may have written them.
  */
-function textOf({ workflow, state, message, tasks, queues, metadata }: PastWorkflow): string {
+function searchTextOf({ workflow, state, message, tasks, queues, metadata }: PastWorkflow): string {
   const parts: readonly unknown[] = [workflow, state, message, metadata.namespace, ...tasks, ...queues];
   return parts
     .filter((part) => typeof part === 'string')
@@ -64,10 +64,10 @@ function textOf({ workflow, state, message, tasks, queues, metadata }: PastWorkf
 }
 
 /** Whether a run meets a requirement. A run has several tasks and queues, and the requested one must be among them. */
-function holds(run: PastWorkflow, requirement: Requirement): boolean {
+function matchesRequirement(run: PastWorkflow, requirement: Requirement): boolean {
   const { key, operator, values } = requirement;
-  if (times.has(key)) return true;
-  if (key === 'text') return values.some((word) => textOf(run).includes(word.toLowerCase())) === (operator === 'In');
+  if (timeFields.has(key)) return true;
+  if (key === 'text') return values.some((word) => searchTextOf(run).includes(word.toLowerCase())) === (operator === 'In');
   if (key === 'task' || key === 'queue') {
     const names = key === 'task' ? run.tasks : run.queues;
     return names.some((name) => values.includes(name)) === (operator === 'In');

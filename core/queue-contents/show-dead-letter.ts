@@ -2,8 +2,8 @@
 // columns in `kubectl get`.
 import { apiObject, type ApiObject } from './api-object.ts';
 import type { EntryRef } from './content-name.ts';
-import { letterIn, type ListEntry } from './list-entry.ts';
-import { factsOf, type MessageFacts, type Shown } from './message-facts.ts';
+import { parseDeadLetterEntry, type ListEntry } from './list-entry.ts';
+import { messageFactsOf, type MessageFacts, type ArgumentDisplayOptions } from './message-facts.ts';
 import { ageText, type Column } from './table.ts';
 import type { DeadLetterFields } from '../resources/queue-contents/dead-letter.ts';
 import { defined } from '../base/defined.ts';
@@ -11,7 +11,7 @@ import { defined } from '../base/defined.ts';
 export type DeadLetter = ApiObject<'DeadLetter'> & DeadLetterFields;
 
 /** A dead letter as the API shows it, and the fields of its message that are needed to send it again. */
-export interface FoundLetter {
+export interface FoundDeadLetter {
   readonly object: DeadLetter;
   readonly facts: MessageFacts;
 }
@@ -19,10 +19,10 @@ export interface FoundLetter {
 export function showDeadLetter(
   entry: ListEntry,
   { namespace, queue }: { readonly namespace: string; readonly queue: string },
-  shown: Shown,
-): FoundLetter {
-  const { reason, message, at, shown: buried } = letterIn(entry);
-  const facts = factsOf(buried, shown);
+  shown: ArgumentDisplayOptions,
+): FoundDeadLetter {
+  const { reason, message, at, shown: deadMessage } = parseDeadLetterEntry(entry);
+  const facts = messageFactsOf(deadMessage, shown);
   const place: EntryRef = { queue, mark: entry.mark };
   const fields: DeadLetterFields = {
     queue,

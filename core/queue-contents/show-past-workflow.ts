@@ -3,24 +3,24 @@
 import { defined } from '../base/defined.ts';
 import { costColumns } from '../cost/cost-columns.ts';
 import type { PastDetails, PastSummary } from '../history/past-run.ts';
-import type { ShownCost } from '../resources/cost.ts';
+import type { CostReport } from '../resources/cost.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
-import { fitLabels, type ApiObject } from './api-object.ts';
+import { validLabels, type ApiObject } from './api-object.ts';
 import { ageText, type Column } from './table.ts';
 
 export type PastWorkflow = ApiObject<'PastWorkflow'> & PastWorkflowFields;
 
 /** Length of the UID prefix that distinguishes runs with the same name. */
-const uidCharacters = 8;
+const uidPrefixLength = 8;
 
 /** Such as `nightly:45fd7800`. Many runs may have had the same name. */
 function pastWorkflowName({ workflow, uid }: Pick<PastSummary, 'workflow' | 'uid'>): string {
-  return `${workflow}:${uid.slice(0, uidCharacters)}`;
+  return `${workflow}:${uid.slice(0, uidPrefixLength)}`;
 }
 
 /** Parses the name of a PastWorkflow. A name without the UID prefix means the latest run with that name. */
-export function namedRunOf(name: string): { readonly workflow: string; readonly uidStart: string } {
+export function parsePastWorkflowName(name: string): { readonly workflow: string; readonly uidStart: string } {
   const [workflow = '', uidStart = ''] = name.split(':');
   return { workflow, uidStart };
 }
@@ -38,7 +38,7 @@ export function showPastWorkflow(
     metadata: {
       name: pastWorkflowName({ workflow, uid }),
       ...{ namespace, uid, creationTimestamp: summary.startedAt ?? finishedAt },
-      labels: { ...labels, ...fitLabels({ workflow, state }) },
+      labels: { ...labels, ...validLabels({ workflow, state }) },
     },
     ...summary,
     ...defined({ cost: details === undefined && cost ? withoutSteps(cost) : cost }),
@@ -47,7 +47,7 @@ export function showPastWorkflow(
   };
 }
 
-function withoutSteps({ steps: _steps, ...sums }: ShownCost): ShownCost {
+function withoutSteps({ steps: _steps, ...sums }: CostReport): CostReport {
   return sums;
 }
 

@@ -3,12 +3,12 @@
 import { defined } from '../base/defined.ts';
 import type { QueuedTaskFields } from '../resources/queue-contents/queued-task.ts';
 import { apiObject, type ApiObject } from './api-object.ts';
-import { messageIn, type ListEntry } from './list-entry.ts';
-import { factsOf, type Shown } from './message-facts.ts';
+import { messageOfEntry, type ListEntry } from './list-entry.ts';
+import { messageFactsOf, type ArgumentDisplayOptions } from './message-facts.ts';
 import type { Column } from './table.ts';
-import { expectedWaitSeconds, type PacedQueue } from './waiting/expected-wait.ts';
+import { expectedWaitSeconds, type QueueWithRate } from './waiting/expected-wait.ts';
 import type { NameCount } from './waiting/name-counts.ts';
-import { parkedOf, type ParkedFacts } from './waiting/parked-facts.ts';
+import { showParked, type ParkedFacts } from './waiting/parked-facts.ts';
 import { aheadText, waitText } from './waiting/waiting-words.ts';
 
 export type QueuedTask = ApiObject<'QueuedTask'> & QueuedTaskFields;
@@ -21,20 +21,20 @@ export interface WaitingEntry {
   readonly parked?: ParkedFacts;
 }
 
-type Home = PacedQueue & { readonly metadata: { readonly namespace: string; readonly name: string } };
+type OwningQueue = QueueWithRate & { readonly metadata: { readonly namespace: string; readonly name: string } };
 
-export function showQueuedTask(waiting: WaitingEntry, home: Home, shown: Shown, nowMs: number): QueuedTask {
+export function showQueuedTask(waiting: WaitingEntry, taskQueue: OwningQueue, options: ArgumentDisplayOptions, nowMs: number): QueuedTask {
   const { entry, position, isScheduled, ahead, parked } = waiting;
-  const { namespace, name: queue } = home.metadata;
-  const { task, id, args, kwargs, eta, expires, workflowUid } = factsOf(messageIn(entry), shown);
+  const { namespace, name: queue } = taskQueue.metadata;
+  const { task, id, args, kwargs, eta, expires, workflowUid } = messageFactsOf(messageOfEntry(entry), options);
   const facts = { namespace, place: { queue, mark: entry.mark }, labels: { queue, task }, createdAt: undefined };
   return {
     ...apiObject('QueuedTask', facts),
     ...{ queue, position, task, taskId: id, bytes: entry.bytes },
     ...(isScheduled ? { scheduled: true } : {}),
-    ...(parked === undefined ? {} : { parked: parkedOf(parked, home.spec.perKey?.rateLimit) }),
+    ...(parked === undefined ? {} : { parked: showParked(parked, taskQueue.spec.perKey?.rateLimit) }),
     ...(ahead.length === 0 ? {} : { ahead: [...ahead] }),
-    ...defined({ expectedWaitSeconds: expectedWaitSeconds({ position, isScheduled, eta }, home, nowMs) }),
+    ...defined({ expectedWaitSeconds: expectedWaitSeconds({ position, isScheduled, eta }, taskQueue, nowMs) }),
     ...defined({ args, kwargs, eta, expires, workflow: workflowUid }),
   };
 }

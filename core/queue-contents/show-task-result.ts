@@ -3,7 +3,7 @@
 import { shorten } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
 import { isoOf } from '../base/iso-date.ts';
-import { decodeResultMeta, exceptionText, statusOf, type StoredResult } from '../celery/result-meta.ts';
+import { decodeResultMeta, formatExceptionArguments, statusOf, type StoredResult } from '../celery/result-meta.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { TaskResultFields } from '../resources/queue-contents/task-result.ts';
 import type { ApiObject } from './api-object.ts';
@@ -12,7 +12,7 @@ import { ageText, type Column } from './table.ts';
 export type TaskResult = ApiObject<'TaskResult'> & TaskResultFields;
 
 /** A result as it was read from Redis. */
-export interface KeptResult {
+export interface RawResult {
   readonly id: string;
   readonly bytes: number;
   /** The complete text, or only its beginning. */
@@ -21,22 +21,22 @@ export interface KeptResult {
   readonly expiresAtMs: number | undefined;
 }
 
-export interface ResultSurroundings {
+export interface ShowResultOptions {
   readonly namespace: string;
   readonly workflow: string | undefined;
   /** Maximum number of characters of the result that are shown. */
   readonly maxCharacters: number;
 }
 
-export function showTaskResult(kept: KeptResult, surroundings: ResultSurroundings): TaskResult {
-  const { namespace, workflow, maxCharacters } = surroundings;
-  const { id: name, bytes, expiresAtMs } = kept;
-  const decoded = kept.isWhole ? decodeResultMeta(kept.text) : undefined;
+export function showTaskResult(raw: RawResult, options: ShowResultOptions): TaskResult {
+  const { namespace, workflow, maxCharacters } = options;
+  const { id: name, bytes, expiresAtMs } = raw;
+  const decoded = raw.isWhole ? decodeResultMeta(raw.text) : undefined;
   return {
     apiVersion: dataApiGroupVersion,
     kind: 'TaskResult',
     metadata: { name, namespace, uid: name, creationTimestamp: null, labels: {} },
-    state: statusOf(kept.text) ?? '',
+    state: statusOf(raw.text) ?? '',
     ...(decoded?.ok === true ? outcomeOf(decoded.value, maxCharacters) : {}),
     ...(decoded?.ok === false ? { error: decoded.error.message } : {}),
     bytes,
@@ -46,7 +46,7 @@ export function showTaskResult(kept: KeptResult, surroundings: ResultSurrounding
 
 function outcomeOf(result: StoredResult, maxCharacters: number): Partial<TaskResultFields> {
   const { status: state, excType, excMessageText, traceback, dateDone, worker } = result;
-  const message = exceptionText(excMessageText);
+  const message = formatExceptionArguments(excMessageText);
   const error = excType === undefined ? undefined : `${excType}${message === '' ? '' : `: ${message}`}`;
   return {
     state,

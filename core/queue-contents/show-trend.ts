@@ -11,7 +11,7 @@ import type { Column } from './table.ts';
 type Point = Readonly<Record<string, string | number>>;
 export type Trend = ApiObject & { readonly points: readonly Point[] };
 
-export interface TrendFacts {
+export interface TrendData {
   readonly kind: string;
   readonly measures: readonly Measure[];
   /** Keyed by minutes since 1970, oldest first. */
@@ -19,7 +19,7 @@ export interface TrendFacts {
 }
 
 /** Builds the time series of the last day. It has the name and labels of its TaskQueue or WorkerPool. */
-export function showTrend(metadata: ObjectMetadata, { kind, measures, samples }: TrendFacts): Trend {
+export function showTrend(metadata: ObjectMetadata, { kind, measures, samples }: TrendData): Trend {
   const { name, namespace, uid, creationTimestamp, labels = {} } = metadata;
   const points = [...samples].map(([minute, sample]) => {
     const point: Record<string, string | number> = { at: isoOf(minute * minuteMs).replace(/\..*/, 'Z') };

@@ -2,7 +2,7 @@
 // and defines its columns in `kubectl get`.
 import { shorten } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
-import { durationText } from '../base/duration-text.ts';
+import { formatDuration } from '../base/duration-text.ts';
 import { isoOf, msOf } from '../base/iso-date.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { encodeTaskId } from '../base/task-id.ts';
@@ -10,15 +10,15 @@ import type { TaskStep } from '../canvas/plan.ts';
 import type { StoredResult } from '../celery/result-meta.ts';
 import { decodeString } from '../celery/signature.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
-import type { ShownItem, WorkflowTaskFields } from '../resources/queue-contents/workflow-task.ts';
+import type { MapItemView, WorkflowTaskFields } from '../resources/queue-contents/workflow-task.ts';
 import { positionsOf } from '../workflow/state/begun-map.ts';
 import { decodeFailure, readFailure, type Failure } from '../workflow/state/failure.ts';
 import { hasEnded, readSlot, tickMs, type Slot } from '../workflow/state/slots.ts';
 import { itemPathOf } from '../workflow/status/item-path.ts';
-import { shownSlot, type TaskSlot } from '../workflow/status/step-rows.ts';
+import { taskStatusFieldsOf, type TaskSlot } from '../workflow/status/step-rows.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
-import { shownWorker } from '../workflow/status/whereabouts.ts';
-import { fitLabels, type ApiObject } from './api-object.ts';
+import { workerFieldsOf } from '../workflow/status/whereabouts.ts';
+import { validLabels, type ApiObject } from './api-object.ts';
 import type { ShownRun } from './find-tasks.ts';
 import type { Column } from './table.ts';
 import { workflowTaskName } from './workflow-task-name.ts';
@@ -32,7 +32,7 @@ export interface TaskDetails {
   /** The failure that is stored in the run's state. */
   readonly failure?: JsonText | undefined;
   /** The items of a failed task within a map. */
-  readonly items?: readonly ShownItem[] | undefined;
+  readonly items?: readonly MapItemView[] | undefined;
   /** The entry of the result store for the task's id. */
   readonly stored?: StoredResult | undefined;
   /** Maximum number of characters of the error that are shown. */
@@ -45,7 +45,7 @@ export function showWorkflowTask(run: ShownRun, task: TaskSlot, details: TaskDet
   const { namespace, workflow, identity, view } = run;
   const { step, member } = task;
   const slot = readSlot(view.state.slots, task.at);
-  const shown = shownSlot(identity, view, task);
+  const shown = taskStatusFieldsOf(identity, view, task);
   const times = timesOf(run, task, slot, { state: shown.state, times: details.times });
   const uid = encodeTaskId({ ...identity, step: step.index, member, round: 0, attempt: 0, kind: 'Message' });
   return {
@@ -54,7 +54,7 @@ export function showWorkflowTask(run: ShownRun, task: TaskSlot, details: TaskDet
     metadata: {
       name: workflowTaskName(workflow, step, positionsOf(view.plan, view.state.maps, { step: step.index, member })),
       ...{ namespace, uid, creationTimestamp: times.dueAt?.replace(/\.\d+Z$/, 'Z') ?? null },
-      labels: fitLabels({ workflow, task: step.task, state: shown.state }),
+      labels: validLabels({ workflow, task: step.task, state: shown.state }),
     },
     ...{ workflow, step: step.index, path: step.path },
     ...defined({ name: step.name }),
@@ -68,8 +68,8 @@ export function showWorkflowTask(run: ShownRun, task: TaskSlot, details: TaskDet
   };
 }
 
-const notDue: ReadonlySet<string> = new Set(['Waiting', 'Skipped', 'PassedOver']);
-const atWorker: ReadonlySet<string> = new Set(['Running', 'Retrying']);
+const notDueStates: ReadonlySet<string> = new Set(['Waiting', 'Skipped', 'PassedOver']);
+const startedStates: ReadonlySet<string> = new Set(['Running', 'Retrying']);
 
 function timesOf(
   { view }: ShownRun,
@@ -78,11 +78,11 @@ function timesOf(
   { state, times }: { readonly state: string; readonly times: TaskTimes },
 ): Pick<WorkflowTaskFields, 'dueAt' | 'startedAt' | 'finishedAt'> {
   const timeAt = (ticks: number): string => timeText(view.state.begunAtMs + ticks * tickMs);
-  const wasDue = !notDue.has(state) && (state !== 'Cancelled' || slot.attempt > 0);
+  const wasDue = !notDueStates.has(state) && (state !== 'Cancelled' || slot.attempt > 0);
   const dueTicks = state === 'Scheduled' ? slot.atTicks : wasDue ? times.dueAt(step, member) : undefined;
   return defined({
     dueAt: dueTicks === undefined ? undefined : timeAt(dueTicks),
-    startedAt: atWorker.has(state) ? timeAt(slot.atTicks) : undefined,
+    startedAt: startedStates.has(state) ? timeAt(slot.atTicks) : undefined,
     finishedAt: hasEnded(slot.state) ? timeAt(slot.atTicks) : undefined,
   });
 }
@@ -95,12 +95,12 @@ type Outcome = Pick<WorkflowTaskFields, 'pool' | 'worker' | 'errorType' | 'error
 
 function outcomeOf(details: TaskDetails): Outcome {
   const { failure, stored, maxCharacters, isAlone } = details;
-  const kept = failure === undefined ? undefined : decodeFailure(failure);
-  const nodename = kept?.worker ?? stored?.worker;
+  const decodedFailure = failure === undefined ? undefined : decodeFailure(failure);
+  const nodename = decodedFailure?.worker ?? stored?.worker;
   return {
-    ...(nodename === undefined ? {} : shownWorker(nodename)),
-    ...(kept === undefined ? {} : errorOf(kept, maxCharacters)),
-    ...(isAlone ? wholeOutcomeOf(kept, details) : {}),
+    ...(nodename === undefined ? {} : workerFieldsOf(nodename)),
+    ...(decodedFailure === undefined ? {} : errorOf(decodedFailure, maxCharacters)),
+    ...(isAlone ? resultAndTracebackOf(decodedFailure, details) : {}),
   };
 }
 
@@ -109,11 +109,11 @@ function errorOf(failure: Failure, maxCharacters: number): Pick<Outcome, 'errorT
   return { errorType: type, errorMessage: shorten(message, maxCharacters) };
 }
 
-function wholeOutcomeOf(
-  kept: Failure | undefined,
+function resultAndTracebackOf(
+  decodedFailure: Failure | undefined,
   { stored, maxCharacters }: TaskDetails,
 ): Pick<Outcome, 'result' | 'traceback'> {
-  const traceback = stored?.traceback ?? decodeString(kept?.traceback);
+  const traceback = stored?.traceback ?? decodeString(decodedFailure?.traceback);
   const result = stored?.status === 'SUCCESS' ? stored.resultText : undefined;
   const cut = (text: string | undefined): string | undefined => text && shorten(text, maxCharacters);
   return defined({ result: cut(result), traceback: cut(traceback) });
@@ -127,7 +127,7 @@ export const workflowTaskColumns: readonly Column<WorkflowTask>[] = [
     description: 'From when it could begin until it ended, or until now.',
     cell: ({ dueAt, finishedAt }, nowMs) => {
       const spanMs = (finishedAt === undefined ? nowMs : msOf(finishedAt)) - msOf(dueAt ?? '');
-      return spanMs >= 0 ? durationText(spanMs) : undefined;
+      return spanMs >= 0 ? formatDuration(spanMs) : undefined;
     },
   },
   {
@@ -153,12 +153,12 @@ export const workflowTaskColumns: readonly Column<WorkflowTask>[] = [
     cell: ({ dueAt, startedAt }) =>
       dueAt === undefined || startedAt === undefined
         ? undefined
-        : durationText(Math.max(0, msOf(startedAt) - msOf(dueAt))),
+        : formatDuration(Math.max(0, msOf(startedAt) - msOf(dueAt))),
   },
   {
     name: 'Ran',
     priority: 1,
     description: 'How long its latest attempt ran, once that has ended.',
-    cell: ({ runSeconds }) => (runSeconds === undefined ? undefined : durationText(runSeconds * 1_000)),
+    cell: ({ runSeconds }) => (runSeconds === undefined ? undefined : formatDuration(runSeconds * 1_000)),
   },
 ];

@@ -1,6 +1,6 @@
 // Renders a list of data API objects as a Kubernetes `Table` (`meta.k8s.io/v1`), the format that `kubectl get` requests
 // and prints.
-import { durationText } from '../base/duration-text.ts';
+import { formatDuration } from '../base/duration-text.ts';
 import { msOf } from '../base/iso-date.ts';
 import { plainLine } from '../base/plain-text.ts';
 
@@ -35,7 +35,7 @@ export function tableOf<Each extends Item>(
       }),
     ],
     rows: items.map((item) => ({
-      cells: [item.metadata.name, ...columns.map((column) => shown(column.cell(item, nowMs)))],
+      cells: [item.metadata.name, ...columns.map((column) => sanitizeCell(column.cell(item, nowMs)))],
       object: objectOf(item),
     })),
   };
@@ -45,7 +45,7 @@ export function tableOf<Each extends Item>(
  * Removes control characters, because names and arguments are untrusted and kubectl prints them to the terminal
  * unescaped.
  */
-function shown(cell: string | number | undefined): string | number {
+function sanitizeCell(cell: string | number | undefined): string | number {
   return typeof cell === 'string' ? plainLine(cell) : (cell ?? '');
 }
 
@@ -60,5 +60,5 @@ export interface TableSettings<Each> {
 export function ageText(time: string | undefined, nowMs: number): string {
   const atMs = msOf(time ?? '');
   if (Number.isNaN(atMs)) return '<unknown>';
-  return nowMs - atMs < 1_000 ? '0s' : durationText(Math.floor((nowMs - atMs) / 1_000) * 1_000);
+  return nowMs - atMs < 1_000 ? '0s' : formatDuration(Math.floor((nowMs - atMs) / 1_000) * 1_000);
 }

@@ -3,7 +3,7 @@
 import type { PlanStep } from '../canvas/plan.ts';
 
 /** A parsed name: the name of the Workflow, and the rest. */
-export interface NamedTask {
+export interface ParsedTaskName {
   readonly workflow: string;
   /** The task's path in the spec, such as `chain-2.map.17`. Empty for the only task of a Workflow. */
   readonly place: string;
@@ -19,13 +19,13 @@ export function workflowTaskName(workflow: string, step: PlanStep, positions: re
   return pathName === '' ? workflow : `${workflow}:${pathName}`;
 }
 
-export function namedTaskOf(name: string): NamedTask {
+export function parseWorkflowTaskName(name: string): ParsedTaskName {
   const [workflow = '', place = ''] = name.split(':');
   return { workflow, place };
 }
 
 /** Returns the part of the name after the colon. */
 export function taskPathName({ path }: Pick<PlanStep, 'path'>, positions: readonly number[]): string {
-  const words = path.replace(/^spec\.?/, '').replace(/\[(\d+)\]/g, '-$1');
-  return [words.toLowerCase(), ...positions].join('.');
+  const dottedPath = path.replace(/^spec\.?/, '').replace(/\[(\d+)\]/g, '-$1');
+  return [dottedPath.toLowerCase(), ...positions].join('.');
 }

@@ -1,7 +1,7 @@
 // The schema of a WorkerPool's beat status, which lists the periodic tasks of its Celery app. Also builds that status
 // from the cursors that the beat pod stores in Redis, one for each schedule entry.
 import { z } from 'zod';
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import { plainLine } from '#core/base/plain-text.ts';
@@ -55,7 +55,7 @@ export type BeatFailing = z.output<typeof failingSchema>;
 export type BeatStatus = z.output<typeof beatStatusSchema>;
 
 /** The state that the beat pods of a Celery app have stored in Redis. */
-export interface BeatReading {
+export interface StoredBeatState {
   /** The pod that holds the lease. `trouble` is empty unless a due task is waiting for the broker. */
   readonly sender?: { readonly pod: string; readonly pool: string; readonly trouble: string };
   /** The cursor of each schedule entry as JSON, by entry name. */
@@ -72,21 +72,21 @@ const time = z
   .transform((ms) => `${isoOf(ms).slice(0, 19)}Z`)
   .optional()
   .catch(undefined);
-const cut = z.string().transform(shownBeatText);
-const counted = z.number().transform((each) => Math.min(Math.max(0, Math.floor(each)), 2_147_483_647));
+const sanitizedText = z.string().transform(sanitizeBeatText);
+const clampedCount = z.number().transform((each) => Math.min(Math.max(0, Math.floor(each)), 2_147_483_647));
 
 /** Mirrors `Cursor` in `python/arpeggio_launcher/beat/cursor.py`. */
 const cursorSchema = z.object({
-  task: cut,
-  rule: cut,
-  sent: counted,
-  missed: counted,
+  task: sanitizedText,
+  rule: sanitizedText,
+  sent: clampedCount,
+  missed: clampedCount,
   sent_at: time,
   next_at: time,
   missed_at: time,
-  task_id: cut.optional().catch(undefined),
-  queue: cut.optional().catch(undefined),
-  error: cut.optional().catch(undefined),
+  task_id: sanitizedText.optional().catch(undefined),
+  queue: sanitizedText.optional().catch(undefined),
+  error: sanitizedText.optional().catch(undefined),
 });
 
 /** Converts the cursors that a beat stores in Redis (JSON, by entry name) to status entries. Skips unreadable ones. */
@@ -95,8 +95,8 @@ export function beatEntriesOf(cursors: Readonly<Record<string, string>>): readon
 }
 
 /** Sanitizes and truncates a name or an error. They come from the app, and `kubectl describe` prints them unescaped. */
-export function shownBeatText(written: string): string {
-  return cutText(plainLine(written), maxCharacters);
+export function sanitizeBeatText(written: string): string {
+  return truncateText(plainLine(written), maxCharacters);
 }
 
 export function beatStatusOf(all: readonly BeatEntry[]): BeatStatus {
@@ -109,7 +109,7 @@ function entryOf(name: string, json: string): BeatEntry | undefined {
     const { task, rule, sent, missed, error, ...cursor } = cursorSchema.parse(JSON.parse(json));
     const last = defined({ lastRunAt: cursor.sent_at, lastTaskId: cursor.task_id, lastMissedAt: cursor.missed_at });
     const rest = defined({ lastQueue: cursor.queue, nextRunAt: cursor.next_at, error });
-    return { name: shownBeatText(name), task, schedule: rule, sent, missed, ...last, ...rest };
+    return { name: sanitizeBeatText(name), task, schedule: rule, sent, missed, ...last, ...rest };
   } catch {
     // The beat replaces a cursor that it cannot read.
     return undefined;

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { positiveSpan } from './leaf.ts';
+import { positiveDuration } from './leaf.ts';
 
 /** The schema of a task's `cache` field: for how long, and under which version, its results are reused. */
 export const cacheSchema = z.strictObject(
   {
-    ttl: positiveSpan().describe(
+    ttl: positiveDuration().describe(
       'How long a result is kept, such as 7d. The task also uses no result that is older than this.',
     ),
     version: z

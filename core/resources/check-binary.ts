@@ -1,22 +1,22 @@
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
-import { tasksReadByConditions, tasksSplitHere } from '#core/canvas/read-values.ts';
-import { refuse, type Walk } from './spec-walk.ts';
+import { tasksReadByConditions, tasksSplitByOperator } from '#core/canvas/read-values.ts';
+import { addProblem, type SpecWalk } from './spec-walk.ts';
 import type { WorkflowSpec } from './workflow.ts';
 
 /**
  * Validates `binary` in a Workflow spec. Only workers can decode a binary result, so it is rejected on a task whose
  * result the operator must read, for a condition or for the items of a map. The spec must be valid otherwise.
  */
-export function checkBinaryResults(spec: WorkflowSpec, walk: Walk): void {
+export function checkBinaryResults(spec: WorkflowSpec, walk: SpecWalk): void {
   const plan = planOf(normalise(spec));
   const readers = [
     [tasksReadByConditions(plan), 'a condition reads'],
-    [tasksSplitHere(plan), 'a map takes its items from'],
+    [tasksSplitByOperator(plan), 'a map takes its items from'],
   ] as const;
-  const wayOut = 'only tasks can read a binary result; remove binary, or let another task return what is read';
+  const remedy = 'only tasks can read a binary result; remove binary, or let another task return what is read';
   for (const step of plan.steps) {
     const reader = step.kind === 'Task' && step.binary === true && readers.find(([read]) => read.has(step.index));
-    if (reader) refuse(walk, `${step.path}.binary`, `is on a task whose result ${reader[1]}, and ${wayOut}`);
+    if (reader) addProblem(walk, `${step.path}.binary`, `is on a task whose result ${reader[1]}, and ${remedy}`);
   }
 }

@@ -1,18 +1,18 @@
 // Validates `dependsOn` in a Workflow spec: each name must be that of another member of the same group, and the
 // dependencies must not form a cycle.
 import { nearestWord } from '#core/base/nearest-word.ts';
-import { parentsFirst } from '#core/base/parents-first.ts';
-import type { Spot } from './place-in-workflow.ts';
-import { isFull, refuse, type Fields, type Walk } from './spec-walk.ts';
+import { topologicalSort } from '#core/base/parents-first.ts';
+import type { TreePosition } from './place-in-workflow.ts';
+import { hasMaxProblems, addProblem, type Fields, type SpecWalk } from './spec-walk.ts';
 
-const shownNames = 10;
-const shownOfCycle = 20;
+const maxListedNames = 10;
+const maxListedCycleMembers = 20;
 
 /** A member of a group, or of the header of a chord. */
 export interface Sibling {
   readonly fields: Fields;
   readonly path: string;
-  readonly spot: Spot;
+  readonly spot: TreePosition;
 }
 
 export function hasParents({ dependsOn }: Fields): boolean {
@@ -25,20 +25,20 @@ function parentNames({ dependsOn }: Fields): readonly string[] {
 }
 
 /** Checks `dependsOn` among the members of one group, and records each member's dependencies in its tree position. */
-export function checkDependsOn(members: readonly Sibling[], walk: Walk): void {
+export function checkDependsOn(members: readonly Sibling[], walk: SpecWalk): void {
   if (!members.some(({ fields }) => hasParents(fields))) return;
   const byName = new Map(members.flatMap(({ fields: { name } }, at) => (typeof name === 'string' ? [[name, at]] : [])));
   const parents = members.map((member) => parentsOf(member, { members, byName, walk }));
   members.forEach(({ spot }, at) => {
     spot.parents = (parents[at] ?? []).flatMap((parent) => members[parent]?.spot ?? []);
   });
-  const order = parentsFirst(parents);
+  const order = topologicalSort(parents);
   if (order.ok) return;
   const cycle = order.error.flatMap((at) => members[at] ?? []);
   const names = cycle.map(({ fields }) => String(fields['name']).slice(0, 63));
   const shown =
-    names.length <= shownOfCycle ? names : [...names.slice(0, shownOfCycle), `${names.length - shownOfCycle} more`];
-  refuse(
+    names.length <= maxListedCycleMembers ? names : [...names.slice(0, maxListedCycleMembers), `${names.length - maxListedCycleMembers} more`];
+  addProblem(
     walk,
     `${cycle[0]?.path}.dependsOn`,
     `makes a cycle, in which each waits for the next: ${[...shown, names[0]].join(' → ')}; remove one of these from its dependsOn`,
@@ -48,7 +48,7 @@ export function checkDependsOn(members: readonly Sibling[], walk: Walk): void {
 interface Group {
   readonly members: readonly Sibling[];
   readonly byName: ReadonlyMap<string, number>;
-  readonly walk: Walk;
+  readonly walk: SpecWalk;
 }
 
 function parentsOf({ fields, path }: Sibling, group: Group): readonly number[] {
@@ -57,21 +57,21 @@ function parentsOf({ fields, path }: Sibling, group: Group): readonly number[] {
   for (const [nth, name] of parentNames(fields).entries()) {
     const parent = byName.get(name);
     if (parent !== undefined && !found.has(parent)) found.add(parent);
-    else if (!isFull(walk)) {
+    else if (!hasMaxProblems(walk)) {
       const why =
         parent === undefined
-          ? `but no member of this group has that name; ${wayOut(name, group)}`
+          ? `but no member of this group has that name; ${suggestFix(name, group)}`
           : 'again; name it once';
-      refuse(walk, `${path}.dependsOn[${nth}]`, `is ${JSON.stringify(name.slice(0, 63))}, ${why}`);
+      addProblem(walk, `${path}.dependsOn[${nth}]`, `is ${JSON.stringify(name.slice(0, 63))}, ${why}`);
     }
   }
   return [...found];
 }
 
-function wayOut(name: string, { members, byName, walk }: Group): string {
+function suggestFix(name: string, { members, byName, walk }: Group): string {
   const elsewhere = walk.names.get(name)?.path;
-  const holder = members.find(({ path }) => elsewhere?.startsWith(`${path}.`));
-  if (holder !== undefined) return `it stands inside ${holder.path}, so give that member a name and wait for it`;
+  const ancestor = members.find(({ path }) => elsewhere?.startsWith(`${path}.`));
+  if (ancestor !== undefined) return `it stands inside ${ancestor.path}, so give that member a name and wait for it`;
   if (elsewhere !== undefined)
     return `it is ${elsewhere}, so remove it here, and use {$result: ${name}} for its result`;
   const ofTask = members.find(({ fields }) => fields['task'] === name);
@@ -79,5 +79,5 @@ function wayOut(name: string, { members, byName, walk }: Group): string {
   const known = [...byName.keys()];
   if (known.length === 0) return 'give the member that is meant a name';
   const near = nearestWord(name, known);
-  return near === undefined ? `known here are ${known.slice(0, shownNames).join(', ')}` : `did you mean ${near}?`;
+  return near === undefined ? `known here are ${known.slice(0, maxListedNames).join(', ')}` : `did you mean ${near}?`;
 }

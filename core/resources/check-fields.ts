@@ -11,18 +11,18 @@ import { mapLeaves } from './map.ts';
 import { findNamedResults, nameOfResult, namedResultKey, resultReferenceOf } from './named-result.ts';
 import { retryDefaults } from './retry-defaults.ts';
 import { retrySchema } from './retry.ts';
-import { refuse, unknownField, type Fields, type Walk } from './spec-walk.ts';
-import type { Spot } from './place-in-workflow.ts';
+import { addProblem, unknownField, type Fields, type SpecWalk } from './spec-walk.ts';
+import type { TreePosition } from './place-in-workflow.ts';
 import { dataFields, taskFields } from './task-fields.ts';
 import { usedTemplateSchema } from './templates/template-reference.ts';
 import { runFields } from './workflow.ts';
 import { cacheSchema } from './cache.ts';
 
 /** The schemas of the leaf fields, by name. A field name has the same meaning everywhere in a spec. */
-const leaves: Readonly<Record<string, z.ZodType>> = { ...mapLeaves, ...runFields, ...elementLeaves };
+const leafSchemas: Readonly<Record<string, z.ZodType>> = { ...mapLeaves, ...runFields, ...elementLeaves };
 
 /** The nested fields of those leaf fields that are objects. */
-const inners: Readonly<Record<string, object>> = {
+const nestedFields: Readonly<Record<string, object>> = {
   retry: retrySchema.shape,
   cache: cacheSchema.shape,
   template: usedTemplateSchema.shape,
@@ -38,11 +38,11 @@ export const taskFieldNames: readonly string[] = [...Object.keys(taskFields), ..
  * The syntax of a `$result` reference: no key is empty, and none looks like a list index. An empty step name is
  * reported as an unknown one.
  */
-const resultShape = /^[^.[]*(\.[^.[]+)*$/;
+const resultReferencePattern = /^[^.[]*(\.[^.[]+)*$/;
 
-export interface At {
-  readonly walk: Walk;
-  readonly spot: Spot;
+export interface CheckContext {
+  readonly walk: SpecWalk;
+  readonly spot: TreePosition;
 }
 
 /** Checks the fields named by `keys` against their schemas. Absent fields are valid. */
@@ -51,51 +51,51 @@ export function checkLeaves(fields: Fields, path: string, { walk, keys }: Keys):
 }
 
 interface Keys {
-  readonly walk: Walk;
+  readonly walk: SpecWalk;
   readonly keys: readonly string[];
 }
 
 /** Checks `task` and the fields that accompany it. */
-export function checkTask(fields: Fields, path: string, { walk, spot }: At): void {
+export function checkTask(fields: Fields, path: string, { walk, spot }: CheckContext): void {
   checkLeaves(fields, path, { walk, keys: ['task', ...taskFieldNames] });
   checkTimes(fields, path, walk);
   walk.hasBinary ||= fields['binary'] === true;
   const { kwargs } = fields;
   if (typeof kwargs === 'object' && kwargs !== null && Object.hasOwn(kwargs, namedResultKey))
-    refuse(walk, `${path}.kwargs`, 'is {"$result": …} as a whole; only the values of named arguments may be');
-  for (const key of ['args', 'kwargs']) gatherResults(fields[key], `${path}.${key}`, { walk, spot });
+    addProblem(walk, `${path}.kwargs`, 'is {"$result": …} as a whole; only the values of named arguments may be');
+  for (const key of ['args', 'kwargs']) collectResultReferences(fields[key], `${path}.${key}`, { walk, spot });
 }
 
-function checkLeaf(key: string, value: unknown, { path, walk }: { readonly path: string; readonly walk: Walk }): void {
-  const [issue] = leaves[key]?.safeParse(plain(key in inners ? withoutEmptyKeys(value) : value)).error?.issues ?? [];
+function checkLeaf(key: string, value: unknown, { path, walk }: { readonly path: string; readonly walk: SpecWalk }): void {
+  const [issue] = leafSchemas[key]?.safeParse(rawNumberToNaN(key in nestedFields ? withoutEmptyKeys(value) : value)).error?.issues ?? [];
   if (issue === undefined) return;
   // Keys inside arguments are the user's data, which messages must not repeat.
   const within = key === 'kwargs' ? [] : issue.path;
   const inner = within.map((part) => (typeof part === 'number' ? `[${part}]` : `.${String(part)}`)).join('');
   if (issue.code !== 'unrecognized_keys') {
-    refuse(walk, `${path}.${key}${inner}`, issue.message);
+    addProblem(walk, `${path}.${key}${inner}`, issue.message);
     return;
   }
   const [unknown = ''] = issue.keys;
-  refuse(walk, `${path}.${key}.${unknown.slice(0, 64)}`, unknownField(unknown, Object.keys(inners[key] ?? {})));
+  addProblem(walk, `${path}.${key}.${unknown.slice(0, 64)}`, unknownField(unknown, Object.keys(nestedFields[key] ?? {})));
 }
 
 /**
  * Replaces a `RawNumber`, which the schemas would treat as an object, with NaN. It is never a plain integer, so the
  * schemas must reject it.
  */
-function plain(value: unknown): unknown {
+function rawNumberToNaN(value: unknown): unknown {
   return isRawNumber(value) ? Number.NaN : value;
 }
 
 /** Checks combinations of fields that exclude each other. */
-function checkTimes(fields: Fields, path: string, walk: Walk): void {
+function checkTimes(fields: Fields, path: string, walk: SpecWalk): void {
   const { countdown, eta, timeLimit, softTimeLimit, retry } = fields;
   if (countdown !== undefined && eta !== undefined)
-    refuse(walk, path, 'has countdown and eta side by side; give one of them');
+    addProblem(walk, path, 'has countdown and eta side by side; give one of them');
   const [hardMs, softMs] = [msOf(timeLimit), msOf(softTimeLimit)];
   if (hardMs !== undefined && softMs !== undefined && softMs >= hardMs)
-    refuse(walk, `${path}.softTimeLimit`, 'is not below timeLimit; the task would be killed before it is told to end');
+    addProblem(walk, `${path}.softTimeLimit`, 'is not below timeLimit; the task would be killed before it is told to end');
   checkEmptyKeys(retry, `${path}.retry`, walk);
   const policy = withoutEmptyKeys(retry ?? {}) as Fields;
   checkBackoff(policy, `${path}.retry.backoff`, walk);
@@ -103,23 +103,23 @@ function checkTimes(fields: Fields, path: string, walk: Walk): void {
 }
 
 /** Rejects unknown keys whose value is null, which are removed before the schema sees them. */
-function checkEmptyKeys(retry: unknown, path: string, walk: Walk): void {
+function checkEmptyKeys(retry: unknown, path: string, walk: SpecWalk): void {
   const known = Object.keys(retrySchema.shape);
   for (const [key, value] of Object.entries(retry ?? {}))
-    if (value === null && !known.includes(key)) refuse(walk, `${path}.${key.slice(0, 64)}`, unknownField(key, known));
+    if (value === null && !known.includes(key)) addProblem(walk, `${path}.${key.slice(0, 64)}`, unknownField(key, known));
 }
 
-function checkRetryWhen({ when }: Fields, path: string, walk: Walk): void {
+function checkRetryWhen({ when }: Fields, path: string, walk: SpecWalk): void {
   // The schema already reports an empty or too long condition.
   if (typeof when !== 'string' || when === '' || when.length > limits.conditionCharacters) return;
   const parsed = parseRetryCondition(when);
-  if (!parsed.ok) refuse(walk, path, parsed.error);
+  if (!parsed.ok) addProblem(walk, path, parsed.error);
 }
 
-function checkBackoff({ backoff, maxBackoff }: Fields, path: string, walk: Walk): void {
+function checkBackoff({ backoff, maxBackoff }: Fields, path: string, walk: SpecWalk): void {
   const maxMs = maxBackoff === undefined ? retryDefaults.maxBackoffMs : msOf(maxBackoff);
   if ((msOf(backoff) ?? 0) > (maxMs ?? Infinity))
-    refuse(walk, path, 'is above maxBackoff, which is 10m when absent; raise maxBackoff as well');
+    addProblem(walk, path, 'is above maxBackoff, which is 10m when absent; raise maxBackoff as well');
 }
 
 /** Returns undefined for text that is not a duration; its schema reports that. */
@@ -128,13 +128,13 @@ function msOf(text: unknown): number | undefined {
 }
 
 /** Collects references to the steps whose results a value uses. */
-export function gatherResults(value: unknown, path: string, { walk, spot }: At): void {
+export function collectResultReferences(value: unknown, path: string, { walk, spot }: CheckContext): void {
   for (const holder of findNamedResults(value)) {
     const name = nameOfResult(holder);
     if (name === undefined)
-      refuse(walk, path, 'holds {"$result": …} with something else than the name of a step, or beside another key');
-    else if (!resultShape.test(name))
-      refuse(
+      addProblem(walk, path, 'holds {"$result": …} with something else than the name of a step, or beside another key');
+    else if (!resultReferencePattern.test(name))
+      addProblem(
         walk,
         path,
         `speaks of ${JSON.stringify(name.slice(0, 127))}; write name, or name.key for a field of an object`,

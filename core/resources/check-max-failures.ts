@@ -1,9 +1,9 @@
 // Validates where `maxFailures` appears in a Workflow spec, and tells the user where it belongs if it is misplaced.
 import { checkLeaves } from './check-fields.ts';
 import type { ElementKind } from './element.ts';
-import { refuse, type Fields, type Walk } from './spec-walk.ts';
+import { addProblem, type Fields, type SpecWalk } from './spec-walk.ts';
 
-const misplaced: Readonly<Record<Exclude<ElementKind, 'group'>, string>> = {
+const misplacedMessages: Readonly<Record<Exclude<ElementKind, 'group'>, string>> = {
   task: 'goes with a map, group or chord; give a task retry, or onFailure: Continue',
   chain: 'goes with a map, group or chord; give the steps of a chain that may fail onFailure: Continue',
   chord: 'belongs within chord, beside header; move it one level down',
@@ -14,8 +14,8 @@ const misplaced: Readonly<Record<Exclude<ElementKind, 'group'>, string>> = {
  * Checks a `maxFailures` that is a sibling of the element's kind key. That is valid only for a group, which is a list
  * and so cannot contain the field.
  */
-export function checkMaxFailures(fields: Fields, path: string, kind: ElementKind | undefined, walk: Walk): void {
+export function checkMaxFailures(fields: Fields, path: string, kind: ElementKind | undefined, walk: SpecWalk): void {
   if (fields['maxFailures'] === undefined || kind === undefined) return;
   if (kind === 'group') checkLeaves(fields, path, { walk, keys: ['maxFailures'] });
-  else refuse(walk, `${path}.maxFailures`, misplaced[kind]);
+  else addProblem(walk, `${path}.maxFailures`, misplacedMessages[kind]);
 }

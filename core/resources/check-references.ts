@@ -1,24 +1,24 @@
 import { nearestWord } from '#core/base/nearest-word.ts';
-import { refuse, type Walk } from './spec-walk.ts';
+import { addProblem, type SpecWalk } from './spec-walk.ts';
 import { relationOf, type Reference } from './place-in-workflow.ts';
 
-const shownNames = 10;
+const maxListedNames = 10;
 
 /**
  * Validates the references to named steps in a Workflow spec (`$result` and `when`), once the whole tree is known. The
  * step must exist, and must be certain to have ended before its result or state is read.
  */
-export function checkReferences(walk: Walk): void {
+export function checkReferences(walk: SpecWalk): void {
   for (const reference of walk.references) {
     const message = problemOf(reference, walk);
-    if (message !== undefined) refuse(walk, reference.path, message);
+    if (message !== undefined) addProblem(walk, reference.path, message);
   }
 }
 
-function problemOf({ name, spot }: Reference, { names }: Walk): string | undefined {
+function problemOf({ name, spot }: Reference, { names }: SpecWalk): string | undefined {
   const shown = JSON.stringify(name.slice(0, 63));
   const step = names.get(name);
-  if (step === undefined) return `speaks of ${shown}, but no element has that name; ${wayOut(name, [...names.keys()])}`;
+  if (step === undefined) return `speaks of ${shown}, but no element has that name; ${suggestFix(name, [...names.keys()])}`;
   switch (relationOf(step.spot, spot)) {
     case 'Before':
       return undefined;
@@ -29,8 +29,8 @@ function problemOf({ name, spot }: Reference, { names }: Walk): string | undefin
   }
 }
 
-function wayOut(name: string, known: readonly string[]): string {
+function suggestFix(name: string, known: readonly string[]): string {
   if (known.length === 0) return 'give the element that is meant a name';
   const near = nearestWord(name, known);
-  return near === undefined ? `known here are ${known.slice(0, shownNames).join(', ')}` : `did you mean ${near}?`;
+  return near === undefined ? `known here are ${known.slice(0, maxListedNames).join(', ')}` : `did you mean ${near}?`;
 }

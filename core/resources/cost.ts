@@ -12,10 +12,10 @@ const runningAndIdle = () =>
     idle: seconds('Seconds in which a pod started or waited for these tasks, and ran nothing.'),
   });
 
-const slotsText = 'The time of slots, added up over all slots. A task takes one slot.';
+const slotSecondsDescription = 'The time of slots, added up over all slots. A task takes one slot.';
 
-const useSchema = z.strictObject({
-  slotSeconds: runningAndIdle().describe(slotsText),
+const usageSchema = z.strictObject({
+  slotSeconds: runningAndIdle().describe(slotSecondsDescription),
   gpuSeconds: runningAndIdle()
     .exactOptional()
     .describe('The time of GPUs or other devices, added up over all devices. Tasks that share a GPU share its time.'),
@@ -24,12 +24,12 @@ const useSchema = z.strictObject({
 const stepCostSchema = z.strictObject({
   step: count().describe("The step's number. A task inside a map has one number for all members."),
   task: z.string().max(255).describe("The task's name."),
-  ...useSchema.shape,
+  ...usageSchema.shape,
 });
 
 /** The pod time that a run has used in WorkerPools. */
 export const costSchema = z.strictObject({
-  ...useSchema.shape,
+  ...usageSchema.shape,
   steps: z
     .array(stepCostSchema)
     .max(costLimits.shownSteps)
@@ -42,7 +42,7 @@ export const costSchema = z.strictObject({
 
 export const statusCostSchema = z.strictObject({
   ...costSchema.shape,
-  slotSeconds: runningAndIdle().exactOptional().describe(slotsText),
+  slotSeconds: runningAndIdle().exactOptional().describe(slotSecondsDescription),
   settled: z
     .boolean()
     .describe(
@@ -50,6 +50,6 @@ export const statusCostSchema = z.strictObject({
     ),
 });
 
-export type ShownUse = z.output<typeof useSchema>;
-export type ShownCost = z.output<typeof costSchema>;
+export type UsageReport = z.output<typeof usageSchema>;
+export type CostReport = z.output<typeof costSchema>;
 export type StatusCost = z.output<typeof statusCostSchema>;

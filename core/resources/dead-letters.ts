@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
-import { positiveSpan } from './leaf.ts';
+import { positiveDuration } from './leaf.ts';
 
 /** The schema of a TaskQueue's `deadLetters` field: which dead letters it retains, how many, and for how long. */
 export const deadLettersSchema = z
@@ -17,7 +17,7 @@ export const deadLettersSchema = z
       .max(limits.deadLetters)
       .exactOptional()
       .describe(`How many of the newest dead letters are kept. The default is ${limits.deadLetters}.`),
-    ttl: positiveSpan()
+    ttl: positiveDuration()
       .exactOptional()
       .describe(
         'How long a dead letter is kept after it died, such as 7d. Without this field, only maxKept limits them.',

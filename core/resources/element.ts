@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { elementName, taskName } from './leaf.ts';
 import { mapLeaves, type MapRange } from './map.ts';
-import { maxFailuresSchema, maxFailuresText, type MaxFailures } from './max-failures.ts';
-import type { CachedSignature } from './signature.ts';
+import { maxFailuresSchema, describeMaxFailures, type MaxFailures } from './max-failures.ts';
+import type { StepSignature } from './signature.ts';
 import { cacheField, dataFields, taskFields } from './task-fields.ts';
 
 /** The keys for the kind of an element. Every element has exactly one of them. */
@@ -13,7 +13,7 @@ export const elementKinds = ['task', 'chain', 'group', 'chord', 'map'] as const;
 export type ElementKind = (typeof elementKinds)[number];
 
 /** One part of a canvas: exactly one of `task`, `chain`, `group`, `chord`, `map`. Elements nest. */
-export interface Element extends Partial<CachedSignature> {
+export interface Element extends Partial<StepSignature> {
   /** Unique in the run; never at the root. */
   readonly name?: string;
   /** A CEL expression for `parseCondition` in core/expressions; never at the root. */
@@ -41,7 +41,7 @@ export interface Chord {
 /**
  * A fan-out whose size may be known only during the run: it runs one task, or one element, for every item of a list.
  */
-export interface MapSpec extends Partial<Omit<CachedSignature, 'immutable'>> {
+export interface MapSpec extends Partial<Omit<StepSignature, 'immutable'>> {
   /** The element to run for every item, instead of `task`. */
   readonly each?: Element;
   /**
@@ -62,10 +62,10 @@ const failurePolicies = ['Fail', 'Continue'] as const;
 export type FailurePolicy = (typeof failurePolicies)[number];
 
 /** Limits on the length of lists. The operator also limits the size of the whole tree (`limits.canvasMembers`). */
-export const chainMax = 10_000;
-export const groupMax = 250_000;
-export const handlersMax = 64;
-const parentsMax = 1_000;
+export const maxChainLength = 10_000;
+export const maxGroupSize = 250_000;
+export const maxHandlers = 64;
+const maxDependencies = 1_000;
 
 /** Fields that describe an element as a step among others. The root has none of them, because it is the whole run. */
 export const stepFields = {
@@ -90,7 +90,7 @@ export const stepFields = {
     ),
   dependsOn: z
     .array(z.string('must be the name of a member').max(63, 'is longer than any name'), 'must be a list of names')
-    .max(parentsMax, `has more than ${parentsMax} entries; put these members into a group with a name`)
+    .max(maxDependencies, `has more than ${maxDependencies} entries; put these members into a group with a name`)
     .exactOptional()
     .describe(
       'The names of the members of its group that this member waits for. It gets the result of one, or the list of the results of several. If one fails, it is skipped. It can stand only on a member of a group or of the header of a chord.',
@@ -105,22 +105,22 @@ const unchecked = z.record(z.string(), z.unknown().meta({ 'x-kubernetes-preserve
 const uncheckedList = (max: number, description: string) =>
   z.array(unchecked).max(max).exactOptional().describe(description);
 
-const maxFailuresOfGroup = maxFailuresSchema().describe(maxFailuresText('elements of group', 'group'));
+const maxFailuresOfGroup = maxFailuresSchema().describe(describeMaxFailures('elements of group', 'group'));
 
 /** A callback or errback: an element without the fields of a step. */
 export const handlerSchema = z.strictObject({
   task: taskName().exactOptional().describe("The task's name, exactly as the workers registered it."),
   ...taskFields,
-  chain: uncheckedList(chainMax, 'Instead of task: a chain.'),
-  group: uncheckedList(groupMax, 'Instead of task: a group.'),
+  chain: uncheckedList(maxChainLength, 'Instead of task: a chain.'),
+  group: uncheckedList(maxGroupSize, 'Instead of task: a group.'),
   maxFailures: maxFailuresOfGroup,
   chord: unchecked.exactOptional().describe('Instead of task: a chord.'),
   map: unchecked.exactOptional().describe('Instead of task: a map with over or range.'),
-  link: uncheckedList(handlersMax, 'Callbacks of this handler.'),
-  linkError: uncheckedList(handlersMax, 'Errbacks of this handler.'),
+  link: uncheckedList(maxHandlers, 'Callbacks of this handler.'),
+  linkError: uncheckedList(maxHandlers, 'Errbacks of this handler.'),
 });
 
-const handlers = () => z.array(handlerSchema).max(handlersMax).exactOptional() as unknown as ElementList;
+const handlers = () => z.array(handlerSchema).max(maxHandlers).exactOptional() as unknown as ElementList;
 
 /** Fields of an element that contain no other elements, so that each can be checked alone. */
 export const elementLeaves = {
@@ -150,7 +150,7 @@ export const elementSchema = z.strictObject({
   get chain(): ElementList {
     return z
       .array(elementSchema)
-      .max(chainMax)
+      .max(maxChainLength)
       .exactOptional()
       .describe(
         'Elements that run one after the other. Each gets the result of the one before, and the chain returns the last result. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.',
@@ -159,7 +159,7 @@ export const elementSchema = z.strictObject({
   get group(): ElementList {
     return z
       .array(elementSchema)
-      .max(groupMax)
+      .max(maxGroupSize)
       .exactOptional()
       .describe(
         'Elements that run in parallel. Each gets the same input, unless it waits for others with dependsOn. The group returns the list of their results, in the order written here. An empty group returns an empty list.',
@@ -169,7 +169,7 @@ export const elementSchema = z.strictObject({
     return z
       .strictObject({
         get header(): z.ZodType<readonly Element[]> {
-          return z.array(elementSchema).max(groupMax).describe('Elements that run in parallel, as in a group.');
+          return z.array(elementSchema).max(maxGroupSize).describe('Elements that run in parallel, as in a group.');
         },
         get body(): z.ZodType<Element> {
           return z
@@ -178,7 +178,7 @@ export const elementSchema = z.strictObject({
               'The element that runs when every element of the header has succeeded. It gets the list of their results, in the order of the header.',
             );
         },
-        maxFailures: maxFailuresSchema().describe(maxFailuresText('elements of the header', 'chord')),
+        maxFailures: maxFailuresSchema().describe(describeMaxFailures('elements of the header', 'chord')),
       })
       .exactOptional()
       .describe(

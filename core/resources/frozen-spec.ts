@@ -8,9 +8,9 @@ import { mutableSpecKeys } from './workflow.ts';
 export function buildFrozenSpecExpression(mutableKeys: readonly string[] = mutableSpecKeys): string {
   const mutable = `[${mutableKeys.map((key) => `'${key}'`).join(', ')}]`;
   // A key with the value null counts as absent, so it may appear and disappear.
-  const was = '(k in oldObject.spec ? oldObject.spec[k] : null)';
+  const oldValue = '(k in oldObject.spec ? oldObject.spec[k] : null)';
   return [
-    `object.spec.all(k, k in ${mutable} || object.spec[k] == ${was})`,
+    `object.spec.all(k, k in ${mutable} || object.spec[k] == ${oldValue})`,
     `oldObject.spec.all(k, k in ${mutable} || k in object.spec || oldObject.spec[k] == null)`,
   ].join(' && ');
 }

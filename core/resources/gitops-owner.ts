@@ -4,7 +4,7 @@ type Entries = Readonly<Record<string, string>> | undefined;
  * Returns the GitOps tool (Argo CD or Flux) that would recreate this object if it were deleted, judging by its labels
  * and annotations. Returns undefined if there is none.
  */
-export function remakerOf({
+export function gitopsOwnerOf({
   labels,
   annotations,
 }: {

@@ -1,10 +1,10 @@
 // The schema of the `keepLogs` field, which selects the task attempts whose logs are stored in Redis and so outlive
 // their pod.
 import { z } from 'zod';
-import { logKeepings } from '../logs/kept-log.ts';
+import { keepLogsModes } from '../logs/kept-log.ts';
 
 export const keepLogsSchema = z
-  .enum(logKeepings)
+  .enum(keepLogsModes)
   .exactOptional()
   .describe(
     'Whose logs outlive the pod. Failures, the default, keeps the last 16 KiB of each attempt that did not succeed, in the Redis of the results. All also keeps those of successes. None keeps no logs.',

@@ -2,8 +2,8 @@
 // for each key, such as a tenant), `unique` (deduplication of equal calls) and `maxParked`.
 import { z } from 'zod';
 import { keyPathShape } from '../traffic/key-rules.ts';
-import { DEBOUNCES, DEFAULT_PARKED } from './key-defaults.ts';
-import { count, positiveSpan, taskName } from './leaf.ts';
+import { DEFAULT_MAX_DELAY_FACTOR, DEFAULT_MAX_PARKED } from './key-defaults.ts';
+import { count, positiveDuration, taskName } from './leaf.ts';
 
 const onePath = keyPathShape.source.slice(1, -1);
 
@@ -93,10 +93,10 @@ export const uniqueSchema = z
           .describe(
             'First, the default: a new call is merged into an equal one that waits or runs. Last: it replaces one that waits, and runs after one that runs.',
           ),
-        debounce: positiveSpan().exactOptional().describe('A call waits until no equal one has come for this long.'),
-        maxDelay: positiveSpan()
+        debounce: positiveDuration().exactOptional().describe('A call waits until no equal one has come for this long.'),
+        maxDelay: positiveDuration()
           .exactOptional()
-          .describe(`How long debounce may hold a call back in all. The default is ${DEBOUNCES} times debounce.`),
+          .describe(`How long debounce may hold a call back in all. The default is ${DEFAULT_MAX_DELAY_FACTOR} times debounce.`),
       })
       .meta({
         'x-kubernetes-validations': [
@@ -114,7 +114,7 @@ export const maxParkedSchema = z
   .max(8)
   .regex(/^[1-9][0-9]{0,5}(Ki|Mi|Gi)$/, 'is no size; write 64Mi or 1Gi')
   .describe(
-    `With perKey or unique: the size of all parked messages at which further ones stay in RabbitMQ, in their order. On both brokers, Workflows then send no more than to any other queue. The default is ${DEFAULT_PARKED}.`,
+    `With perKey or unique: the size of all parked messages at which further ones stay in RabbitMQ, in their order. On both brokers, Workflows then send no more than to any other queue. The default is ${DEFAULT_MAX_PARKED}.`,
   );
 
 export const keyedStatusFields = {

@@ -5,7 +5,7 @@ import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { parseRateLimitMs } from '../celery/rate-limit.ts';
 import { parseKeyPath, type KeyPath, type KeyRules, type UniqueRule } from '../traffic/key-rules.ts';
-import { DEBOUNCES, DEFAULT_PARKED } from './key-defaults.ts';
+import { DEFAULT_MAX_DELAY_FACTOR, DEFAULT_MAX_PARKED } from './key-defaults.ts';
 import type { perKeySchema, uniqueSchema } from './key-fields.ts';
 
 /** A name may contain `|`, so a `|` separates alternatives only where another path follows it. */
@@ -18,7 +18,7 @@ export interface KeyedSpec {
 }
 
 /** Returns the key rules of a TaskQueue, or undefined if it is not a keyed queue. */
-export function keyRulesOf({ perKey, unique = [], maxParked = DEFAULT_PARKED }: KeyedSpec): KeyRules | undefined {
+export function keyRulesOf({ perKey, unique = [], maxParked = DEFAULT_MAX_PARKED }: KeyedSpec): KeyRules | undefined {
   if (perKey === undefined && unique.length === 0) return undefined;
   // Sorted, so that reordering the list in the spec does not cause the waiting messages to be re-sorted.
   const byTask = unique.toSorted((one, other) => (one.task < other.task ? -1 : 1));
@@ -60,7 +60,7 @@ function uniqueRuleOf(entry: z.output<typeof uniqueSchema>[number]): UniqueRule 
     ...keyFieldsOf(key),
     keepsLast: flag(keep === 'Last'),
     debounceMs,
-    maxDelayMs: debounceMs === undefined ? undefined : (parseDurationMs(maxDelay) ?? DEBOUNCES * debounceMs),
+    maxDelayMs: debounceMs === undefined ? undefined : (parseDurationMs(maxDelay) ?? DEFAULT_MAX_DELAY_FACTOR * debounceMs),
     ignoreHeaders: ignored.length > 0 ? ignored : undefined,
     includeScheduled: flag(includeScheduled),
   });

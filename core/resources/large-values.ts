@@ -2,14 +2,14 @@
 // volume instead of Redis, and are passed by reference.
 import { z } from 'zod';
 
-const sizeShape = /^[1-9][0-9]{0,5}(Ki|Mi)$/;
+const sizePattern = /^[1-9][0-9]{0,5}(Ki|Mi)$/;
 
 export const largeValuesSchema = z
   .strictObject({
     above: z
       .string()
       .max(8)
-      .regex(sizeShape, 'is no size; write 256Ki or 1Mi')
+      .regex(sizePattern, 'is no size; write 256Ki or 1Mi')
       .describe('The size of the largest result that still goes through Redis, such as 256Ki or 1Mi.'),
   })
   .describe(
@@ -19,8 +19,8 @@ export const largeValuesSchema = z
 const unitBytes: Readonly<Record<string, number>> = { Ki: 1024, Mi: 1024 ** 2 };
 
 /** Returns the size in bytes above which a result goes to the value store, or undefined if none does. */
-export function valuesAboveOf(largeValues: unknown): number | undefined {
+export function largeValueThresholdOf(largeValues: unknown): number | undefined {
   const { above } = (largeValues ?? {}) as { readonly above?: unknown };
-  if (typeof above !== 'string' || !sizeShape.test(above)) return undefined;
+  if (typeof above !== 'string' || !sizePattern.test(above)) return undefined;
   return Number.parseInt(above, 10) * (unitBytes[above.slice(-2)] ?? 1);
 }

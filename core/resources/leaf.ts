@@ -5,28 +5,28 @@ import { parseDurationMs } from '#core/base/duration.ts';
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 
 
-const text = (wanted = 'must be text') => z.string(wanted);
+const text = (typeError = 'must be text') => z.string(typeError);
 
-const elementNameShape = /^[A-Za-z_][A-Za-z0-9_]*$/;
-const taskNameShape = /^[^\s*?[\]]+( +[^\s*?[\]]+)*$/;
-const spanShape = '(\\d{1,9}(\\.\\d{1,9})?(ms|[smhd]))+';
-const instantShape = '\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?(Z|[+-]\\d\\d:\\d\\d)';
-const noSpan = 'is no duration; write 90s, 1h30m or 7d';
-const noInstant = 'is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00';
-const noSpanOrInstant = 'is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z';
-const noElementName = 'is no name: letters, digits and _ only, and no digit at the front';
-const noTaskName = 'is no task name: it may not hold any of * ? [ ], or blanks at its ends';
+const elementNamePattern = /^[A-Za-z_][A-Za-z0-9_]*$/;
+const taskNamePattern = /^[^\s*?[\]]+( +[^\s*?[\]]+)*$/;
+const durationPattern = '(\\d{1,9}(\\.\\d{1,9})?(ms|[smhd]))+';
+const instantPattern = '\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?(Z|[+-]\\d\\d:\\d\\d)';
+const invalidDuration = 'is no duration; write 90s, 1h30m or 7d';
+const invalidInstant = 'is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00';
+const invalidDurationOrInstant = 'is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z';
+const invalidElementName = 'is no name: letters, digits and _ only, and no digit at the front';
+const invalidTaskName = 'is no task name: it may not hold any of * ? [ ], or blanks at its ends';
 
 /**
  * The error message for each pattern. Object names are not included: in long lists the API server would reject their
  * rules as too expensive.
  */
-export const shapesInWords: ReadonlyMap<string, string> = new Map([
-  [`^${spanShape}$`, noSpan],
-  [`^${instantShape}$`, noInstant],
-  [`^(${spanShape}|${instantShape})$`, noSpanOrInstant],
-  [elementNameShape.source, noElementName],
-  [taskNameShape.source, noTaskName],
+export const patternMessages: ReadonlyMap<string, string> = new Map([
+  [`^${durationPattern}$`, invalidDuration],
+  [`^${instantPattern}$`, invalidInstant],
+  [`^(${durationPattern}|${instantPattern})$`, invalidDurationOrInstant],
+  [elementNamePattern.source, invalidElementName],
+  [taskNamePattern.source, invalidTaskName],
 ]);
 
 /** The name of a Kubernetes object (RFC 1123 subdomain) in the same namespace. */
@@ -44,13 +44,13 @@ export const taskName = () =>
   text()
     .min(1, 'is empty; give the name of a task')
     .max(255, 'is longer than 255 characters')
-    .regex(taskNameShape, noTaskName);
+    .regex(taskNamePattern, invalidTaskName);
 
 /** A duration as Go and Kubernetes write it, or with days: `90s`, `1h30m`, `7d`. */
 export const duration = () =>
-  text(noSpan)
-    .max(32, noSpan)
-    .regex(new RegExp(`^${spanShape}$`), noSpan);
+  text(invalidDuration)
+    .max(32, invalidDuration)
+    .regex(new RegExp(`^${durationPattern}$`), invalidDuration);
 
 /**
  * Builds the CEL rule that rejects a duration of more than `hours`. CEL has no unit for days and cannot multiply
@@ -70,22 +70,22 @@ export function maxHoursRule(field: string, hours: number) {
 const maxDurationMs = 365 * 24 * 3_600_000;
 
 const tooLong = 'is longer than a year (8760h)';
-const isShort = (text: string): boolean => (parseDurationMs(text) ?? 0) <= maxDurationMs;
-const lasts = (text: string): boolean => (parseDurationMs(text) ?? 1) > 0;
+const isWithinYear = (text: string): boolean => (parseDurationMs(text) ?? 0) <= maxDurationMs;
+const isPositive = (text: string): boolean => (parseDurationMs(text) ?? 1) > 0;
 
 /** A duration of at most a year, including zero. */
-export const span = () => duration().refine(isShort, tooLong);
+export const limitedDuration = () => duration().refine(isWithinYear, tooLong);
 
 /** A duration of at most a year, longer than zero, for use as a limit. */
-export const positiveSpan = () => span().refine(lasts, 'must be longer than nothing');
+export const positiveDuration = () => limitedDuration().refine(isPositive, 'must be longer than nothing');
 
-const noSuchMoment = 'is no moment that there is: look at its month, day, hour and minute';
+const nonexistentDate = 'is no moment that there is: look at its month, day, hour and minute';
 
 /**
  * Rejects dates and times that match the pattern but do not exist, such as 31 April or 25:30. Accepts durations
  * unchecked.
  */
-function isReal(text: string): boolean {
+function isExistingDate(text: string): boolean {
   const midnight = msOf(`${text.slice(0, 10)}T00:00:00Z`);
   if (Number.isNaN(midnight)) return true;
   const time = /T([01]\d|2[0-3])(:[0-5]\d){2}/.test(text) && /(Z|[+-]([01]\d|2[0-3]):[0-5]\d)$/.test(text);
@@ -94,30 +94,30 @@ function isReal(text: string): boolean {
 
 /** An RFC 3339 timestamp with an offset: `2027-01-31T08:00:00Z`. `msOf` in core/base/iso-date parses it. */
 export const instant = () =>
-  text(noInstant)
-    .max(64, noInstant)
-    .regex(new RegExp(`^${instantShape}$`), noInstant)
-    .refine(isReal, noSuchMoment);
+  text(invalidInstant)
+    .max(64, invalidInstant)
+    .regex(new RegExp(`^${instantPattern}$`), invalidInstant)
+    .refine(isExistingDate, nonexistentDate);
 
 /** A duration or a timestamp. */
-export const spanOrInstant = () =>
-  text(noSpanOrInstant)
-    .max(64, noSpanOrInstant)
-    .regex(new RegExp(`^(${spanShape}|${instantShape})$`), noSpanOrInstant)
-    .refine(isShort, tooLong)
-    .refine(lasts, 'must be longer than nothing')
-    .refine(isReal, noSuchMoment);
+export const durationOrInstant = () =>
+  text(invalidDurationOrInstant)
+    .max(64, invalidDurationOrInstant)
+    .regex(new RegExp(`^(${durationPattern}|${instantPattern})$`), invalidDurationOrInstant)
+    .refine(isWithinYear, tooLong)
+    .refine(isPositive, 'must be longer than nothing')
+    .refine(isExistingDate, nonexistentDate);
 
 /** The name of an element, which expressions can refer to. */
 export const elementName = () =>
   text()
     .min(1, 'is empty; give a name or leave it out')
     .max(63, 'is longer than 63 characters')
-    .regex(elementNameShape, noElementName);
+    .regex(elementNamePattern, invalidElementName);
 
-const quantityShape =
+const quantityPattern =
   '^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$';
-const isQuantity = (value: string | number): boolean => new RegExp(quantityShape).test(String(value));
+const isQuantity = (value: string | number): boolean => new RegExp(quantityPattern).test(String(value));
 
 /** A Kubernetes quantity: `500m`, `2Gi`, or a plain integer. */
 export const quantity = () =>
@@ -128,7 +128,7 @@ export const quantity = () =>
       (value) => typeof value === 'string' || Number.isInteger(value),
       'must be whole or text; write 500m, or "0.5"',
     )
-    .meta({ 'x-kubernetes-int-or-string': true, pattern: quantityShape });
+    .meta({ 'x-kubernetes-int-or-string': true, pattern: quantityPattern });
 
 /** RFC 3339, as the API server writes it. */
 export const timestamp = () => z.string().max(64).meta({ format: 'date-time' });

@@ -14,10 +14,10 @@ const open = '[\\[{]';
 const close = '[\\]}]';
 const part = '[^\\[\\]{}"]|"[^"]*"';
 /** Matches a complete pair of brackets, with others nested inside it up to `depth`. */
-const closed = (depth: number): string => `${open}(${part}${depth === 0 ? '' : `|${closed(depth - 1)}`})*${close}`;
+const balancedBrackets = (depth: number): string => `${open}(${part}${depth === 0 ? '' : `|${balancedBrackets(depth - 1)}`})*${close}`;
 
 /** Matches a key with the value null inside the arguments of tasks. The JSON must not contain escaped quotes. */
-const nullWithin = (keys: string): string => `"(${keys})":${open}(${part}|${closed(2)}|${open})*:null`;
+const nullWithin = (keys: string): string => `"(${keys})":${open}(${part}|${balancedBrackets(2)}|${open})*:null`;
 export const lostNullPattern = nullWithin('args|kwargs|over');
 
 /** Like `buildKeptArgumentsExpression`, for the values of template parameters, which are under `valuesKey`. */

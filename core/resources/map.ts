@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { taskName } from './leaf.ts';
-import { mapFailuresSchema, maxFailuresText } from './max-failures.ts';
+import { mapFailuresSchema, describeMaxFailures } from './max-failures.ts';
 import { isNamedResult } from './named-result.ts';
 import { itemTaskFields } from './task-fields.ts';
 
@@ -29,7 +29,7 @@ export const rangeSchema = z.union([
   z.strictObject({ start: integer().exactOptional(), stop: integer(), step: integer().exactOptional() }),
 ]);
 
-const upToAllItems = () =>
+const itemCount = () =>
   z
     .int('must be an integer')
     .min(1, 'must be 1 or more')
@@ -68,16 +68,16 @@ export const mapLeaves = {
     .boolean('must be true or false')
     .exactOptional()
     .describe("Celery's starmap. If true, every item is a list, and its entries are the arguments."),
-  chunk: upToAllItems().describe(
+  chunk: itemCount().describe(
     'The number of items in one message. One worker runs them one after the other. It needs task, and cannot be combined with args or kwargs.',
   ),
-  batch: upToAllItems().describe(
+  batch: itemCount().describe(
     'The most items in one call. The task gets them as one list, and must return a list with one result for each. The map joins these lists. It needs task, and cannot be combined with chunk or unpack.',
   ),
-  maxParallel: upToAllItems().describe(
+  maxParallel: itemCount().describe(
     'The most members under way at the same time. A member is an item, a chunk or a batch. The others wait in order, and no pod starts for them. The default is no limit.',
   ),
   maxFailures: mapFailuresSchema().describe(
-    `${maxFailuresText('items, chunks or batches', 'map')} To count the items of failed chunks or batches, write 100 items or 2% of items.`,
+    `${describeMaxFailures('items, chunks or batches', 'map')} To count the items of failed chunks or batches, write 100 items or 2% of items.`,
   ),
 } as const;

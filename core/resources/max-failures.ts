@@ -7,8 +7,8 @@ export type MaxFailures = number | string;
 
 const percentage = '(100|\\d\\d?(\\.\\d{1,3})?)%';
 const percentagePattern = `^${percentage}$`;
-const mapShape = `^(${percentage}( of items)?|\\d{1,6} items?)$`;
-const neither = `must be a count from 0 to ${limits.canvasMembers}, or a share from 0% to 100% with up to three decimals, such as 2% or 0.5%`;
+const mapPattern = `^(${percentage}( of items)?|\\d{1,6} items?)$`;
+const invalidMessage = `must be a count from 0 to ${limits.canvasMembers}, or a share from 0% to 100% with up to three decimals, such as 2% or 0.5%`;
 
 export function isMaxFailures(value: unknown): value is MaxFailures {
   if (typeof value === 'string') return new RegExp(percentagePattern).test(value);
@@ -17,19 +17,19 @@ export function isMaxFailures(value: unknown): value is MaxFailures {
 
 export const maxFailuresSchema = () =>
   z
-    .custom<MaxFailures>(isMaxFailures, neither)
+    .custom<MaxFailures>(isMaxFailures, invalidMessage)
     .meta({ 'x-kubernetes-int-or-string': true, pattern: percentagePattern, minimum: 0 })
     .exactOptional();
 
 /** Like `isMaxFailures`, for a map. */
 export function isMapFailures(value: unknown): value is MaxFailures {
-  return typeof value === 'string' ? new RegExp(mapShape).test(value) : isMaxFailures(value);
+  return typeof value === 'string' ? new RegExp(mapPattern).test(value) : isMaxFailures(value);
 }
 
 export const mapFailuresSchema = () =>
   z
-    .custom<MaxFailures>(isMapFailures, `${neither}; to count items, write 100 items or 2% of items`)
-    .meta({ 'x-kubernetes-int-or-string': true, pattern: mapShape, minimum: 0 })
+    .custom<MaxFailures>(isMapFailures, `${invalidMessage}; to count items, write 100 items or 2% of items`)
+    .meta({ 'x-kubernetes-int-or-string': true, pattern: mapPattern, minimum: 0 })
     .exactOptional();
 
 /** Whether the limit counts each item of a failed chunk or batch. */
@@ -38,7 +38,7 @@ export function countsItems(maxFailures: MaxFailures | undefined): boolean {
 }
 
 /** Builds the CRD description of the field. `members` names what it counts. */
-export function maxFailuresText(members: string, kind: string): string {
+export function describeMaxFailures(members: string, kind: string): string {
   return `How many ${members} may fail: a count, or a share such as 2%. Each of them gives null. With one more, nothing more is sent, running tasks are stopped, and the ${kind} fails with TooManyFailures. Without this field, all run, and one failure fails the ${kind}.`;
 }
 

@@ -4,33 +4,33 @@
 /** `{$result: name}` refers to the result of the step with that name, and `{$result: name.key}` to a field of it. */
 export const namedResultKey = '$result';
 
-type Holder = Readonly<Record<string, unknown>>;
+type JsonObject = Readonly<Record<string, unknown>>;
 
 /**
  * Finds all objects with a `$result` key, anywhere in the value. Iterative, because deeply nested arguments would
  * overflow the stack.
  */
-export function findNamedResults(value: unknown): Holder[] {
-  const found: Holder[] = [];
-  const left: Holder[] = isHolder(value) ? [value] : [];
-  for (let item = left.pop(); item !== undefined; item = left.pop()) {
-    const holds = Object.hasOwn(item, namedResultKey);
-    if (holds) found.push(item);
-    for (const child of holds ? [] : Object.values(item)) if (isHolder(child)) left.push(child);
+export function findNamedResults(value: unknown): JsonObject[] {
+  const found: JsonObject[] = [];
+  const pending: JsonObject[] = isObject(value) ? [value] : [];
+  for (let item = pending.pop(); item !== undefined; item = pending.pop()) {
+    const isReference = Object.hasOwn(item, namedResultKey);
+    if (isReference) found.push(item);
+    for (const child of isReference ? [] : Object.values(item)) if (isObject(child)) pending.push(child);
   }
   return found.reverse();
 }
 
-function isHolder(value: unknown): value is Holder {
+function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null;
 }
 
 /**
  * Returns the value of `$result` in such an object, or undefined if it is not a string or the object has other keys.
  */
-export function nameOfResult(holder: Holder): string | undefined {
-  const name = holder[namedResultKey];
-  return typeof name === 'string' && Object.keys(holder).length === 1 ? name : undefined;
+export function nameOfResult(reference: JsonObject): string | undefined {
+  const name = reference[namedResultKey];
+  return typeof name === 'string' && Object.keys(reference).length === 1 ? name : undefined;
 }
 
 /** A parsed `$result` reference. */
@@ -48,5 +48,5 @@ export function resultReferenceOf(text: string): ResultReference {
 
 /** Whether the `over` of a map is a `$result` reference rather than a list of items. */
 export function isNamedResult(value: unknown): value is { readonly $result: string } {
-  return isHolder(value) && nameOfResult(value) !== undefined;
+  return isObject(value) && nameOfResult(value) !== undefined;
 }

@@ -11,7 +11,7 @@ const builtInRoles: typeof userRoles = [
 ];
 
 /** The formats of a "forbidden" message. The first is the API server's; the data API puts the verb last. */
-const refusals = [
+const forbiddenPatterns = [
   /cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)"(?: in the namespace "(?<namespace>[^"]+)")?/,
   /^resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)"(?: in the namespace "(?<namespace>[^"]+)")?.* cannot (?<verb>\w+) it$/,
 ];
@@ -35,7 +35,7 @@ export function withNeededRole(refusal: string): string {
     resource = '',
     group = '',
     namespace,
-  } = refusals.map((each) => each.exec(refusal)).find(Boolean)?.groups ?? {};
+  } = forbiddenPatterns.map((each) => each.exec(refusal)).find(Boolean)?.groups ?? {};
   const role = roleFor(verb, resource, group);
   if (role === undefined) return refusal;
   const where =

@@ -11,12 +11,12 @@ import { isNamedResult } from './named-result.ts';
 import { checkReferences } from './check-references.ts';
 import { checkStep, misplacedDependsOn, refuseMemberFields, refuseStepFields } from './check-step.ts';
 import {
-  chainMax,
+  maxChainLength,
   elementKinds,
   elementSchema,
-  groupMax,
+  maxGroupSize,
   handlerSchema,
-  handlersMax,
+  maxHandlers,
   stepFields,
   type ElementKind,
 } from './element.ts';
@@ -24,8 +24,8 @@ import { checkTemplateCopy } from './templates/check-template-copy.ts';
 import { signatureSchema } from './signature.ts';
 import { withoutEmptyKeys } from './empty-keys.ts';
 import type { SpecProblem } from './spec-problem.ts';
-import { asFields, asList, checkKeys, isFull, refuse, startWalk, type Fields, type Walk } from './spec-walk.ts';
-import { handlerOrder, runSpot, spotWithin, type Spot } from './place-in-workflow.ts';
+import { asFields, asList, checkKeys, hasMaxProblems, addProblem, startSpecWalk, type Fields, type SpecWalk } from './spec-walk.ts';
+import { handlerOrder, runPosition, childPosition, type TreePosition } from './place-in-workflow.ts';
 import { runFields, type WorkflowSpec } from './workflow.ts';
 
 const elementKeys = Object.keys(elementSchema.shape);
@@ -46,13 +46,13 @@ const signatureKeys = [...Object.keys(signatureSchema.shape), ...memberFieldName
  * checks 10,000 members in a few milliseconds.
  */
 export function parseWorkflowSpec(value: unknown): Result<WorkflowSpec, readonly SpecProblem[]> {
-  const walk = startWalk();
+  const walk = startSpecWalk();
   const fields = asFields(value, 'spec', walk);
   if (fields !== undefined) {
     checkRoot(fields, walk);
-    const context = { walk, spot: spotWithin(runSpot, 0), isInHandler: false, hasInput: false };
+    const context = { walk, spot: childPosition(runPosition, 0), isInHandler: false, hasInput: false };
     checkElement(fields, 'spec', context);
-    checkSignatures(fields['finally'], 'spec.finally', { walk, spot: spotWithin(runSpot, 1) });
+    checkSignatures(fields['finally'], 'spec.finally', { walk, spot: childPosition(runPosition, 1) });
     checkLeaves(fields, 'spec', { walk, keys: runLeafKeys });
     checkReferences(walk);
     if (walk.problems.length === 0) checkTemplateCopy(fields, walk);
@@ -62,8 +62,8 @@ export function parseWorkflowSpec(value: unknown): Result<WorkflowSpec, readonly
 }
 
 interface ElementContext {
-  readonly walk: Walk;
-  readonly spot: Spot;
+  readonly walk: SpecWalk;
+  readonly spot: TreePosition;
   /** Whether the element is a callback or errback, or inside one. */
   readonly isInHandler: boolean;
   /** Whether the element receives a value, from the previous step or as an item of a map. */
@@ -71,12 +71,12 @@ interface ElementContext {
 }
 
 /** Rejects the fields that describe a step among others. They have no meaning at the root, which is the whole run. */
-function checkRoot(fields: Fields, walk: Walk): void {
+function checkRoot(fields: Fields, walk: SpecWalk): void {
   const { name: _, when: __, onFailure: ___, dependsOn, ...known } = fields;
-  if (dependsOn !== undefined) refuse(walk, 'spec.dependsOn', misplacedDependsOn);
+  if (dependsOn !== undefined) addProblem(walk, 'spec.dependsOn', misplacedDependsOn);
   for (const key of Object.keys(stepFields))
     if (fields[key] !== undefined && key !== 'dependsOn')
-      refuse(
+      addProblem(
         walk,
         `spec.${key}`,
         'has no meaning for the run as a whole; put the element into a chain of one, and this on it',
@@ -86,9 +86,9 @@ function checkRoot(fields: Fields, walk: Walk): void {
 
 function checkElement(fields: Fields, path: string, context: ElementContext, isSibling = false): void {
   const { walk, spot } = context;
-  if (!mayGoOn(path, context)) return;
+  if (!mayDescend(path, context)) return;
   if (spot.order === handlerOrder) checkKeys(fields, path, { walk, keys: handlerKeys });
-  else if (spot.parent !== runSpot) {
+  else if (spot.parent !== runPosition) {
     checkKeys(fields, path, { walk, keys: elementKeys });
     checkStep(fields, path, context, isSibling);
   }
@@ -104,31 +104,31 @@ function checkElement(fields: Fields, path: string, context: ElementContext, isS
 }
 
 /** Counts the element and checks the limits. Returns false when the walk must not go deeper. */
-function mayGoOn(path: string, { walk, spot }: Pick<ElementContext, 'walk' | 'spot'>): boolean {
+function mayDescend(path: string, { walk, spot }: Pick<ElementContext, 'walk' | 'spot'>): boolean {
   countMembers(1, path, walk);
   if (spot.depth > limits.canvasDepth) {
-    refuse(
+    addProblem(
       walk,
       path,
       `elements stand within elements more than ${limits.canvasDepth} levels deep; flatten chains within chains`,
     );
     return false;
   }
-  return walk.members <= limits.canvasMembers && !isFull(walk);
+  return walk.members <= limits.canvasMembers && !hasMaxProblems(walk);
 }
 
-function countMembers(count: number, path: string, walk: Walk): void {
-  const had = walk.members;
+function countMembers(count: number, path: string, walk: SpecWalk): void {
+  const membersBefore = walk.members;
   walk.members += count;
-  if (had <= limits.canvasMembers && walk.members > limits.canvasMembers)
-    refuse(walk, path, `the workflow has more than ${limits.canvasMembers} members; split it into several`);
+  if (membersBefore <= limits.canvasMembers && walk.members > limits.canvasMembers)
+    addProblem(walk, path, `the workflow has more than ${limits.canvasMembers} members; split it into several`);
 }
 
-function kindOf(fields: Fields, path: string, walk: Walk): ElementKind | undefined {
+function kindOf(fields: Fields, path: string, walk: SpecWalk): ElementKind | undefined {
   const found = elementKinds.filter((kind) => fields[kind] !== undefined);
   if (found.length === 1) return found[0];
   const choice = elementKinds.join(', ');
-  refuse(
+  addProblem(
     walk,
     path,
     found.length === 0
@@ -141,19 +141,19 @@ function kindOf(fields: Fields, path: string, walk: Walk): ElementKind | undefin
 function checkTaskFieldsAbsent(
   fields: Fields,
   path: string,
-  { kind, walk }: { readonly kind: ElementKind; readonly walk: Walk },
+  { kind, walk }: { readonly kind: ElementKind; readonly walk: SpecWalk },
 ): void {
   const target = kind === 'map' ? 'into the map, beside its task' : 'to the tasks within';
   for (const key of taskFieldNames)
     if (fields[key] !== undefined)
-      refuse(walk, `${path}.${key}`, `goes with a task only; this is a ${kind}, so give it ${target}`);
+      addProblem(walk, `${path}.${key}`, `goes with a task only; this is a ${kind}, so give it ${target}`);
 }
 
 type CheckComposite = (value: unknown, path: string, context: ElementContext) => void;
 
 const checkComposite: Readonly<Record<Exclude<ElementKind, 'task'>, CheckComposite>> = {
-  chain: (value, path, context) => checkElements(value, path, { ...context, max: chainMax, inOrder: true }),
-  group: (value, path, context) => checkElements(value, path, { ...context, max: groupMax, inOrder: false }),
+  chain: (value, path, context) => checkElements(value, path, { ...context, max: maxChainLength, inOrder: true }),
+  group: (value, path, context) => checkElements(value, path, { ...context, max: maxGroupSize, inOrder: false }),
   chord: checkChord,
   map: checkMapElement,
 };
@@ -167,15 +167,15 @@ function checkChord(value: unknown, path: string, context: ElementContext): void
   checkLeaves(fields, path, { walk, keys: ['maxFailures'] });
   for (const key of keys)
     if (fields[key] === undefined)
-      refuse(
+      addProblem(
         walk,
         path,
         `has no ${key}; a chord is a header, which is a list of elements, and a body, which is one element`,
       );
   const { header, body } = fields;
-  if (header !== undefined) checkElements(header, `${path}.header`, { ...context, max: groupMax, inOrder: false });
+  if (header !== undefined) checkElements(header, `${path}.header`, { ...context, max: maxGroupSize, inOrder: false });
   const inner = body === undefined ? undefined : asFields(body, `${path}.body`, walk);
-  if (inner !== undefined) checkElement(inner, `${path}.body`, { ...context, spot: spotWithin(spot, 1), hasInput: true });
+  if (inner !== undefined) checkElement(inner, `${path}.body`, { ...context, spot: childPosition(spot, 1), hasInput: true });
 }
 
 function checkMapElement(value: unknown, path: string, context: ElementContext): void {
@@ -186,11 +186,11 @@ function checkMapElement(value: unknown, path: string, context: ElementContext):
   const items = checkMap(fields, path, context);
   if (fields['over'] === undefined && fields['range'] === undefined) checkMapOverInput(path, context);
   refuseNamedListInHandler(fields, path, context);
-  const had = walk.members;
+  const membersBefore = walk.members;
   const each = fields['each'] === undefined ? undefined : asFields(fields['each'], `${path}.each`, walk);
   if (each === undefined) countMembers(1, path, walk);
-  else checkElement(each, `${path}.each`, { ...context, spot: spotWithin(spot, 0, true), hasInput: true });
-  if (items !== undefined && items > 1) countMembers((items - 1) * (walk.members - had), path, walk);
+  else checkElement(each, `${path}.each`, { ...context, spot: childPosition(spot, 0, true), hasInput: true });
+  if (items !== undefined && items > 1) countMembers((items - 1) * (walk.members - membersBefore), path, walk);
 }
 
 /**
@@ -199,35 +199,35 @@ function checkMapElement(value: unknown, path: string, context: ElementContext):
  */
 function refuseNamedListInHandler({ over }: Fields, path: string, { walk, isInHandler }: ElementContext): void {
   if (isInHandler && isNamedResult(over))
-    refuse(walk, `${path}.over`, 'must be a list within link and linkError; give the result to a task in args');
+    addProblem(walk, `${path}.over`, 'must be a list within link and linkError; give the result to a task in args');
 }
 
 function checkMapOverInput(path: string, { walk, hasInput, isInHandler }: ElementContext): void {
-  if (isInHandler) refuse(walk, path, 'has no items: within link and linkError a map needs over or range');
+  if (isInHandler) addProblem(walk, path, 'has no items: within link and linkError a map needs over or range');
   else if (!hasInput)
-    refuse(
+    addProblem(
       walk,
       path,
       'has no items: no result comes in here; give over or range, or put a task that returns a list before it',
     );
 }
 
-interface List extends ElementContext {
+interface ListContext extends ElementContext {
   readonly max: number;
   /** Whether the elements run one after the other. */
   readonly inOrder: boolean;
 }
 
-function checkElements(value: unknown, path: string, { max, inOrder, ...place }: List): void {
+function checkElements(value: unknown, path: string, { max, inOrder, ...place }: ListContext): void {
   const { walk } = place;
   const list = asList(value, path, { walk, max });
   const members: Sibling[] = [];
-  for (let index = 0; index < list.length && !isFull(walk); index += 1) {
+  for (let index = 0; index < list.length && !hasMaxProblems(walk); index += 1) {
     const inner = `${path}[${index}]`;
     const fields = asFields(list[index], inner, walk);
     if (fields === undefined) continue;
     const hasInput = place.hasInput || (inOrder ? index > 0 : hasParents(fields));
-    const spot = spotWithin(place.spot, inOrder ? index : 0);
+    const spot = childPosition(place.spot, inOrder ? index : 0);
     checkElement(fields, inner, { ...place, spot, hasInput }, !inOrder);
     members.push({ fields, path: inner, spot });
   }
@@ -237,23 +237,23 @@ function checkElements(value: unknown, path: string, { max, inOrder, ...place }:
 function checkHandlers(value: unknown, path: string, context: ElementContext): void {
   if (value === undefined) return;
   const { walk } = context;
-  for (const [index, item] of asList(value, path, { walk, max: handlersMax }).entries()) {
+  for (const [index, item] of asList(value, path, { walk, max: maxHandlers }).entries()) {
     const fields = asFields(item, `${path}[${index}]`, walk);
     // A handler does not count as a nesting level, so that an element on the last level may have handlers.
-    const spot = { ...spotWithin(context.spot, handlerOrder), depth: context.spot.depth + Number(context.isInHandler) };
+    const spot = { ...childPosition(context.spot, handlerOrder), depth: context.spot.depth + Number(context.isInHandler) };
     if (fields !== undefined) checkElement(fields, `${path}[${index}]`, { ...context, spot, isInHandler: true });
   }
 }
 
 function checkSignatures(value: unknown, path: string, { walk, spot }: Pick<ElementContext, 'walk' | 'spot'>): void {
   if (value === undefined) return;
-  for (const [index, item] of asList(value, path, { walk, max: handlersMax }).entries()) {
+  for (const [index, item] of asList(value, path, { walk, max: maxHandlers }).entries()) {
     const inner = `${path}[${index}]`;
     const fields = asFields(item, inner, walk);
     countMembers(1, inner, walk);
-    if (fields === undefined || walk.members > limits.canvasMembers || isFull(walk)) continue;
+    if (fields === undefined || walk.members > limits.canvasMembers || hasMaxProblems(walk)) continue;
     checkKeys(fields, inner, { walk, keys: signatureKeys });
-    if (fields['task'] === undefined) refuse(walk, inner, 'has no task; only single tasks may stand here');
+    if (fields['task'] === undefined) addProblem(walk, inner, 'has no task; only single tasks may stand here');
     refuseMemberFields(fields, inner, walk);
     checkTask(fields, inner, { walk, spot });
   }

@@ -5,16 +5,16 @@
  * Of two children of one parent, the one with the lower `order` is certain to end before the other begins. If their
  * order is equal, only `parents` can order them.
  */
-export interface Spot {
+export interface TreePosition {
   /** Absent for the run itself. */
-  readonly parent?: Spot;
+  readonly parent?: TreePosition;
   /** 0 for the run, 1 for its root element. */
   readonly depth: number;
   readonly order: number;
   /** Whether this is the `each` of a map. */
   readonly isEach: boolean;
   /** The siblings that this element waits for by `dependsOn`. Set once all siblings are known. */
-  parents?: readonly Spot[];
+  parents?: readonly TreePosition[];
   /** The visited marker of `waitsFor`: the last search that reached this position. */
   seenBy?: object;
 }
@@ -23,15 +23,15 @@ export interface Spot {
 export interface Reference {
   readonly name: string;
   readonly path: string;
-  readonly spot: Spot;
+  readonly spot: TreePosition;
 }
 
-export const runSpot: Spot = { depth: 0, order: 0, isEach: false };
+export const runPosition: TreePosition = { depth: 0, order: 0, isEach: false };
 
 /** Handlers begin after everything else in their element has ended. */
 export const handlerOrder = Number.POSITIVE_INFINITY;
 
-export function spotWithin(parent: Spot, order: number, isEach = false): Spot {
+export function childPosition(parent: TreePosition, order: number, isEach = false): TreePosition {
   return { parent, depth: parent.depth + 1, order, isEach };
 }
 
@@ -44,21 +44,21 @@ export function spotWithin(parent: Spot, order: number, isEach = false): Spot {
  *
  * `InMap` means that `step` has ended but has one result for every item of a map, and `later` is outside that map.
  */
-export function relationOf(step: Spot, later: Spot): 'Before' | 'InMap' | 'Uncertain' {
+export function relationOf(step: TreePosition, later: TreePosition): 'Before' | 'InMap' | 'Uncertain' {
   const towardsLater = childrenTowards(later);
   let isInMap = false;
-  let child: Spot | undefined;
-  for (let spot: Spot | undefined = step; spot !== undefined; spot = spot.parent) {
-    if (towardsLater.has(spot))
-      return isInMap ? 'InMap' : isBefore(child, towardsLater.get(spot)) ? 'Before' : 'Uncertain';
-    isInMap ||= spot.isEach;
-    child = spot;
+  let child: TreePosition | undefined;
+  for (let position: TreePosition | undefined = step; position !== undefined; position = position.parent) {
+    if (towardsLater.has(position))
+      return isInMap ? 'InMap' : isBefore(child, towardsLater.get(position)) ? 'Before' : 'Uncertain';
+    isInMap ||= position.isEach;
+    child = position;
   }
   return 'Uncertain';
 }
 
 /** Compares two children of one element. Undefined stands for that element itself. */
-function isBefore(child: Spot | undefined, later: Spot | undefined): boolean {
+function isBefore(child: TreePosition | undefined, later: TreePosition | undefined): boolean {
   if (later === undefined) return false;
   // The members of an element end with it, so only its handlers come after it.
   if (child === undefined) return later.order === handlerOrder;
@@ -69,13 +69,13 @@ function isBefore(child: Spot | undefined, later: Spot | undefined): boolean {
  * Whether a member depends on another one, directly or transitively. It may be called thousands of times, so it
  * allocates little.
  */
-function waitsFor(later: Spot, member: Spot): boolean {
+function waitsFor(later: TreePosition, member: TreePosition): boolean {
   const search = {};
-  const left = [later];
-  for (let each = left.pop(); each !== undefined; each = left.pop()) {
+  const pending = [later];
+  for (let each = pending.pop(); each !== undefined; each = pending.pop()) {
     for (const parent of each.parents ?? []) {
       if (parent === member) return true;
-      if (parent.seenBy !== search) left.push(parent);
+      if (parent.seenBy !== search) pending.push(parent);
       parent.seenBy = search;
     }
   }
@@ -83,12 +83,12 @@ function waitsFor(later: Spot, member: Spot): boolean {
 }
 
 /** Maps each ancestor of `from` to its child on the path to `from`, and `from` itself to undefined. */
-function childrenTowards(from: Spot): ReadonlyMap<Spot, Spot | undefined> {
-  const children = new Map<Spot, Spot | undefined>();
-  let child: Spot | undefined;
-  for (let spot: Spot | undefined = from; spot !== undefined; spot = spot.parent) {
-    children.set(spot, child);
-    child = spot;
+function childrenTowards(from: TreePosition): ReadonlyMap<TreePosition, TreePosition | undefined> {
+  const children = new Map<TreePosition, TreePosition | undefined>();
+  let child: TreePosition | undefined;
+  for (let position: TreePosition | undefined = from; position !== undefined; position = position.parent) {
+    children.set(position, child);
+    child = position;
   }
   return children;
 }

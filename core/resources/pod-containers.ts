@@ -73,7 +73,7 @@ const environmentVariableSchema = z
     ],
   });
 
-const noRoot =
+const rootNotAllowedMessage =
   'pools never run as root (0). For files that only root may use, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which serves Celery pools, or mount a volume at a folder that is written to and holds no code';
 
 /** The fields that the worker has in common with the other containers. */
@@ -82,21 +82,21 @@ export const containerSettings = {
   runAsUser: z
     .number()
     .int()
-    .min(1, noRoot)
+    .min(1, rootNotAllowedMessage)
     .max(2_147_483_647)
-    .meta({ 'x-kubernetes-validations': [{ rule: 'self != 0', message: noRoot }] }),
+    .meta({ 'x-kubernetes-validations': [{ rule: 'self != 0', message: rootNotAllowedMessage }] }),
   env: z
     .array(environmentVariableSchema)
     .max(200)
     .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] }),
 };
 
-const words = () => z.array(z.string().max(32_768)).max(64).exactOptional();
+const argumentList = () => z.array(z.string().max(32_768)).max(64).exactOptional();
 const port = () => z.number().int().min(1).max(65_535).describe('The port in the pod.');
 
 const startupProbeSchema = z.strictObject({
   exec: z
-    .strictObject({ command: words().describe('The program and its arguments.') })
+    .strictObject({ command: argumentList().describe('The program and its arguments.') })
     .exactOptional()
     .describe('A command that must succeed.'),
   httpGet: z
@@ -135,8 +135,8 @@ const sideContainerSchema = z.strictObject({
     .enum(['Always', 'IfNotPresent', 'Never'])
     .exactOptional()
     .describe('When nodes pull the image. The default is that of Kubernetes.'),
-  command: words().describe("The program to run. The default is the image's ENTRYPOINT."),
-  args: words().describe("Its arguments. The default is the image's CMD."),
+  command: argumentList().describe("The program to run. The default is the image's ENTRYPOINT."),
+  args: argumentList().describe("Its arguments. The default is the image's CMD."),
   env: containerSettings.env.exactOptional().describe('Environment variables of this container.'),
   envFrom: environmentSourcesSchema.exactOptional().describe('ConfigMaps and Secrets whose keys become its variables.'),
   resources: resourcesSchema.exactOptional().describe('CPU and memory of this container.'),

@@ -57,7 +57,7 @@ const headerSchema = z.strictObject({
   value: z.string().max(4096).describe('Its value.'),
 });
 
-const ways = ['exec', 'httpGet', 'tcpSocket', 'grpc'];
+const probeKinds = ['exec', 'httpGet', 'tcpSocket', 'grpc'];
 
 export const livenessProbeSchema = z
   .strictObject({
@@ -102,7 +102,7 @@ export const livenessProbeSchema = z
   .meta({
     'x-kubernetes-validations': [
       {
-        rule: `${ways.map((way) => `(has(self.${way}) ? 1 : 0)`).join(' + ')} == 1`,
+        rule: `${probeKinds.map((probeKind) => `(has(self.${probeKind}) ? 1 : 0)`).join(' + ')} == 1`,
         message: 'give exactly one of exec, httpGet, tcpSocket and grpc',
       },
     ],
@@ -112,13 +112,13 @@ export const livenessProbeSchema = z
  * Requires that a named probe port exists. The kubelet would never run the probe otherwise, and would report that only
  * in an Event.
  */
-function namedPortRule(way: string): { readonly rule: string; readonly message: string } {
-  const port = `self.livenessProbe.${way}.port`;
-  const isNamed = `has(self.livenessProbe) && has(self.livenessProbe.${way}) && type(${port}) == string`;
-  const isOurs = `self.runtime != 'Celery' && ${port} == '${healthPort.name}'`;
+function namedPortRule(probeKind: string): { readonly rule: string; readonly message: string } {
+  const port = `self.livenessProbe.${probeKind}.port`;
+  const isNamed = `has(self.livenessProbe) && has(self.livenessProbe.${probeKind}) && type(${port}) == string`;
+  const isHealthPort = `self.runtime != 'Celery' && ${port} == '${healthPort.name}'`;
   return {
-    rule: `!(${isNamed}) || (${isOurs}) || (has(self.ports) && self.ports.exists(each, each.name == ${port}))`,
-    message: `livenessProbe.${way}.port is no name in ports: add the port there, or write its number without quotes`,
+    rule: `!(${isNamed}) || (${isHealthPort}) || (has(self.ports) && self.ports.exists(each, each.name == ${port}))`,
+    message: `livenessProbe.${probeKind}.port is no name in ports: add the port there, or write its number without quotes`,
   };
 }
 

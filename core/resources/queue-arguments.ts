@@ -4,8 +4,8 @@ import { z } from 'zod';
 
 const name = () => z.string().max(255);
 const amount = (min = 0) => z.int().min(min);
-const ownField = (field: string) => `has a field of its own: write ${field} in spec`;
-const isRefused = (): boolean => false;
+const useFieldMessage = (field: string) => `has a field of its own: write ${field} in spec`;
+const alwaysInvalid = (): boolean => false;
 
 /**
  * The arguments that RabbitMQ compares when a queue is redeclared. They are typed here, so that a mistake is rejected
@@ -35,10 +35,10 @@ const knownArguments = z.object({
     .describe(
       'If true, only one worker at a time gets messages. With perKey or unique, that does not hold among Celery workers.',
     ),
-  'x-queue-type': name().refine(isRefused, ownField('queueType')).exactOptional().describe('Refused: write queueType.'),
+  'x-queue-type': name().refine(alwaysInvalid, useFieldMessage('queueType')).exactOptional().describe('Refused: write queueType.'),
   'x-max-priority': z
     .int()
-    .refine(isRefused, ownField('maxPriority'))
+    .refine(alwaysInvalid, useFieldMessage('maxPriority'))
     .exactOptional()
     .describe('Refused: write maxPriority.'),
 });
@@ -48,8 +48,8 @@ export const queueArgumentsSchema = knownArguments
   .catchall(z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true }))
   .meta({
     'x-kubernetes-validations': [
-      { rule: '!has(self.x__dash__queue__dash__type)', message: `x-queue-type ${ownField('queueType')}` },
-      { rule: '!has(self.x__dash__max__dash__priority)', message: `x-max-priority ${ownField('maxPriority')}` },
+      { rule: '!has(self.x__dash__queue__dash__type)', message: `x-queue-type ${useFieldMessage('queueType')}` },
+      { rule: '!has(self.x__dash__max__dash__priority)', message: `x-max-priority ${useFieldMessage('maxPriority')}` },
     ],
   })
   .describe(

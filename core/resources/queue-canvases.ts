@@ -2,7 +2,7 @@
 // how many run at once, and says who drives them and when they get a Workflow.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
-import { span } from './leaf.ts';
+import { limitedDuration } from './leaf.ts';
 
 /** The defaults of `canvases`. They are not written into stored specs. */
 export const canvasDefaults = {
@@ -29,7 +29,7 @@ export const canvasesSchema = z.strictObject({
     .describe(
       `How many of these Workflows are kept after they have ended. If there are more, the oldest are deleted early. The default is ${canvasDefaults.maxFinished}.`,
     ),
-  ttlAfterFinished: span()
+  ttlAfterFinished: limitedDuration()
     .exactOptional()
     .describe(
       `How long each of these Workflows is kept after it has ended, unless the client sets another time. The default is ${canvasDefaults.ttlAfterFinished}.`,
@@ -40,7 +40,7 @@ export const canvasesSchema = z.strictObject({
     .describe(
       'Who sends the steps of a small canvas that has no Workflow. With Workers, the default, each worker sends the next step as in Celery, so runs go on without an operator. With Operator, the operator sends every step: it restores runs after a loss of Redis data, takes turns between teams, and records every run in the history. A queue with maxRunning always uses Operator.',
     ),
-  workflowAfter: span()
+  workflowAfter: limitedDuration()
     .exactOptional()
     .describe(
       'With this field a run lives in Redis alone. It gets its Workflow when its tasks have run for this long, such as 10s, when it fails, or when it is asked for. Time in a queue does not count. Without this field, each canvas gets a Workflow.',

@@ -6,12 +6,12 @@ import { z } from 'zod';
  * one of its options. Kubernetes expands `$` in a pod's variables. `*` and `?` are wildcards. Lua scripts find the name
  * in JSON by its quotes.
  */
-const refused = String.raw`\x00-\x20\x7f,*?$"\\`;
-const shape = new RegExp(`^[^${refused}-]( *[^${refused}])*$`);
+const forbiddenCharacters = String.raw`\x00-\x20\x7f,*?$"\\`;
+const namePattern = new RegExp(`^[^${forbiddenCharacters}-]( *[^${forbiddenCharacters}])*$`);
 
 /** On Redis a queue is a key, so its name must not collide with the keys of Arpeggio and kombu. */
-const ownKey = /^(arp|unacked|unacked_index|unacked_mutex):/;
-const isOwnKey =
+const reservedPrefix = /^(arp|unacked|unacked_index|unacked_mutex):/;
+const reservedPrefixMessage =
   'may not begin like the keys of the workers (arp:, unacked:, unacked_index:, unacked_mutex:); choose another';
 
 /** The name of a queue in the broker. */
@@ -20,6 +20,6 @@ export const queueName = () =>
     .string()
     .min(1)
     .max(200)
-    .regex(shape, 'is no name of a queue: it may not hold any of , * ? $ " \\, blanks at its ends, or - at the front')
-    .refine((name) => !ownKey.test(name), isOwnKey)
-    .meta({ 'x-kubernetes-validations': [{ rule: `!self.matches('${ownKey.source}')`, message: isOwnKey }] });
+    .regex(namePattern, 'is no name of a queue: it may not hold any of , * ? $ " \\, blanks at its ends, or - at the front')
+    .refine((name) => !reservedPrefix.test(name), reservedPrefixMessage)
+    .meta({ 'x-kubernetes-validations': [{ rule: `!self.matches('${reservedPrefix.source}')`, message: reservedPrefixMessage }] });

@@ -23,11 +23,11 @@ const markRunningAfterMs = 10_000;
  */
 const markEndAfterMs = 5_000;
 
-const unended = 'Running';
+const runningState = 'Running';
 
 /** Returns the marker that a Workflow should have now. */
 export function ranMarkerOf({ metadata: { name, uid }, status }: Workflow): string {
-  return `${name} ${uid} ${status?.finishedAt === undefined ? unended : (status.state ?? unended)}`;
+  return `${name} ${uid} ${status?.finishedAt === undefined ? runningState : (status.state ?? runningState)}`;
 }
 
 /** Returns when that marker should be written, in epoch milliseconds. */
@@ -53,7 +53,7 @@ function stateIn(marker: string, metadata: Workflow['metadata']): string | undef
   return name === metadata.name && uid !== metadata.uid ? state : undefined;
 }
 
-export function restoredText(state: string, name: string): string {
-  const was = state === '' ? 'may have run' : state === unended ? 'was running' : `had ended as ${state}`;
+export function describeRestore(state: string, name: string): string {
+  const was = state === '' ? 'may have run' : state === runningState ? 'was running' : `had ended as ${state}`;
   return `it came back from a backup, where it ${was}, so it does not run again; to run it: kubectl arpeggio resubmit ${name}`;
 }

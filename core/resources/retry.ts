@@ -1,7 +1,7 @@
 // The schemas of the `retry` policy of a task: how often it is retried, with what backoff, and after which errors.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
-import { objectName, positiveSpan, span } from './leaf.ts';
+import { objectName, positiveDuration, limitedDuration } from './leaf.ts';
 
 const exceptionName = () =>
   z
@@ -23,10 +23,10 @@ export const retrySchema = z.strictObject(
       .describe(
         'The number of attempts after the first one. The default is 3. Attempts that were lost with their worker are counted separately.',
       ),
-    backoff: span()
+    backoff: limitedDuration()
       .exactOptional()
       .describe('The wait before the first retry. It doubles for each further retry. The default is 1s.'),
-    maxBackoff: positiveSpan().exactOptional().describe('The longest wait between two attempts. The default is 10m.'),
+    maxBackoff: positiveDuration().exactOptional().describe('The longest wait between two attempts. The default is 10m.'),
     jitter: z
       .boolean('must be true or false')
       .exactOptional()

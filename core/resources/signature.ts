@@ -17,7 +17,7 @@ export type Signature = z.output<typeof signatureSchema>;
 /**
  * A task call that is a regular step of the canvas. Unlike a handler, it may also have `cache`, `stream` and `binary`.
  */
-export type CachedSignature = Signature & {
+export type StepSignature = Signature & {
   readonly cache?: z.output<typeof cacheSchema>;
   readonly stream?: boolean;
   readonly binary?: boolean;

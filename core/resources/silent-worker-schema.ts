@@ -5,7 +5,7 @@ import { timestamp } from './leaf.ts';
  * The schema of the entry in a Workflow's status for an unresponsive worker: one that holds a task of the run, but has
  * stopped reporting that it is alive.
  */
-export const silentWorkerSchema = z.strictObject({
+export const unresponsiveWorkerSchema = z.strictObject({
   path: z.string().max(512).describe("The path of the task's element in spec."),
   pod: z.string().max(253).describe('The pod of the worker.'),
   node: z.string().max(253).describe('The node of the worker.'),

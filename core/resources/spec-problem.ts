@@ -6,14 +6,14 @@ export interface SpecProblem {
   readonly message: string;
 }
 
-const shownProblems = 3;
+const maxListedProblems = 3;
 
 /**
  * Joins problems into one condition message: the first three with their paths, then the number of the others and the
  * command that shows them.
  */
 export function summariseProblems(problems: readonly SpecProblem[]): string {
-  const shown = problems.slice(0, shownProblems).map(({ path, message }) => `${path}: ${message}`);
+  const shown = problems.slice(0, maxListedProblems).map(({ path, message }) => `${path}: ${message}`);
   const hidden = problems.length - shown.length;
   return shown.join('; ') + (hidden > 0 ? `; and ${hidden} more, which arpeggio check FILE shows` : '');
 }

@@ -3,58 +3,58 @@
 import { isRawNumber } from '#core/base/json-text.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import type { SpecProblem } from './spec-problem.ts';
-import type { Reference, Spot } from './place-in-workflow.ts';
+import type { Reference, TreePosition } from './place-in-workflow.ts';
 import { runFields } from './workflow.ts';
 
 /** Validation stops after this many problems. */
 const maxProblems = 20;
 
 /** The data collected while walking through a spec. */
-export interface Walk {
+export interface SpecWalk {
   readonly problems: SpecProblem[];
   /**
    * The number of tasks and composite elements so far. It includes the members of maps whose size the spec determines.
    */
   members: number;
   hasBinary: boolean;
-  readonly names: Map<string, { readonly path: string; readonly spot: Spot }>;
+  readonly names: Map<string, { readonly path: string; readonly spot: TreePosition }>;
   readonly references: Reference[];
 }
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-export function startWalk(): Walk {
+export function startSpecWalk(): SpecWalk {
   return { problems: [], members: 0, hasBinary: false, names: new Map(), references: [] };
 }
 
-export function refuse(walk: Walk, path: string, message: string): void {
-  if (!isFull(walk)) walk.problems.push({ path, message });
+export function addProblem(walk: SpecWalk, path: string, message: string): void {
+  if (!hasMaxProblems(walk)) walk.problems.push({ path, message });
 }
 
 /** Whether validation has found the maximum number of problems and can stop. */
-export function isFull(walk: Walk): boolean {
+export function hasMaxProblems(walk: SpecWalk): boolean {
   return walk.problems.length >= maxProblems;
 }
 
-export function checkKeys(fields: Fields, path: string, { walk, keys }: Known): void {
+export function checkKeys(fields: Fields, path: string, { walk, keys }: KnownKeys): void {
   for (const key in fields) if (!keys.includes(key)) refuseKey(key, path, { walk, keys });
 }
 
-interface Known {
-  readonly walk: Walk;
+interface KnownKeys {
+  readonly walk: SpecWalk;
   readonly keys: readonly string[];
 }
 
-function refuseKey(key: string, path: string, { walk, keys }: Known): void {
+function refuseKey(key: string, path: string, { walk, keys }: KnownKeys): void {
   if (Object.hasOwn(runFields, key)) {
-    refuse(
+    addProblem(
       walk,
       `${path}.${key}`,
       `stands for the whole run; move it to spec.${key}${key === 'maxParallel' ? ', or into a map' : ''}`,
     );
     return;
   }
-  refuse(walk, `${path}.${shownKey(key)}`, unknownField(key, keys));
+  addProblem(walk, `${path}.${formatKey(key)}`, unknownField(key, keys));
 }
 
 export function unknownField(key: string, known: readonly string[]): string {
@@ -64,7 +64,7 @@ export function unknownField(key: string, known: readonly string[]): string {
     : `unknown field; did you mean ${near}?`;
 }
 
-function shownKey(key: string): string {
+function formatKey(key: string): string {
   return /^[\w$-]{1,64}$/.test(key) ? key : JSON.stringify(key.slice(0, 64));
 }
 
@@ -74,10 +74,10 @@ function withoutNulls(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, value ?? undefined]));
 }
 
-export function asFields(value: unknown, path: string, walk: Walk): Fields | undefined {
+export function asFields(value: unknown, path: string, walk: SpecWalk): Fields | undefined {
   if (typeof value === 'object' && value !== null && !Array.isArray(value) && !isRawNumber(value))
     return withoutNulls(value as Fields);
-  refuse(walk, path, `must be an object, but is ${nameOf(value)}`);
+  addProblem(walk, path, `must be an object, but is ${describeType(value)}`);
   return undefined;
 }
 
@@ -85,17 +85,17 @@ export function asFields(value: unknown, path: string, walk: Walk): Fields | und
 export function asList(
   value: unknown,
   path: string,
-  { walk, max }: { readonly walk: Walk; readonly max: number },
+  { walk, max }: { readonly walk: SpecWalk; readonly max: number },
 ): readonly unknown[] {
   if (!Array.isArray(value)) {
-    refuse(walk, path, `must be a list, but is ${nameOf(value)}`);
+    addProblem(walk, path, `must be a list, but is ${describeType(value)}`);
     return [];
   }
-  if (value.length > max) refuse(walk, path, `has ${value.length} entries; ${max} are allowed`);
+  if (value.length > max) addProblem(walk, path, `has ${value.length} entries; ${max} are allowed`);
   return value.length > max ? [] : value;
 }
 
-function nameOf(value: unknown): string {
+function describeType(value: unknown): string {
   if (value === null) return 'null';
   if (value === undefined) return 'missing';
   if (Array.isArray(value)) return 'a list';

@@ -6,7 +6,7 @@ import { maxHoursRule, count, duration, timestamp } from './leaf.ts';
 /** Maximum number of predictions in a pool's status, which is about 40 kB. */
 export const maxPredictions = 100;
 /** The typical start time is the median over this many recent pods. */
-export const measuredPods = 5;
+export const podStartSampleSize = 5;
 export const maxPredictionTextLength = 400;
 
 export const startAheadSchema = duration()
@@ -22,7 +22,7 @@ export const podStartSchema = z.strictObject({
   usual: time().describe('The median of latest, such as 61.2s.'),
   latest: z
     .array(time())
-    .max(measuredPods)
+    .max(podStartSampleSize)
     .meta({ 'x-kubernetes-list-type': 'atomic' })
     .describe('The times of the latest pods, the newest first.'),
 });

@@ -12,7 +12,7 @@ const headers = z.record(z.string(), json).optional();
 const id = z.string().min(1);
 const ids = z.array(id.nullable()).optional();
 const origin = { rootId: id.optional(), parentId: id.optional() };
-const whole = z.int().optional();
+const optionalInteger = z.int().optional();
 
 const maxFailures = maxFailuresSchema();
 
@@ -36,7 +36,7 @@ const taskFields = {
   kwargs: jsonFrom('{'),
   immutable: z.boolean(),
   queue: z.string().optional(),
-  ...{ priority: whole, countdownMs: whole, etaMs: whole, timeLimitMs: whole, softTimeLimitMs: whole },
+  ...{ priority: optionalInteger, countdownMs: optionalInteger, etaMs: optionalInteger, timeLimitMs: optionalInteger, softTimeLimitMs: optionalInteger },
   cache: z.strictObject({ ttlMs: z.int(), version: z.string(), sameImage: z.literal(true).optional() }).optional(),
   retry: z
     .strictObject({
@@ -80,17 +80,17 @@ const element: z.ZodType = z.lazy(() =>
         z.strictObject({ from: z.literal('Range'), start: z.literal(0), stop: z.int().min(0), step: z.literal(1) }),
       ]),
       unpack: z.boolean(),
-      ...{ chunk: whole, batch: whole, maxParallel: whole, maxFailures: mapFailuresSchema() },
+      ...{ chunk: optionalInteger, batch: optionalInteger, maxParallel: optionalInteger, maxFailures: mapFailuresSchema() },
       isFolded: z.literal(true).optional(),
     }),
   ]),
 );
 
-const none = z.array(z.never());
+const emptyList = z.array(z.never());
 
 export const storedCanvasSchema = z.strictObject({
   format: z.int().min(1),
   root: element,
-  finally: z.array(z.strictObject({ ...commonFields(), ...taskFields, link: none, linkError: none })).optional(),
+  finally: z.array(z.strictObject({ ...commonFields(), ...taskFields, link: emptyList, linkError: emptyList })).optional(),
   sent: z.strictObject({ id, ...origin, headers, asCelery: z.literal(true).optional() }),
 });

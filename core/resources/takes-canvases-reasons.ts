@@ -13,4 +13,4 @@ export const takesCanvasesReasons = {
 } as const;
 
 export type TakesCanvasesReason = keyof typeof takesCanvasesReasons;
-export type CanvasBound = Exclude<TakesCanvasesReason, 'NoneHeld' | 'Paused'>;
+export type CanvasLimitReason = Exclude<TakesCanvasesReason, 'NoneHeld' | 'Paused'>;

@@ -1,7 +1,7 @@
 // The schemas of the fields of a task call in a Workflow's spec: arguments, queue, priority, delays, retries and time
 // limits. Elements, maps and handlers each combine a subset of them.
 import { z } from 'zod';
-import { instant, objectName, positiveSpan, span, spanOrInstant } from './leaf.ts';
+import { instant, objectName, positiveDuration, limitedDuration, durationOrInstant } from './leaf.ts';
 import { retrySchema } from './retry.ts';
 import { cacheSchema } from './cache.ts';
 
@@ -37,13 +37,13 @@ const executionFields = {
     .describe(
       'From 0 to 9, where 9 is the most urgent. This holds on every broker. Without this field, the task is sent as Celery sends a task without a priority.',
     ),
-  countdown: span()
+  countdown: limitedDuration()
     .exactOptional()
     .describe(
       'A delay, such as 90s. It counts from the moment when the task becomes due. The task waits in the operator, not in a worker.',
     ),
   eta: instant().exactOptional().describe('The earliest time to run the task. Example: 2027-01-31T08:00:00Z.'),
-  expires: spanOrInstant()
+  expires: durationOrInstant()
     .exactOptional()
     .describe(
       'The latest start of the task. Write a time, or a duration that counts from the moment when the task becomes due. If no worker has started the task by then, it fails with Expired.',
@@ -53,15 +53,15 @@ const executionFields = {
     .describe(
       'Run the task again when it failed. Without this field, the task runs again only if it was lost with its worker.',
     ),
-  timeLimit: positiveSpan()
+  timeLimit: positiveDuration()
     .exactOptional()
     .describe("Celery's time_limit. The worker kills an attempt that runs longer."),
-  softTimeLimit: positiveSpan()
+  softTimeLimit: positiveDuration()
     .exactOptional()
     .describe(
       "Celery's soft_time_limit. The worker tells an attempt that runs longer to stop by itself. It must be below timeLimit.",
     ),
-  waitLimit: positiveSpan()
+  waitLimit: positiveDuration()
     .exactOptional()
     .describe(
       'The longest wait for a worker. It counts from the moment when the attempt is due. After it, the attempt fails with WaitLimitExceeded.',

@@ -146,7 +146,7 @@ export const taskQueueSpecSchema = z
   .describe('A queue, and the tasks that go there.');
 
 const rate = () => z.string().max(20);
-const overAMinute =
+const rateDescription =
   'per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.';
 
 export const maxFormerLocations = 8;
@@ -208,8 +208,8 @@ export const taskQueueStatusSchema = z
       .describe(
         'The oldest waiting or held task has waited since this time or longer: an operator that has just started does not know earlier times. Absent if no task waits. Also absent if workers outside WorkerPools serve the queue, because the tasks that they take are not counted.',
       ),
-    rateIn: rate().exactOptional().describe(`How many tasks arrived, ${overAMinute}`),
-    rateOut: rate().exactOptional().describe(`How many tasks were taken by workers or withdrawn, ${overAMinute}`),
+    rateIn: rate().exactOptional().describe(`How many tasks arrived, ${rateDescription}`),
+    rateOut: rate().exactOptional().describe(`How many tasks were taken by workers or withdrawn, ${rateDescription}`),
     rateTaken: rate()
       .exactOptional()
       .describe(

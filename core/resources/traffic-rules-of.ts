@@ -7,11 +7,11 @@ import type { TrafficRules } from '../traffic/traffic-rules.ts';
 import { keyRulesOf, type KeyedSpec } from './key-rules-of.ts';
 import type { TaskQueueSpec } from './task-queue.ts';
 
-type RuledSpec = KeyedSpec &
+type TrafficSpec = KeyedSpec &
   Pick<TaskQueueSpec, 'paused' | 'maxInFlight' | 'rateLimit' | 'weight' | 'canvases' | 'deadLetters'>;
 
 /** Returns the traffic rules, or undefined if all settings have their defaults. */
-export function trafficRulesOf(spec: RuledSpec): TrafficRules | undefined {
+export function trafficRulesOf(spec: TrafficSpec): TrafficRules | undefined {
   const { paused, maxInFlight, rateLimit, weight, canvases } = spec;
   const everyMs = rateLimit === undefined ? 0 : (parseRateLimitMs(rateLimit) ?? 0);
   const rules = defined({
@@ -26,6 +26,6 @@ export function trafficRulesOf(spec: RuledSpec): TrafficRules | undefined {
   return Object.keys(rules).length === 0 ? undefined : rules;
 }
 
-function keptFailuresOf({ deadLetters = {} }: RuledSpec): number | undefined {
+function keptFailuresOf({ deadLetters = {} }: TrafficSpec): number | undefined {
   return deadLetters.keepFailed === true ? (deadLetters.maxKept ?? limits.deadLetters) : undefined;
 }

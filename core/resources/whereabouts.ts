@@ -4,7 +4,7 @@ import { limits } from '#core/base/limits.ts';
 /**
  * The schemas of the fields in a Workflow's status that say where a task waits, runs or ran: its queue, pool and pod.
  */
-export const whereabouts = () => ({
+export const taskLocationFields = () => ({
   queue: z
     .string()
     .max(253)

@@ -3,10 +3,10 @@
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { count, timestamp } from './leaf.ts';
-import { whereabouts } from './whereabouts.ts';
+import { taskLocationFields } from './whereabouts.ts';
 
 
-export const stateWord = () =>
+export const stateNameSchema = () =>
   z
     .string()
     .max(64)
@@ -23,15 +23,15 @@ export const itemPath = () =>
     .max(limits.canvasDepth)
     .exactOptional()
     .describe('Inside a map within a map: the index of the item in each of these maps, the outermost first.');
-const shownTask = () => z.string().max(255);
+const taskNameField = () => z.string().max(255);
 const elementNameField = () => z.string().max(63).exactOptional().describe('The name that the element was given in spec.');
 
 export const stepStatusSchema = z.strictObject({
   id: count().describe("The step's number: the position of its element in the tree as written, counted from the root."),
   path: path().describe('The path of the element in spec, such as spec.chain[2].group[0].'),
   name: elementNameField(),
-  task: shownTask().exactOptional().describe("The task's name. Absent if the element is not a task."),
-  state: stateWord().describe(
+  task: taskNameField().exactOptional().describe("The task's name. Absent if the element is not a task."),
+  state: stateNameSchema().describe(
     'The state of the step. Waiting: it waits for earlier steps. Scheduled: it waits for its time. Held: it is due and not sent yet. Queued: no worker was seen to start it. Running: a worker runs it. Retrying: its worker retries it by itself. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or maxFailures says to go on. Lost: it was lost with its worker. PassedOver: its condition was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or an element around it was passed over or had no items. Cancelled: it was cancelled.',
   ),
   member: member().describe(
@@ -86,14 +86,14 @@ export const stepStatusSchema = z.strictObject({
     .max(253)
     .exactOptional()
     .describe('A Workflow that runs the same cached call at present. The step waits for its result.'),
-  ...whereabouts(),
+  ...taskLocationFields(),
 });
 
 export const stepFailureSchema = z.strictObject({
   step: count().describe("The step's number, as in steps."),
   path: path().describe('The path of the element in spec.'),
   name: elementNameField(),
-  task: shownTask().exactOptional().describe("The task's name."),
+  task: taskNameField().exactOptional().describe("The task's name."),
   attempt: count().exactOptional().describe('How often the task had been started again. Absent for the first attempt.'),
   member: member(),
   item: count()
@@ -110,25 +110,25 @@ export const stepFailureSchema = z.strictObject({
     .max(limits.shownErrorCharacters * 4)
     .exactOptional()
     .describe('The beginning of the error message.'),
-  ...whereabouts(),
+  ...taskLocationFields(),
 });
 
 export const notStoppedSchema = z.strictObject({
   step: count().describe("The step's number, as in steps."),
   path: path().describe('The path of the element in spec.'),
   name: elementNameField(),
-  task: shownTask().describe("The task's name."),
+  task: taskNameField().describe("The task's name."),
   member: member(),
   taskId: taskId().describe('The Celery task id of the attempt that is still running.'),
-  ...whereabouts(),
+  ...taskLocationFields(),
 });
 
 export const handlerStatusSchema = z.strictObject({
   kind: z.enum(['Link', 'LinkError', 'Finally']).describe('The kind of handler.'),
   path: path().describe('The path of the handler in spec.'),
-  task: shownTask().describe("The task's name."),
+  task: taskNameField().describe("The task's name."),
   member: member(),
-  state: stateWord().describe('The state of the handler.'),
+  state: stateNameSchema().describe('The state of the handler.'),
   taskId: taskId().exactOptional().describe('Its Celery task id.'),
   type: z
     .string()
@@ -136,5 +136,5 @@ export const handlerStatusSchema = z.strictObject({
     .exactOptional()
     .describe('If the handler failed: the type of the error, such as ValueError.'),
   message: z.string().max(1024).exactOptional().describe('Why it did not run or did not succeed.'),
-  ...whereabouts(),
+  ...taskLocationFields(),
 });

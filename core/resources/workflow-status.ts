@@ -5,11 +5,11 @@ import { limits } from '#core/base/limits.ts';
 import { conditionsSchema, observedGeneration } from './condition.ts';
 import { statusCostSchema } from './cost.ts';
 import { count, timestamp } from './leaf.ts';
-import { silentWorkerSchema } from './silent-worker-schema.ts';
+import { unresponsiveWorkerSchema } from './silent-worker-schema.ts';
 import {
   handlerStatusSchema,
   notStoppedSchema,
-  stateWord,
+  stateNameSchema,
   stepFailureSchema,
   stepStatusSchema,
   taskId,
@@ -34,7 +34,7 @@ export const workflowStatusSchema = z
     conditions: conditionsSchema
       .exactOptional()
       .describe('Succeeded is Unknown while the Workflow runs, and then True or False. Its reason is the state.'),
-    state: stateWord()
+    state: stateNameSchema()
       .exactOptional()
       .describe('The reason of the condition Succeeded, repeated for the STATE column.'),
     progress: z.string().max(64).exactOptional().describe('Finished tasks and all tasks, such as 3/5.'),
@@ -70,7 +70,7 @@ export const workflowStatusSchema = z
       .describe(
         'The expected end, estimated from earlier runs with the same steps. Absent while it is not known, and once it has passed.',
       ),
-    silentWorker: silentWorkerSchema
+    silentWorker: unresponsiveWorkerSchema
       .exactOptional()
       .describe(
         'A worker that has a task of this Workflow and no longer reports. If there are several, this is the first.',

@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { maxRound } from '#core/base/task-id.ts';
 import type { apiVersion } from './api-group.ts';
-import { handlersMax, type Element, type stepFields } from './element.ts';
-import { objectName, positiveSpan, span } from './leaf.ts';
+import { maxHandlers, type Element, type stepFields } from './element.ts';
+import { objectName, positiveDuration, limitedDuration } from './leaf.ts';
 import type { ObjectMetadata } from './object-metadata.ts';
 import { signatureSchema } from './signature.ts';
 import { usedTemplateSchema } from './templates/template-reference.ts';
@@ -21,7 +21,7 @@ const maxRetryFailed = maxRound - 1;
 export const runFields = {
   finally: z
     .array(signatureSchema)
-    .max(handlersMax)
+    .max(maxHandlers)
     .exactOptional()
     .describe(
       'Tasks that run once at the very end, whatever the outcome. Each gets {state, reason, failed} as its first argument, unless immutable is true.',
@@ -31,12 +31,12 @@ export const runFields = {
     .describe(
       'The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. Without this field, it is the TaskQueue named default.',
     ),
-  deadline: positiveSpan()
+  deadline: positiveDuration()
     .exactOptional()
     .describe(
       'The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. May be changed.',
     ),
-  ttlAfterFinished: span()
+  ttlAfterFinished: limitedDuration()
     .exactOptional()
     .describe(
       'How long the Workflow is kept after it has ended. Without this field, it is never deleted. May be changed.',

@@ -15,43 +15,43 @@ export function findRouteConflict(queue: RoutedQueue, others: readonly RoutedQue
   for (const other of others) {
     if (other.name === queue.name) continue;
     for (const route of queue.routes) {
-      const otherRoute = other.routes.find((each) => claimEqually(route, each));
+      const otherRoute = other.routes.find((each) => routesConflict(route, each));
       if (otherRoute !== undefined) return { route, other, otherRoute };
     }
   }
   return undefined;
 }
 
-interface Claim {
+interface QueueRoute {
   readonly queue: RoutedQueue;
   readonly route: string;
 }
 
 /** Like `findRouteConflict`, for many queues at once: for each queue, its conflict with an earlier one. */
 export function findRouteConflicts(queues: readonly RoutedQueue[]): readonly (RouteConflict | undefined)[] {
-  const claims = new Map<string, Claim[]>();
+  const routesByKey = new Map<string, QueueRoute[]>();
   return queues.map((queue) => {
     const conflicts = queue.routes.flatMap((route): RouteConflict[] => {
-      const found = claims
-        .get(meetingPoint(route))
-        ?.find((claim) => claim.queue.name !== queue.name && claimEqually(route, claim.route));
+      const found = routesByKey
+        .get(conflictKeyOf(route))
+        ?.find((entry) => entry.queue.name !== queue.name && routesConflict(route, entry.route));
       return found === undefined ? [] : [{ route, other: found.queue, otherRoute: found.route }];
     });
     for (const route of queue.routes) {
-      const there = claims.get(meetingPoint(route));
-      if (there === undefined) claims.set(meetingPoint(route), [{ queue, route }]);
-      else there.push({ queue, route });
+      const existing = routesByKey.get(conflictKeyOf(route));
+      if (existing === undefined) routesByKey.set(conflictKeyOf(route), [{ queue, route }]);
+      else existing.push({ queue, route });
     }
     return conflicts[0];
   });
 }
 
-function claimEqually(one: string, other: string): boolean {
+function routesConflict(one: string, other: string): boolean {
   if (one === other) return true;
-  return isGlob(one) && isGlob(other) && meetingPoint(one) === meetingPoint(other) && globsOverlap(one, other);
+  return isGlob(one) && isGlob(other) && conflictKeyOf(one) === conflictKeyOf(other) && globsOverlap(one, other);
 }
 
 /** A key that two routes share if they can tie: the task's name, or the literal prefix of a glob. */
-export function meetingPoint(route: string): string {
+export function conflictKeyOf(route: string): string {
   return isGlob(route) ? `${route.slice(0, literalPrefixLength(route))}*` : route;
 }

@@ -51,7 +51,7 @@ export interface RouteTable {
 }
 
 /** The name of the TaskQueue for tasks that no other queue takes. */
-export const lastResort = 'default';
+export const fallbackQueueName = 'default';
 
 export function buildRouteTable(queues: readonly RoutedQueue[]): RouteTable {
   const routes = queues.flatMap((queue) => queue.routes.map((route) => ({ route, queue })));
@@ -75,31 +75,31 @@ export function buildRouteTable(queues: readonly RoutedQueue[]): RouteTable {
  * In order of precedence: the queue that the call names; the one whose route matches best (an exact name beats a glob,
  * and a longer literal prefix beats a shorter one); the run's default; the TaskQueue `default`.
  */
-export function resolveQueue(table: RouteTable, asked: RouteRequest): Result<RoutedQueue, RouteError> {
-  const found = findQueue(table, asked);
+export function resolveQueue(table: RouteTable, request: RouteRequest): Result<RoutedQueue, RouteError> {
+  const found = findQueue(table, request);
   if (!found.ok) return found;
-  const { name, tasks = [asked.task] } = found.value;
-  if (tasks.some((each) => matchesGlob(each, asked.task))) return found;
-  const message = `TaskQueue ${name} takes only the tasks that its spec.tasks lists, and ${asked.task} is none of them: add it there, or name another queue`;
+  const { name, tasks = [request.task] } = found.value;
+  if (tasks.some((each) => matchesGlob(each, request.task))) return found;
+  const message = `TaskQueue ${name} takes only the tasks that its spec.tasks lists, and ${request.task} is none of them: add it there, or name another queue`;
   return fail({ reason: 'NoQueue', message });
 }
 
-function findQueue(table: RouteTable, asked: RouteRequest): Result<RoutedQueue, RouteError> {
-  if (asked.queue !== undefined) return named(table, asked.task, asked.queue, 'queue');
-  const claimants = claimantsOf(table, asked.task);
-  const [first, second] = claimants;
-  if (first !== undefined && second !== undefined) return conflict(asked.task, claimants);
+function findQueue(table: RouteTable, request: RouteRequest): Result<RoutedQueue, RouteError> {
+  if (request.queue !== undefined) return findNamedQueue(table, request.task, request.queue, 'queue');
+  const matches = bestMatchesOf(table, request.task);
+  const [first, second] = matches;
+  if (first !== undefined && second !== undefined) return conflict(request.task, matches);
   if (first !== undefined) return ok(first);
-  if (asked.defaultQueue !== undefined) return named(table, asked.task, asked.defaultQueue, 'defaultQueue');
-  const fallback = table.byName.get(lastResort);
+  if (request.defaultQueue !== undefined) return findNamedQueue(table, request.task, request.defaultQueue, 'defaultQueue');
+  const fallback = table.byName.get(fallbackQueueName);
   if (fallback !== undefined) return ok(fallback);
   return fail({
     reason: 'NoQueue',
-    message: `no TaskQueue takes task ${asked.task}: add it to the routes of one, name a queue, or create the TaskQueue "${lastResort}"`,
+    message: `no TaskQueue takes task ${request.task}: add it to the routes of one, name a queue, or create the TaskQueue "${fallbackQueueName}"`,
   });
 }
 
-function named(table: RouteTable, task: string, name: string, field: string): Result<RoutedQueue, RouteError> {
+function findNamedQueue(table: RouteTable, task: string, name: string, field: string): Result<RoutedQueue, RouteError> {
   const queue = table.byName.get(name);
   if (queue !== undefined) return ok(queue);
   const message = `task ${task} asks for ${field} "${name}", and there is no TaskQueue of that name in this namespace: create it, or name another`;
@@ -107,12 +107,12 @@ function named(table: RouteTable, task: string, name: string, field: string): Re
 }
 
 /** The distinct queues whose routes match best. More than one is a conflict. */
-function claimantsOf(table: RouteTable, task: string): readonly RoutedQueue[] {
+function bestMatchesOf(table: RouteTable, task: string): readonly RoutedQueue[] {
   const exact = table.exact.get(task);
   if (exact !== undefined) return distinct(exact);
   for (const length of table.prefixLengths) {
-    const fitting = table.globs.get(task.slice(0, length))?.filter(({ glob }) => matchesGlob(glob, task)) ?? [];
-    if (fitting.length > 0) return distinct(fitting.map(({ queue }) => queue));
+    const matching = table.globs.get(task.slice(0, length))?.filter(({ glob }) => matchesGlob(glob, task)) ?? [];
+    if (matching.length > 0) return distinct(matching.map(({ queue }) => queue));
   }
   return [];
 }

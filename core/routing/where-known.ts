@@ -15,19 +15,19 @@ export interface WorkerGroup {
 }
 
 /** A user may apply a new image together with its first Workflow. After this time, both have arrived. */
-const appliedWithinMs = 2_000;
+const applyGraceMs = 2_000;
 
 /**
  * Decides from the groups that have rejected the task. Undefined while it is too early to say `Nowhere`. Two pools with
  * the same image have the same tasks. Within one pool, two templates with the same image may differ, because the
  * image's tag may have moved.
  */
-export function whereKnown(groups: readonly WorkerGroup[], askedForMs: number): TaskAvailability | undefined {
-  if (groups.some((group) => mayKnow(group, groups))) return 'Elsewhere';
-  return askedForMs < appliedWithinMs ? undefined : 'Nowhere';
+export function taskAvailabilityOf(groups: readonly WorkerGroup[], elapsedMs: number): TaskAvailability | undefined {
+  if (groups.some((group) => mayKnowTask(group, groups))) return 'Elsewhere';
+  return elapsedMs < applyGraceMs ? undefined : 'Nowhere';
 }
 
 /** Whether a worker group may know a task that some of the others rejected. */
-export function mayKnow({ pool, image, hasRefused }: WorkerGroup, groups: readonly WorkerGroup[]): boolean {
+export function mayKnowTask({ pool, image, hasRefused }: WorkerGroup, groups: readonly WorkerGroup[]): boolean {
   return !hasRefused && !groups.some((other) => other.hasRefused && other.image === image && other.pool !== pool);
 }

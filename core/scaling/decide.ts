@@ -90,7 +90,7 @@ export const pausedVerdict: ScalingVerdict = { replicas: 0, reason: 'Paused', li
  * Without a history, the current count is treated as desired until now. So is a count that somebody else raised: if two
  * operators lead at once and observe different things, they must not keep undoing each other's changes.
  */
-export function decide(
+export function decideReplicas(
   spec: ScalingSpec,
   seen: ScalingObservation,
   history: ScalingHistory | undefined,
@@ -101,22 +101,22 @@ export function decide(
   }
   const delayMs = Math.max(minDelayMs, spec.scaleDownDelayMs);
   const idleMs = Math.max(delayMs, spec.idleTimeoutMs ?? 0);
-  const past = pastOf(seen, history, nowMs, idleMs);
+  const past = historyUntilNow(seen, history, nowMs, idleMs);
   if (seen.demand === undefined) {
     const replicas = clamp(seen.replicas, spec);
     const held = extend(past, withoutAhead(replicas, seen), nowMs);
     return { replicas, reason: 'UnknownDepth', limit: 'UnknownDepth', history: held };
   }
   const closed = (seen.closedSlots ?? 0) * spec.tasksPerSlot;
-  const asked = Math.ceil((sumDemand(seen.demand) + closed) / (spec.slotsPerReplica * spec.tasksPerSlot));
-  const wanted = clamp(asked, spec);
+  const needed = Math.ceil((sumDemand(seen.demand) + closed) / (spec.slotsPerReplica * spec.tasksPerSlot));
+  const wanted = clamp(needed, spec);
   const next = extend(past, wanted, nowMs);
-  const settled = { reason: reasonOf(asked, wanted), limit: limitOf(asked, wanted), history: next };
-  return shrink({ ...settled, replicas: wanted }, { spec, current: seen.replicas, delayMs, idleMs, nowMs });
+  const settled = { reason: reasonOf(needed, wanted), limit: limitOf(needed, wanted), history: next };
+  return delayScaleDown({ ...settled, replicas: wanted }, { spec, current: seen.replicas, delayMs, idleMs, nowMs });
 }
 
 /** Returns the history up to now, including pods that count as desired although no verdict requested them. */
-function pastOf(
+function historyUntilNow(
   seen: ScalingObservation,
   history: ScalingHistory | undefined,
   nowMs: number,
@@ -139,7 +139,7 @@ function withoutAhead(replicas: number, { ahead = 0 }: ScalingObservation): numb
   return Math.max(0, replicas - ahead);
 }
 
-interface Shrinking {
+interface ScaleDownContext {
   readonly spec: Extract<ScalingSpec, { kind: 'Auto' }>;
   readonly current: number;
   readonly delayMs: number;
@@ -148,7 +148,7 @@ interface Shrinking {
 }
 
 /** Delays a scale-down: pods are removed only after the delay, and the last one only after the idle timeout. */
-function shrink(settled: ScalingVerdict, { spec, current, delayMs, idleMs, nowMs }: Shrinking): ScalingVerdict {
+function delayScaleDown(settled: ScalingVerdict, { spec, current, delayMs, idleMs, nowMs }: ScaleDownContext): ScalingVerdict {
   const { replicas: wanted, history } = settled;
   const peak = history.find(({ untilMs }) => untilMs > nowMs - delayMs) ?? { wanted, untilMs: nowMs };
   // Keeps as many of the existing pods as were desired at any time within the delay.
@@ -178,13 +178,13 @@ function clamp(replicas: number, { minReplicas, maxReplicas }: { minReplicas: nu
   return Math.min(maxReplicas, Math.max(minReplicas, replicas));
 }
 
-function reasonOf(asked: number, wanted: number): ScalingReason {
-  if (asked > wanted) return 'MaxReplicas';
-  if (asked < wanted) return 'MinReplicas';
+function reasonOf(needed: number, wanted: number): ScalingReason {
+  if (needed > wanted) return 'MaxReplicas';
+  if (needed < wanted) return 'MinReplicas';
   return wanted === 0 ? 'NoDemand' : 'Demand';
 }
 
-function limitOf(asked: number, wanted: number): ScalingLimit {
-  if (asked > wanted) return 'TooManyReplicas';
-  return asked < wanted ? 'TooFewReplicas' : 'WithinBounds';
+function limitOf(needed: number, wanted: number): ScalingLimit {
+  if (needed > wanted) return 'TooManyReplicas';
+  return needed < wanted ? 'TooFewReplicas' : 'WithinBounds';
 }

@@ -11,7 +11,7 @@ export interface DeviceSeconds {
 }
 
 /** The devices of a pod at one moment. */
-interface DeviceUse {
+interface DeviceUsage {
   readonly held: number;
   /** Absent while unknown. */
   readonly busy?: number;
@@ -37,7 +37,7 @@ export interface DeviceReport {
  */
 export interface DeviceAccount {
   /** The usage since the last sample. */
-  readonly use: DeviceUse;
+  readonly use: DeviceUsage;
   /** The sampled time up to the worker's last total (`covered`), and since then (`later`). */
   readonly covered: DeviceSeconds;
   readonly later: DeviceSeconds;
@@ -48,7 +48,7 @@ export interface DeviceAccount {
 }
 
 /** The maximum age that the previous report may have had when it was read. */
-const oldestReportSeconds = 10;
+const maxReportAgeSeconds = 10;
 
 export const noDeviceSeconds: DeviceSeconds = { busy: 0, idle: 0, unknown: 0 };
 
@@ -62,13 +62,13 @@ export function openDeviceAccount(unknown: number, isCounted: boolean): DeviceAc
 }
 
 /** Adds a period in which the usage did not change. */
-export function afterSeconds(account: DeviceAccount, seconds: number): DeviceAccount {
+export function withElapsedSeconds(account: DeviceAccount, seconds: number): DeviceAccount {
   const { held, busy } = account.use;
   const more =
     busy === undefined
       ? { busy: 0, idle: 0, unknown: held * seconds }
       : { busy: busy * seconds, idle: (held - busy) * seconds, unknown: 0 };
-  return { ...account, later: addSeconds(account.later, more) };
+  return { ...account, later: addDeviceSeconds(account.later, more) };
 }
 
 /** Adds a sample of the pod. `report` is undefined while the broker does not respond. */
@@ -81,33 +81,33 @@ export function withReport(
   const { slots, running, workedMs } = report;
   const use = { held: accelerator.count, busy: busyDevicesOf(accelerator, running) };
   if (workedMs === undefined) return { ...account, use };
-  const sideBySide = Math.max(1, slots);
+  const concurrency = Math.max(1, slots);
   const { busy, idle, unknown } = account.later;
-  const possible = ((busy + idle + unknown) / accelerator.count + oldestReportSeconds) * sideBySide;
+  const possible = ((busy + idle + unknown) / accelerator.count + maxReportAgeSeconds) * concurrency;
   // Clamps the increase, because a restarted worker counts from zero, and a Celery worker may count a task twice at the
   // moment it ends.
   const seconds = Math.min(possible, Math.max(0, workedMs - (account.workedMs ?? workedMs)) / 1_000);
-  const lowerBound = (seconds * busyDevicesOf(accelerator, sideBySide)) / sideBySide;
+  const lowerBound = (seconds * busyDevicesOf(accelerator, concurrency)) / concurrency;
   return {
-    ...{ use, workedMs, covered: addSeconds(account.covered, explained(account.later, lowerBound)), later: noDeviceSeconds },
+    ...{ use, workedMs, covered: addDeviceSeconds(account.covered, attributeUnseenWork(account.later, lowerBound)), later: noDeviceSeconds },
     minBusy: account.minBusy + lowerBound,
     maxBusy: account.maxBusy + seconds * busyDevicesOf(accelerator, 1),
   };
 }
 
 /** Attributes work that no sample has seen to the unobserved time, as far as it fits. */
-function explained({ busy, idle, unknown }: DeviceSeconds, minBusy: number): DeviceSeconds {
+function attributeUnseenWork({ busy, idle, unknown }: DeviceSeconds, minBusy: number): DeviceSeconds {
   const found = Math.min(unknown, Math.max(0, minBusy - busy));
   return { busy: busy + found, idle, unknown: unknown - found };
 }
 
-export function secondsOf({ covered, later, minBusy, maxBusy }: DeviceAccount): DeviceSeconds {
+export function deviceSecondsOf({ covered, later, minBusy, maxBusy }: DeviceAccount): DeviceSeconds {
   const known = covered.busy + covered.idle;
   const busy = Math.min(known, maxBusy, Math.max(minBusy, covered.busy));
-  return addSeconds({ busy, idle: known - busy, unknown: covered.unknown }, later);
+  return addDeviceSeconds({ busy, idle: known - busy, unknown: covered.unknown }, later);
 }
 
-export function addSeconds(one: DeviceSeconds, other: DeviceSeconds): DeviceSeconds {
+export function addDeviceSeconds(one: DeviceSeconds, other: DeviceSeconds): DeviceSeconds {
   return { busy: one.busy + other.busy, idle: one.idle + other.idle, unknown: one.unknown + other.unknown };
 }
 

@@ -22,21 +22,21 @@ export function dueFractionOf(etas: readonly string[], nowMs: number): number {
  * Returns the loads without the messages that a worker only moves into the schedule. `fractions` has the result of
  * `dueFractionOf` by queue. One pod can move them all, so one message remains if nothing else calls for a pod.
  */
-export function withoutEarly(
+export function withoutEarlyMessages(
   loads: ReadonlyMap<string, QueueLoad>,
   fractions: ReadonlyMap<string, number>,
 ): ReadonlyMap<string, QueueLoad> {
-  const left = new Map(loads);
-  const unsorted = [...loads].filter(([queue, load]) => fractions.has(queue) && sizeOf(load) > 0);
-  for (const [queue, { waiting, held, inFlight }] of unsorted) {
-    const part = (count: number): number => Math.ceil(count * (fractions.get(queue) ?? 1));
-    const claimed = new Map([...inFlight].map(([pool, count]) => [pool, part(count)]));
-    left.set(queue, { waiting: part(waiting), held, inFlight: claimed });
+  const adjusted = new Map(loads);
+  const sampled = [...loads].filter(([queue, load]) => fractions.has(queue) && sizeOf(load) > 0);
+  for (const [queue, { waiting, held, inFlight }] of sampled) {
+    const scale = (count: number): number => Math.ceil(count * (fractions.get(queue) ?? 1));
+    const claimed = new Map([...inFlight].map(([pool, count]) => [pool, scale(count)]));
+    adjusted.set(queue, { waiting: scale(waiting), held, inFlight: claimed });
   }
-  const [first] = unsorted;
-  if (first !== undefined && unsorted.every(([queue]) => sizeOf(left.get(queue)) === 0))
-    left.set(first[0], { waiting: 1, held: 0, inFlight: new Map() });
-  return left;
+  const [first] = sampled;
+  if (first !== undefined && sampled.every(([queue]) => sizeOf(adjusted.get(queue)) === 0))
+    adjusted.set(first[0], { waiting: 1, held: 0, inFlight: new Map() });
+  return adjusted;
 }
 
 function sizeOf(load: QueueLoad | undefined): number {

@@ -23,7 +23,7 @@ export interface KeyedQueue {
  * Returns the load without the tasks that wait for their key, their debounce or their primary call. Whether a message
  * does is known only after it has been sorted by key.
  */
-export function startingByKey(load: QueueLoad, { rules, lines, tasksPerSlot }: KeyedQueue): QueueLoad {
+export function startableKeyedLoad(load: QueueLoad, { rules, lines, tasksPerSlot }: KeyedQueue): QueueLoad {
   if (lines === undefined) return { ...load, waiting: 0, held: 0 };
   const inFlight = [...load.inFlight.values()].reduce((sum, count) => sum + count, 0);
   // A key's permit stays taken for a moment after its task has ended, and its pod is needed for the next task.
@@ -33,6 +33,6 @@ export function startingByKey(load: QueueLoad, { rules, lines, tasksPerSlot }: K
   const backlog = rules.maxInFlight === undefined ? starts : (starts + inFlight) * tasksPerSlot - inFlight;
   const waiting = Math.max(Math.min(lines.parked, Math.floor(backlog)), lines.needsWorker === true ? 1 : 0);
   // The keys of held tasks are unknown. Backpressure releases enough of them to show what can start.
-  const isFree = rules.maxInFlight === undefined && rules.everyMs === undefined && lines.startable > lines.parked / 2;
-  return { ...load, waiting, held: isFree ? load.held : 0 };
+  const isUnlimited = rules.maxInFlight === undefined && rules.everyMs === undefined && lines.startable > lines.parked / 2;
+  return { ...load, waiting, held: isUnlimited ? load.held : 0 };
 }

@@ -2,7 +2,7 @@
 // evict a pod that is running tasks. Changes are delayed to avoid a write for every short task.
 
 /** A period in which a pod has been continuously busy, or continuously idle. */
-export interface Spell {
+export interface ActivityPeriod {
   readonly isBusy: boolean;
   readonly sinceMs: number;
 }
@@ -19,13 +19,13 @@ const busyAfterMs = 10_000;
 const idleAfterMs = 120_000;
 
 /** Continues the period of a pod, or starts a new one if the pod has become busy or idle. */
-export function continuedSpell(before: Spell | undefined, isBusy: boolean, nowMs: number): Spell {
+export function continuedPeriod(before: ActivityPeriod | undefined, isBusy: boolean, nowMs: number): ActivityPeriod {
   return before?.isBusy === isBusy ? before : { isBusy, sinceMs: nowMs };
 }
 
 /** Returns the annotation to write now, or else when to check again. Both are absent if the annotations are correct. */
 export function decideEvictionState(
-  { isBusy, sinceMs }: Spell,
+  { isBusy, sinceMs }: ActivityPeriod,
   annotated: EvictionState | undefined,
   nowMs: number,
 ): { readonly note?: EvictionState; readonly atMs?: number } {

@@ -3,7 +3,7 @@
 // count is lowered.
 
 /** The facts about a pod that matter when its pool scales down. */
-export interface LeavingPod {
+export interface ScaleInPod {
   readonly uid: string;
   /** The pod template. While there are pods of two templates, Kubernetes decides how many of each are removed. */
   readonly template: string;
@@ -51,8 +51,8 @@ export type ScaleInWait = 'BusyPods' | 'Rollout' | 'Rest';
  * as they have no messages. A busy pod is removed only if the pool exceeds its maximum. The plan depends only on
  * observations, so any operator can continue it.
  */
-export function planScaleIn(pods: readonly LeavingPod[], { replicas, wanted, most }: ScaleInTarget): ScaleInPlan {
-  const first = pods.toSorted(compareLeaving).slice(0, Math.max(0, pods.length - wanted));
+export function planScaleIn(pods: readonly ScaleInPod[], { replicas, wanted, most }: ScaleInTarget): ScaleInPlan {
+  const first = pods.toSorted(compareRemovalOrder).slice(0, Math.max(0, pods.length - wanted));
   // During a rollout there may temporarily be more pods than replicas. That is no reason to cordon a pod.
   const chosen = replicas > wanted ? first : first.filter(({ isResting }) => isResting);
   const resting = chosen.map(({ uid }) => uid);
@@ -60,25 +60,25 @@ export function planScaleIn(pods: readonly LeavingPod[], { replicas, wanted, mos
   // ones are cordoned.
   if (most < replicas && !chosen.every(({ isResting }) => isResting))
     return { resting, costs: new Map(), replicas, waitsFor: 'Rest' };
-  const free = chosen.filter(isFree);
-  const left = Math.max(wanted, pods.length - countToGo(pods, new Set(free)));
-  const next = replicas > wanted ? Math.min(replicas, left, most) : wanted;
-  const going = [...free, ...chosen.filter((pod) => !isFree(pod))].slice(0, Math.max(free.length, pods.length - next));
+  const removable = chosen.filter(isRemovable);
+  const remaining = Math.max(wanted, pods.length - countRemovable(pods, new Set(removable)));
+  const next = replicas > wanted ? Math.min(replicas, remaining, most) : wanted;
+  const toRemove = [...removable, ...chosen.filter((pod) => !isRemovable(pod))].slice(0, Math.max(removable.length, pods.length - next));
   const isLowered = next < Math.max(replicas, pods.length);
-  const costs = costsOf(pods, new Set(isLowered ? going : []));
+  const costs = deletionCostsOf(pods, new Set(isLowered ? toRemove : []));
   return { resting, costs, replicas: next, ...(next > wanted ? { waitsFor: waitOf(chosen) } : {}) };
 }
 
-function waitOf(chosen: readonly LeavingPod[]): ScaleInWait {
-  if (chosen.every(isFree)) return 'Rollout';
-  return chosen.some((pod) => pod.held > 0 && !isFree(pod)) ? 'BusyPods' : 'Rest';
+function waitOf(chosen: readonly ScaleInPod[]): ScaleInWait {
+  if (chosen.every(isRemovable)) return 'Rollout';
+  return chosen.some((pod) => pod.held > 0 && !isRemovable(pod)) ? 'BusyPods' : 'Rest';
 }
 
 /**
  * The order is total, so that two operators choose the same pods. Among equally busy pods, cordoned ones are removed
  * first.
  */
-function compareLeaving(one: LeavingPod, other: LeavingPod): number {
+function compareRemovalOrder(one: ScaleInPod, other: ScaleInPod): number {
   return (
     Number(one.isReady) - Number(other.isReady) ||
     Number(one.held > 0) - Number(other.held > 0) ||
@@ -89,7 +89,7 @@ function compareLeaving(one: LeavingPod, other: LeavingPod): number {
   );
 }
 
-function isFree({ isResting, held, canRest }: LeavingPod): boolean {
+function isRemovable({ isResting, held, canRest }: ScaleInPod): boolean {
   return isResting && (held === 0 || !canRest);
 }
 
@@ -97,26 +97,26 @@ function isFree({ isResting, held, canRest }: LeavingPod): boolean {
  * Returns how many pods can be removed without losing one that has messages. During a rollout Kubernetes may take all
  * of them from one template, and it takes unready pods first.
  */
-function countToGo(pods: readonly LeavingPod[], free: ReadonlySet<LeavingPod>): number {
+function countRemovable(pods: readonly ScaleInPod[], removable: ReadonlySet<ScaleInPod>): number {
   const counts = [...new Set(pods.map(({ template }) => template))].map((template) => {
     const alike = pods.filter((pod) => pod.template === template);
-    const others = alike.filter((pod) => !free.has(pod));
+    const others = alike.filter((pod) => !removable.has(pod));
     if (others.length === 0) return Infinity;
     return others.some(({ isReady, held }) => !isReady && held > 0) ? 0 : alike.length - others.length;
   });
-  return Math.min(free.size, ...counts);
+  return Math.min(removable.size, ...counts);
 }
 
 /** Returns the fewest changes of deletion costs that make every pod to be removed cheaper than all that stay. */
-function costsOf(pods: readonly LeavingPod[], going: ReadonlySet<LeavingPod>): ReadonlyMap<string, number> {
+function deletionCostsOf(pods: readonly ScaleInPod[], toRemove: ReadonlySet<ScaleInPod>): ReadonlyMap<string, number> {
   // A pod that was marked for removal and now stays gets the default cost again.
-  const recalled = pods.filter((pod) => !going.has(pod) && pod.cost < 0).map(({ uid }) => [uid, 0] as const);
-  const costOf = ({ cost }: LeavingPod): number => Math.max(0, cost);
-  const goes = pods.filter((pod) => pod.isReady && going.has(pod));
-  const stays = pods.filter((pod) => pod.isReady && !going.has(pod));
+  const resets = pods.filter((pod) => !toRemove.has(pod) && pod.cost < 0).map(({ uid }) => [uid, 0] as const);
+  const costOf = ({ cost }: ScaleInPod): number => Math.max(0, cost);
+  const goes = pods.filter((pod) => pod.isReady && toRemove.has(pod));
+  const stays = pods.filter((pod) => pod.isReady && !toRemove.has(pod));
   const lowest = Math.min(...stays.map(costOf));
   const highest = Math.max(...goes.map(({ cost }) => cost));
-  const tooDear = goes.filter(({ cost }) => cost >= lowest).map(({ uid }) => [uid, lowest - 1] as const);
+  const tooExpensive = goes.filter(({ cost }) => cost >= lowest).map(({ uid }) => [uid, lowest - 1] as const);
   const tooCheap = stays.filter((pod) => costOf(pod) <= highest).map(({ uid }) => [uid, highest + 1] as const);
-  return new Map([...recalled, ...(tooCheap.length < tooDear.length ? tooCheap : tooDear)]);
+  return new Map([...resets, ...(tooCheap.length < tooExpensive.length ? tooCheap : tooExpensive)]);
 }

@@ -48,36 +48,36 @@ type Leftover = Map<string, { waiting: number; held: number }>;
  */
 export function divideDemand(pools: readonly PoolCapacity[], loads: Loads): ReadonlyMap<string, Demand | undefined> {
   const left: Leftover = new Map([...loads].map(([queue, { waiting, held }]) => [queue, { waiting, held }]));
-  const heirs = new Map([...loads.keys()].map((queue) => [queue, heirOf(queue, pools)]));
-  const isHeir = (pool: PoolCapacity, queue: string): boolean => heirs.get(queue) === pool;
+  const overflowPools = new Map([...loads.keys()].map((queue) => [queue, overflowPoolOf(queue, pools)]));
+  const isOverflowPool = (pool: PoolCapacity, queue: string): boolean => overflowPools.get(queue) === pool;
   const known = pools.filter(({ queues }) => queues.every((queue) => loads.has(queue)));
   const demands = new Map(
     known.map((pool) => {
       const inFlight = pool.queues.reduce(
-        (sum, queue) => sum + inFlightOf(pool, isHeir(pool, queue), loads.get(queue)),
+        (sum, queue) => sum + inFlightOf(pool, isOverflowPool(pool, queue), loads.get(queue)),
         0,
       );
       return [pool.key, takeUpTo(pool.stuck?.running ?? pool.capacity, pool.queues, { inFlight, left })];
     }),
   );
   for (const pool of known) {
-    const inherited = pool.queues.filter((queue) => isHeir(pool, queue));
-    const demand = takeRemainder(demands.get(pool.key), inherited, left);
-    demands.set(pool.key, pool.stuck === undefined || inherited.length > 0 ? demand : holdOn(demand, pool, loads));
+    const overflowQueues = pool.queues.filter((queue) => isOverflowPool(pool, queue));
+    const demand = takeRemainder(demands.get(pool.key), overflowQueues, left);
+    demands.set(pool.key, pool.stuck === undefined || overflowQueues.length > 0 ? demand : keepRequestedDemand(demand, pool, loads));
   }
   return new Map(pools.map(({ key }) => [key, demands.get(key)]));
 }
 
 /** Returns the pool that gets the work that exceeds the capacity of all pools. */
-function heirOf(queue: string, pools: readonly PoolCapacity[]): PoolCapacity | undefined {
+function overflowPoolOf(queue: string, pools: readonly PoolCapacity[]): PoolCapacity | undefined {
   const serving = pools.filter(({ queues }) => queues.includes(queue));
   return serving.findLast(({ stuck }) => stuck === undefined) ?? serving.at(-1);
 }
 
 /** The messages of unknown workers count for the overflow pool. */
-function inFlightOf(pool: PoolCapacity, isHeir: boolean, load: QueueLoad | undefined): number {
+function inFlightOf(pool: PoolCapacity, isOverflowPool: boolean, load: QueueLoad | undefined): number {
   const own = load?.inFlight.get(pool.key) ?? 0;
-  return isHeir ? own + (load?.inFlight.get('') ?? 0) : own;
+  return isOverflowPool ? own + (load?.inFlight.get('') ?? 0) : own;
 }
 
 function takeUpTo(
@@ -111,7 +111,7 @@ function takeFrom(
  * Gives a stuck pool as much of the other pools' work as its requested pods could do. So it continues to request those
  * pods, and no more.
  */
-function holdOn(demand: Demand, { stuck, queues }: PoolCapacity, loads: Loads): Demand {
+function keepRequestedDemand(demand: Demand, { stuck, queues }: PoolCapacity, loads: Loads): Demand {
   const all = queues.reduce((sum, queue) => sum + (loads.get(queue)?.waiting ?? 0) + (loads.get(queue)?.held ?? 0), 0);
   const requested = Math.min(all, (stuck?.asked ?? 0) - demand.inFlight);
   return { ...demand, waiting: Math.max(demand.waiting, requested - demand.held) };

@@ -23,8 +23,8 @@ const MAX_TASKS_PER_SLOT = 10_000;
 export function addWork(known: WorkDone | undefined, more: WorkDone): WorkDone {
   const ended = (known?.ended ?? 0) + more.ended;
   const workedMs = (known?.workedMs ?? 0) + more.workedMs;
-  const kept = Math.min(1, REMEMBERED_TASKS / ended);
-  return { ended: ended * kept, workedMs: workedMs * kept };
+  const weight = Math.min(1, REMEMBERED_TASKS / ended);
+  return { ended: ended * weight, workedMs: workedMs * weight };
 }
 
 /** Returns what a worker has done since it reported `before`. A restarted worker counts from zero. */

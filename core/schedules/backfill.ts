@@ -16,7 +16,7 @@ export interface BackfillStep {
 
 /** Returns the progress of the backfill, and its next run if `maxRunning` allows one. */
 export function backfillStep(schedule: CronWorkflow, status: CronWorkflowStatus, timetable: Timetable): BackfillStep {
-  const backfill = askedBackfill(schedule, status);
+  const backfill = requestedBackfill(schedule, status);
   if (backfill?.state !== 'Running') return { backfill };
   const running = (status.active ?? []).filter((run) => run.backfill !== undefined).length;
   const nextMs = timetable.after(msOf(backfill.cursor)) ?? Infinity;
@@ -25,7 +25,7 @@ export function backfillStep(schedule: CronWorkflow, status: CronWorkflowStatus,
   return running < maxRunning ? { backfill, startMs: nextMs } : { backfill };
 }
 
-function askedBackfill({ metadata, spec }: CronWorkflow, status: CronWorkflowStatus): BackfillStatus | undefined {
+function requestedBackfill({ metadata, spec }: CronWorkflow, status: CronWorkflowStatus): BackfillStatus | undefined {
   if (spec.backfill === undefined) return undefined;
   const { from, to } = spec.backfill;
   if (status.backfill?.from === from && status.backfill.to === to) return status.backfill;

@@ -23,14 +23,14 @@ export interface CronField {
   readonly words?: readonly string[];
 }
 
-const monthWords = 'january february march april may june july august september october november december';
+const monthNames = 'january february march april may june july august september october november december';
 
 /** In the order in which they appear in an expression. */
 export const cronFields = {
   minute: { name: 'minute', least: 0, most: 59 },
   hour: { name: 'hour', least: 0, most: 23 },
   day: { name: 'day of the month', least: 1, most: 31 },
-  month: { name: 'month', least: 1, most: 12, words: monthWords.split(' ') },
+  month: { name: 'month', least: 1, most: 12, words: monthNames.split(' ') },
   weekday: {
     name: 'weekday',
     least: 0,
@@ -88,13 +88,13 @@ export function parseCronField(text: string, field: CronField): Result<readonly 
   const values = new Set<number>();
   for (const part of text.split(',')) {
     const some = valuesOfPart(part.toLowerCase(), field);
-    if (some === undefined) return fail(`has ${JSON.stringify(part)} as its ${field.name}; ${whatFits(field)}`);
+    if (some === undefined) return fail(`has ${JSON.stringify(part)} as its ${field.name}; ${syntaxAdvice(field)}`);
     for (const value of some) values.add(value);
   }
   return ok([...values].toSorted((one, other) => one - other));
 }
 
-function whatFits({ least, most, words }: CronField): string {
+function syntaxAdvice({ least, most, words }: CronField): string {
   const names = words === undefined ? '' : `, a name such as ${words[1]?.slice(0, 3) ?? ''}`;
   return `write *, a number from ${least} to ${most}${names}, a range such as 1-5, a step such as */2, or a list of these`;
 }
@@ -108,11 +108,11 @@ function valuesOfPart(part: string, field: CronField): readonly number[] | undef
   const end = last ?? (step === undefined ? first : undefined);
   const to = end === undefined ? field.most : valueOf(end, field);
   if (from === undefined || to === undefined) return undefined;
-  return rangeOf(from, to, field).filter((_, at) => at % Number(step ?? 1) === 0);
+  return cronRangeOf(from, to, field).filter((_, at) => at % Number(step ?? 1) === 0);
 }
 
 /** Returns the values from `from` to `to`, inclusive. The range wraps from the field's maximum to its minimum. */
-export function rangeOf(from: number, to: number, { least, most }: CronField): readonly number[] {
+export function cronRangeOf(from: number, to: number, { least, most }: CronField): readonly number[] {
   const size = most - least + 1;
   const length = to - from + 1 + (to < from ? size : 0);
   return Array.from({ length }, (_, at) => least + ((from - least + at) % size));

@@ -30,7 +30,7 @@ export function nextCronTime(rule: CronRule, afterMs: number): number | undefine
   // restarts from that change.
   for (let fromMs = Math.floor(afterMs) + 1; fromMs < afterMs + horizonMs;) {
     const offsetMs = zone.offsetMsAt(fromMs);
-    const clockMs = nextOnClock(rule, isOnce ? firstUnseen(zone, fromMs) : fromMs + offsetMs);
+    const clockMs = nextLocalMatch(rule, isOnce ? firstUnseenLocalTime(zone, fromMs) : fromMs + offsetMs);
     if (clockMs === undefined) return undefined;
     const change = zone.changeIn(fromMs, clockMs - offsetMs);
     if (change === undefined) return Math.max(fromMs, clockMs - offsetMs);
@@ -40,7 +40,7 @@ export function nextCronTime(rule: CronRule, afterMs: number): number | undefine
 }
 
 /** Returns the earliest local time that the clock has neither shown nor jumped over before this moment. */
-function firstUnseen(zone: TimeZone, ms: number): number {
+function firstUnseenLocalTime(zone: TimeZone, ms: number): number {
   const clockMs = ms + zone.offsetMsAt(ms);
   const change = zone.changeIn(ms - dayMs, ms);
   if (change === undefined) return clockMs;
@@ -49,10 +49,10 @@ function firstUnseen(zone: TimeZone, ms: number): number {
 }
 
 /** Returns the first matching local time at or after `fromMs`, ignoring clock changes. */
-function nextOnClock(rule: CronRule, fromMs: number): number | undefined {
+function nextLocalMatch(rule: CronRule, fromMs: number): number | undefined {
   const firstDay = Math.floor(fromMs / dayMs);
   for (let day = firstDay; (day - firstDay) * dayMs < horizonMs; day += 1) {
-    if (!isDayOf(rule, day)) continue;
+    if (!matchesDay(rule, day)) continue;
     const minute = nextInDay(rule.line, Math.ceil((fromMs - day * dayMs) / minuteMs));
     if (minute !== undefined) return day * dayMs + minute * minuteMs;
   }
@@ -69,7 +69,7 @@ function nextInDay({ hours, minutes }: CronExpression, fromMinute: number): numb
 }
 
 /** `day` counts from January 1, 1970, which was a Thursday. */
-function isDayOf({ line, isEither }: CronRule, day: number): boolean {
+function matchesDay({ line, isEither }: CronRule, day: number): boolean {
   const isWeekday = line.weekdays.includes((((day + 4) % 7) + 7) % 7);
   if (!isWeekday && !isEither) return false;
   const date = isoOf(day * dayMs);

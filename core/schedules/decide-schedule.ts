@@ -1,7 +1,7 @@
 // The decision of the CronWorkflow controller, as a pure function: which run to start now, which scheduled times to
 // skip, which runs to cancel, and when to check again. Every time after `status.cursor` is eventually either started or
 // counted as skipped.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
@@ -11,11 +11,11 @@ import { summariseProblems } from '#core/resources/spec-problem.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { backfillStep } from './backfill.ts';
 import { findDueRuns, type DueRuns } from './due-runs.ts';
-import { runningOf, withEndedRuns } from './ended-runs.ts';
+import { overlappingRunsOf, withEndedRuns } from './ended-runs.ts';
 import { skipPassedTimes } from './passed-times.ts';
-import type { RunOrder, ScheduleDecision, ScheduleFacts, ScheduleState } from './schedule-decision.ts';
+import type { ScheduledRunRequest, ScheduleDecision, ScheduleFacts, ScheduleState } from './schedule-decision.ts';
 import { withHealth } from './schedule-health.ts';
-import type { RunIdentity } from './scheduled-run.ts';
+import type { ScheduledRunIdentity } from './scheduled-run.ts';
 import { withSkipped } from './skips.ts';
 import { timingText, utcText, zonedText } from './time-text.ts';
 import { timeBefore, timingOf, type Timetable } from './timetable.ts';
@@ -32,7 +32,7 @@ function decideTimes(facts: ScheduleFacts): ScheduleDecision {
   const { schedule, reading, nowMs } = facts;
   const { timetable } = reading;
   const known = withEndedRuns(schedule.status ?? firstStatus(facts), facts.runs);
-  const off = offState(facts);
+  const off = inactiveStateOf(facts);
   const { status, hasMore } = skipPassedTimes(known, {
     wanted: timetable && { timing: timingOf(schedule.spec), timetable },
     off: [off?.reason, known.state].find((state) => state === 'Suspended' || state === 'Invalid'),
@@ -51,7 +51,7 @@ function firstStatus({ schedule: { metadata, spec }, reading }: ScheduleFacts): 
   return { cursor: utcText(msOf(metadata.creationTimestamp)), started: 0, skipped: 0, ...defined({ timing }) };
 }
 
-function offState({ schedule, reading: { problems } }: ScheduleFacts): ScheduleState | undefined {
+function inactiveStateOf({ schedule, reading: { problems } }: ScheduleFacts): ScheduleState | undefined {
   if (problems.length > 0) return { reason: 'Invalid', message: summariseProblems(problems) };
   return schedule.spec.suspend === true ? { reason: 'Suspended', message: 'spec.suspend is true' } : undefined;
 }
@@ -63,14 +63,14 @@ function decideRuns(known: CronWorkflowStatus, facts: ScheduleFacts, timetable: 
   const { waiting: _, nextRun: __, backfill: ___, ...rest } = due.status;
   const { backfill, startMs } = backfillStep(schedule, due.status, timetable);
   const nextRun = due.nextDueMs === undefined ? undefined : zonedText(due.nextDueMs, timetable.zone);
-  const usual = {
+  const defaults = {
     status: { ...rest, ...defined({ nextRun, backfill }) },
     state: facts.obstacle ?? { reason: 'Scheduled', message: 'the next run begins at its time' },
     wakeAtMs: Math.min(due.nextDueMs ?? Infinity, due.expiresMs),
   } as const;
-  const decision = { ...usual, ...decideFirst(usual.status, due, { ...facts, timetable }) };
+  const decision = { ...defaults, ...decideFirst(defaults.status, due, { ...facts, timetable }) };
   if (decision.start !== undefined || startMs === undefined || facts.obstacle !== undefined) return decision;
-  return { ...decision, start: { ...orderOf(startMs, timetable), ...defined({ backfill: backfill?.generation }) } };
+  return { ...decision, start: { ...runRequestOf(startMs, timetable), ...defined({ backfill: backfill?.generation }) } };
 }
 
 /** Applies the `overlap` policy to the earliest run that is due. */
@@ -81,12 +81,12 @@ function decideFirst(
 ): Partial<ScheduleDecision> {
   if (firstMs === undefined) return {};
   const { overlap } = schedule.spec;
-  const running = runningOf(status, runs.present);
+  const running = overlappingRunsOf(status, runs.present);
   if (running.length > 0 && overlap === 'Skip')
     return { status: withSkipped(status, [firstMs], { reason: 'Overlap', nowMs }), skipsFor: running };
   const time = utcText(firstMs);
   const state = obstacle ?? overlapState(time, running, overlap);
-  if (state === undefined) return { start: orderOf(firstMs, timetable, status.lastRun?.time) };
+  if (state === undefined) return { start: runRequestOf(firstMs, timetable, status.lastRun?.time) };
   const waitsForEnd = state.reason === 'Waiting';
   return {
     status: { ...status, waiting: { time, reason: waitsForEnd ? 'Overlap' : state.reason } },
@@ -108,14 +108,14 @@ function namesOf(workflows: readonly Workflow[]): string {
   return workflows.length === 1 ? first : `${first} or one of ${workflows.length - 1} others`;
 }
 
-function orderOf(timeMs: number, timetable: Timetable, lastRun?: string): RunOrder {
+function runRequestOf(timeMs: number, timetable: Timetable, lastRun?: string): ScheduledRunRequest {
   return { time: utcText(timeMs), previousTime: lastRun ?? utcText(timeBefore(timetable, timeMs) ?? timeMs) };
 }
 
 /** Records a created Workflow in the status, which is what allows that Workflow to begin. */
 export function withStarted(
   status: CronWorkflowStatus,
-  { time, backfill: generation }: RunIdentity,
+  { time, backfill: generation }: ScheduledRunIdentity,
   { name: workflow, uid }: Workflow['metadata'],
 ): CronWorkflowStatus {
   const { backfill, started = 0 } = status;
@@ -126,6 +126,6 @@ export function withStarted(
 }
 
 /** Returns the status fields that only repeat other fields for the columns of `kubectl get`. */
-export function columnsOf({ spec }: CronWorkflow, { active = [] }: CronWorkflowStatus): CronWorkflowStatus {
-  return { schedule: cutText(timingText(spec), 60), running: active.length };
+export function scheduleColumnsOf({ spec }: CronWorkflow, { active = [] }: CronWorkflowStatus): CronWorkflowStatus {
+  return { schedule: truncateText(timingText(spec), 60), running: active.length };
 }

@@ -1,6 +1,6 @@
 // Finds the scheduled times of a CronWorkflow that are due, and applies `jitter`, `missed` and `startingDeadline` to
 // decide which of them still get a run and which are skipped.
-import { chanceOf } from '#core/base/chance.ts';
+import { hashFraction } from '#core/base/chance.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
@@ -42,7 +42,7 @@ export function dueAtMs(timeMs: number, { schedule, timetable }: Omit<DueFacts, 
   const jitterMs = parseDurationMs(schedule.spec.jitter ?? '') ?? 0;
   if (jitterMs === 0) return timeMs;
   const maxJitterMs = Math.min(jitterMs, (timetable.after(timeMs) ?? Infinity) - timeMs);
-  return timeMs + Math.floor((chanceOf(`${timeMs} ${schedule.metadata.uid}`) * maxJitterMs) / 1_000) * 1_000;
+  return timeMs + Math.floor((hashFraction(`${timeMs} ${schedule.metadata.uid}`) * maxJitterMs) / 1_000) * 1_000;
 }
 
 /** Applies `missed` and `startingDeadline` to the times after the cursor that are due. */

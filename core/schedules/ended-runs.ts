@@ -1,12 +1,12 @@
 // Records in the status of a CronWorkflow how its runs ended. Also determines which of its Workflows still count as
 // running for `overlap`, and which exceed the history limits and are to be deleted.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { ActiveRun, CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { scheduleDefaults, scheduleLimits } from '#core/resources/schedules/schedule-limits.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { conditionOf } from '#core/why/why.ts';
-import { scheduledRunOf, type RunIdentity } from './scheduled-run.ts';
+import { scheduledRunOf, type ScheduledRunIdentity } from './scheduled-run.ts';
 
 /** The Workflows of one schedule. */
 export interface OwnedRuns {
@@ -49,9 +49,9 @@ function endOf({ uid }: ActiveRun, { present, deleted }: OwnedRuns): string | un
 function withFailure(status: CronWorkflowStatus, run: ActiveRun, state: string, runs: OwnedRuns): CronWorkflowStatus {
   if (state === 'Succeeded' || state === 'Deleted' || run.time < (status.lastSuccess ?? '')) return status;
   const ended = [...runs.present, ...runs.deleted].find(({ metadata }) => metadata.uid === run.uid);
-  const said = conditionOf(ended ?? {}, 'Succeeded')?.message ?? state;
+  const reported = conditionOf(ended ?? {}, 'Succeeded')?.message ?? state;
   const { runs: before } = status.failing ?? { runs: 0 };
-  const message = cutText(said, scheduleLimits.failureCharacters);
+  const message = truncateText(reported, scheduleLimits.failureCharacters);
   return { ...status, failing: { runs: before + 1, workflow: run.workflow, message } };
 }
 
@@ -84,7 +84,7 @@ function withBackfillOutcome(status: CronWorkflowStatus, run: ActiveRun, state: 
  * Returns the runs with which a new one would overlap: those in `active`, and ended ones that are being retried.
  * Backfill runs do not count.
  */
-export function runningOf({ active = [] }: CronWorkflowStatus, present: readonly Workflow[]): readonly Workflow[] {
+export function overlappingRunsOf({ active = [] }: CronWorkflowStatus, present: readonly Workflow[]): readonly Workflow[] {
   const listed = new Set(active.map(({ uid }) => uid));
   return present.filter(
     (workflow) =>
@@ -103,13 +103,13 @@ export function surplusRuns({ spec, status = {} }: CronWorkflow, present: readon
   const others = present.filter(
     ({ metadata }) => !listed.has(metadata.uid) && metadata.deletionTimestamp === undefined,
   );
-  const orderOf = ({ metadata, status: own }: Workflow): string => `${own?.finishedAt ?? ''} ${metadata.name}`;
+  const sortKeyOf = ({ metadata, status: runStatus }: Workflow): string => `${runStatus?.finishedAt ?? ''} ${metadata.name}`;
   const ended = others
     .filter((workflow) => outcomeOf(workflow) !== undefined)
-    .toSorted((one, other) => (orderOf(one) < orderOf(other) ? 1 : -1));
+    .toSorted((one, other) => (sortKeyOf(one) < sortKeyOf(other) ? 1 : -1));
   const { succeeded = scheduleDefaults.succeeded, failed = scheduleDefaults.failed } = spec.history ?? {};
   return [
-    ...others.filter((workflow) => workflow.status === undefined && isSettled(scheduledRunOf(workflow), status)),
+    ...others.filter((workflow) => workflow.status === undefined && isBehindCursor(scheduledRunOf(workflow), status)),
     ...ended.filter((workflow) => outcomeOf(workflow) === 'Succeeded').slice(succeeded),
     ...ended.filter((workflow) => outcomeOf(workflow) !== 'Succeeded').slice(failed),
   ];
@@ -118,7 +118,7 @@ export function surplusRuns({ spec, status = {} }: CronWorkflow, present: readon
 /**
  * Whether the cursor has passed a run's time. Once true this stays true, and no operator can start that run any more.
  */
-function isSettled(run: RunIdentity | undefined, status: CronWorkflowStatus): boolean {
+function isBehindCursor(run: ScheduledRunIdentity | undefined, status: CronWorkflowStatus): boolean {
   const { cursor = '', backfill, observedGeneration = 0 } = status;
   if (run === undefined) return false;
   if (run.backfill === undefined) return run.time <= cursor;

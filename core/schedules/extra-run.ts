@@ -13,7 +13,7 @@ import { readTimetable, timeBefore } from './timetable.ts';
  * The Workflow has the schedule's label, so that lists find it. But the schedule does not own it, so it does not affect
  * the next scheduled run. Fails with a message for the user.
  */
-export function extraRunOf({ metadata, spec, status }: CronWorkflow, nowMs: number): Result<object, string> {
+export function manualRunOf({ metadata, spec, status }: CronWorkflow, nowMs: number): Result<object, string> {
   const timetable = readTimetable(spec);
   if (!timetable.ok) return fail(timetable.error.map(({ path, message }) => `${path}: ${message}`).join('; '));
   const { zone } = timetable.value;

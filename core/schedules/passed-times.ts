@@ -8,7 +8,7 @@ import { timesPerPass, withSkipped } from './skips.ts';
 import { utcText } from './time-text.ts';
 import { readTimetable, timesIn, type Timetable } from './timetable.ts';
 
-interface Present {
+interface SkipContext {
   /** The timing in the spec. Absent if it is invalid. */
   readonly wanted: { readonly timing: Timing; readonly timetable: Timetable } | undefined;
   /** Why no run may start, either now or up to this pass. */
@@ -22,7 +22,7 @@ interface Present {
  */
 export function skipPassedTimes(
   status: CronWorkflowStatus,
-  { wanted, off, nowMs }: Present,
+  { wanted, off, nowMs }: SkipContext,
 ): { readonly status: CronWorkflowStatus; readonly hasMore: boolean } {
   const edit = editOf(status, wanted);
   if (off === undefined && edit === undefined) return { status, hasMore: false };
@@ -31,13 +31,13 @@ export function skipPassedTimes(
   const why = { reason: off ?? 'Edited', nowMs };
   const hasMore = passed.length === timesPerPass;
   if (hasMore || edit === undefined) return { status: withSkipped(status, passed, why), hasMore };
-  const kept = off === undefined ? sharedEnd(passed, timesIn(edit.timetable, span)) : 0;
-  const skipped = withSkipped(status, passed.slice(0, passed.length - kept), why);
-  const fromMs = (passed[passed.length - kept] ?? nowMs + 1_000) - 1_000;
+  const preserved = off === undefined ? commonSuffixLength(passed, timesIn(edit.timetable, span)) : 0;
+  const skipped = withSkipped(status, passed.slice(0, passed.length - preserved), why);
+  const fromMs = (passed[passed.length - preserved] ?? nowMs + 1_000) - 1_000;
   return { status: { ...skipped, timing: edit.timing, cursor: utcText(Math.max(span.afterMs, fromMs)) }, hasMore };
 }
 
-function editOf({ timing }: CronWorkflowStatus, wanted: Present['wanted']): Present['wanted'] {
+function editOf({ timing }: CronWorkflowStatus, wanted: SkipContext['wanted']): SkipContext['wanted'] {
   return wanted === undefined || isSameJson(wanted.timing, timing) ? undefined : wanted;
 }
 
@@ -47,7 +47,7 @@ function timesInForce({ timing }: CronWorkflowStatus, span: Parameters<typeof ti
 }
 
 /** Counts the latest times that the old and the new timing have in common. An edit must not skip these. */
-function sharedEnd(before: readonly number[], after: readonly number[]): number {
+function commonSuffixLength(before: readonly number[], after: readonly number[]): number {
   if (after.length === timesPerPass) return 0;
   let shared = 0;
   while (shared < before.length && before.at(-1 - shared) === after.at(-1 - shared)) shared += 1;

@@ -8,7 +8,7 @@ import { cronWorkflowSpecSchema, type CronWorkflowSpec } from '#core/resources/s
 import type { SpecProblem } from '#core/resources/spec-problem.ts';
 import type { Fields } from '#core/resources/spec-walk.ts';
 import { parameterKey } from '#core/resources/templates/fill-parameters.ts';
-import { unlessTooDeep } from '#core/resources/templates/parse-template.ts';
+import { catchStackOverflow } from '#core/resources/templates/parse-template.ts';
 import { problemsOfCall, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { fillRunTimes, type RunTimes } from './run-times.ts';
@@ -17,20 +17,20 @@ import { readTimetable, type Timetable } from './timetable.ts';
 /** Placeholder times for validating a spec without a real run. */
 export const sampleTimes: RunTimes = { time: '2027-01-02T00:00:00Z', previousTime: '2027-01-01T00:00:00Z' };
 
-export interface ScheduleReading {
+export interface ValidatedSchedule {
   /** Absent if the timing is invalid. */
   readonly timetable?: Timetable;
   /** The problems that the API server cannot detect. A referenced template is not checked. */
   readonly problems: readonly SpecProblem[];
 }
 
-export function readSchedule(spec: CronWorkflowSpec): ScheduleReading {
+export function validateSchedule(spec: CronWorkflowSpec): ValidatedSchedule {
   const timetable = readTimetable(spec);
-  const problems = [...problemsOfRun(spec), ...problemsOfSpan(spec)];
+  const problems = [...problemsOfRun(spec), ...problemsOfBackfill(spec)];
   return timetable.ok ? { timetable: timetable.value, problems } : { problems: [...timetable.error, ...problems] };
 }
 
-function problemsOfSpan({ backfill }: CronWorkflowSpec): readonly SpecProblem[] {
+function problemsOfBackfill({ backfill }: CronWorkflowSpec): readonly SpecProblem[] {
   if (backfill === undefined) return [];
   const issues = cronWorkflowSpecSchema.shape.backfill.safeParse(backfill).error?.issues ?? [];
   if (issues.length > 0)
@@ -42,27 +42,27 @@ function problemsOfSpan({ backfill }: CronWorkflowSpec): readonly SpecProblem[] 
 
 function problemsOfRun({ workflow }: CronWorkflowSpec): readonly SpecProblem[] {
   const filled = withRunTimes(workflow, sampleTimes);
-  if (!filled.ok) return inWorkflow(filled.error);
+  if (!filled.ok) return underWorkflowPath(filled.error);
   if (filled.value['celeryCanvas'] !== undefined)
     return [{ path: 'spec.workflow.celeryCanvas', message: 'holds the task ids of one run; remove it' }];
-  if (unresolvedTemplateOf(filled.value) !== undefined) return inWorkflow(problemsOfCall(filled.value as TemplateCall));
+  if (unresolvedTemplateOf(filled.value) !== undefined) return underWorkflowPath(problemsOfCall(filled.value as TemplateCall));
   const message = 'holds {"$parameter": …}, which only a template fills; write the value';
-  const parsed = unlessTooDeep(() =>
+  const parsed = catchStackOverflow(() =>
     stringifyJson(filled.value).includes(`"${parameterKey}":`)
       ? fail([{ path: 'spec', message }])
       : parseWorkflowSpec(filled.value),
   );
-  return parsed.ok ? [] : inWorkflow(parsed.error);
+  return parsed.ok ? [] : underWorkflowPath(parsed.error);
 }
 
 /** Rewrites the paths of problems in a Workflow's spec to their paths in a CronWorkflow, under `spec.workflow`. */
-export function inWorkflow(problems: readonly SpecProblem[]): readonly SpecProblem[] {
+export function underWorkflowPath(problems: readonly SpecProblem[]): readonly SpecProblem[] {
   return problems.map(({ path, message }) => ({ path: path.replace(/^spec/, 'spec.workflow'), message }));
 }
 
 /** Returns the spec of one run: `workflow` with a time in place of each `{$schedule: …}`. */
 export function withRunTimes(workflow: Fields, times: RunTimes): Result<Fields, readonly SpecProblem[]> {
-  return unlessTooDeep(() => {
+  return catchStackOverflow(() => {
     const filled = fillRunTimes(workflow, times);
     const message = 'holds {"$schedule": …} with something else than time or previousTime, or beside another key';
     return filled !== undefined ? ok(filled) : fail([{ path: 'spec', message }]);

@@ -7,7 +7,7 @@ import type { SpecProblem } from '#core/resources/spec-problem.ts';
 import { resolveTemplate, type TemplateSource } from '#core/resources/templates/resolve-template.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
-import { inWorkflow, withRunTimes } from './read-schedule.ts';
+import { underWorkflowPath, withRunTimes } from './read-schedule.ts';
 import type { RunTimes } from './run-times.ts';
 
 type RunSpec = Result<WorkflowSpec, readonly SpecProblem[]>;
@@ -20,7 +20,7 @@ export function runSpecOf(
 ): RunSpec {
   const filled = withRunTimes(workflow, times);
   const spec = filled.ok ? resolved(filled.value, source) : filled;
-  return spec.ok ? spec : fail(inWorkflow(spec.error));
+  return spec.ok ? spec : fail(underWorkflowPath(spec.error));
 }
 
 function resolved(spec: CronWorkflowSpec['workflow'], source: TemplateSource | undefined): RunSpec {

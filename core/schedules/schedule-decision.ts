@@ -5,8 +5,8 @@ import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow
 import type { CronWorkflowReason } from '#core/resources/schedules/schedule-reasons.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { OwnedRuns } from './ended-runs.ts';
-import type { ScheduleReading } from './read-schedule.ts';
-import type { RunIdentity } from './scheduled-run.ts';
+import type { ValidatedSchedule } from './read-schedule.ts';
+import type { ScheduledRunIdentity } from './scheduled-run.ts';
 
 /** The reason and the message of the condition Ready. */
 export interface ScheduleState {
@@ -16,14 +16,14 @@ export interface ScheduleState {
 
 export interface ScheduleFacts {
   readonly schedule: CronWorkflow;
-  readonly reading: ScheduleReading;
+  readonly reading: ValidatedSchedule;
   readonly runs: OwnedRuns;
   /** What prevents any Workflow from being created. A due run waits until it is resolved. */
   readonly obstacle?: ScheduleState | undefined;
   readonly nowMs: number;
 }
 
-export interface RunOrder extends RunIdentity {
+export interface ScheduledRunRequest extends ScheduledRunIdentity {
   readonly previousTime: string;
 }
 
@@ -33,7 +33,7 @@ export interface ScheduleDecision {
   /** Absent while the pass is only catching up with times that are long past. */
   readonly state?: ScheduleState;
   /** At most one run per pass, so that schedules are served round-robin. */
-  readonly start?: RunOrder;
+  readonly start?: ScheduledRunRequest;
   readonly cancel?: readonly Workflow[];
   /** The running Workflows because of which a time is skipped. */
   readonly skipsFor?: readonly Workflow[];

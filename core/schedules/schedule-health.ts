@@ -4,15 +4,15 @@ import { msOf } from '#core/base/iso-date.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { failingText } from '#core/why/why-schedule.ts';
-import { counted } from '#core/why/why.ts';
+import { pluralize } from '#core/why/why.ts';
 import type { ScheduleDecision, ScheduleFacts, ScheduleState } from './schedule-decision.ts';
-import { runningOf } from './ended-runs.ts';
+import { overlappingRunsOf } from './ended-runs.ts';
 
 /**
  * A run counts as stuck once it has taken this many times as long as earlier runs. Merely outlasting the schedule's
  * interval is normal, and is what `overlap` is for.
  */
-const timesUsual = 2;
+const stuckFactor = 2;
 const minStuckMs = 30_000;
 
 /** Adds the schedule's health to a decision. */
@@ -41,7 +41,7 @@ function behindState(
 
 function blockingRun(status: CronWorkflowStatus, { schedule: { spec }, runs }: ScheduleFacts): Workflow | undefined {
   if ((spec.overlap ?? 'Allow') === 'Allow' || spec.suspend === true) return undefined;
-  return runningOf(status, runs.present).toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))[0];
+  return overlappingRunsOf(status, runs.present).toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))[0];
 }
 
 function skippedBehind(run: Workflow, status: CronWorkflowStatus, { schedule }: ScheduleFacts): number {
@@ -64,8 +64,8 @@ function stuckAt({ metadata }: Workflow, skipped: number, { runs, schedule }: Sc
   );
   if (skipped === 0 && (tookMs.length === 0 || schedule.spec.overlap === 'Replace')) return Infinity;
   const beganMs = msOf(metadata.creationTimestamp);
-  const usualMs = tookMs.length > 0 ? Math.max(...tookMs) : maxPreviousDurationMs(beganMs, schedule.status);
-  return beganMs + Math.max(minStuckMs, usualMs * timesUsual);
+  const expectedMs = tookMs.length > 0 ? Math.max(...tookMs) : maxPreviousDurationMs(beganMs, schedule.status);
+  return beganMs + Math.max(minStuckMs, expectedMs * stuckFactor);
 }
 
 /**
@@ -77,7 +77,7 @@ function maxPreviousDurationMs(beganMs: number, { lastSuccess, lastOutcome }: Cr
 }
 
 function behindText({ metadata }: Workflow, skipped: number): string {
-  const loss = skipped === 0 ? 'a run waits' : `${counted(skipped, 'time')} ${skipped === 1 ? 'was' : 'were'} skipped`;
+  const loss = skipped === 0 ? 'a run waits' : `${pluralize(skipped, 'time')} ${skipped === 1 ? 'was' : 'were'} skipped`;
   return `${loss}, because the run ${metadata.name}, begun at ${metadata.creationTimestamp}, has not ended`;
 }
 

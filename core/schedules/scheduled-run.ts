@@ -1,6 +1,6 @@
 // Links a Workflow to the CronWorkflow and the scheduled time for which it was created, through its name, labels and
 // annotations. Also has the check that prevents a scheduled time from running twice.
-import { chanceOf } from '#core/base/chance.ts';
+import { hashFraction } from '#core/base/chance.ts';
 import { defined } from '#core/base/defined.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
@@ -12,13 +12,13 @@ export const scheduledForAnnotation = 'arpeggio.dev/scheduled-for';
 export const backfillAnnotation = 'arpeggio.dev/backfill';
 
 /** Identifies a run of a schedule. Times are in the format of `utcText`. */
-export interface RunIdentity {
+export interface ScheduledRunIdentity {
   readonly time: string;
   /** The generation of its backfill, if it belongs to one. */
   readonly backfill?: number;
 }
 
-export interface ScheduledRun extends RunIdentity {
+export interface ScheduledRun extends ScheduledRunIdentity {
   readonly schedule: { readonly name: string; readonly uid: string };
 }
 
@@ -30,11 +30,11 @@ export interface ScheduledRun extends RunIdentity {
 export function runName({ schedule, time, backfill }: ScheduledRun): string {
   const stem = schedule.name.slice(0, 34).replace(/[-.]+$/, '');
   const stamp = time.slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-');
-  const mark = Math.floor(chanceOf(schedule.uid) * 36 ** 6).toString(36);
-  return `${stem}-${stamp}-${mark.padStart(6, '0')}${backfill === undefined ? '' : `-b${backfill}`}`;
+  const suffix = Math.floor(hashFraction(schedule.uid) * 36 ** 6).toString(36);
+  return `${stem}-${stamp}-${suffix.padStart(6, '0')}${backfill === undefined ? '' : `-b${backfill}`}`;
 }
 
-export function runMetadata({ metadata, spec }: CronWorkflow, run: RunIdentity) {
+export function runMetadata({ metadata, spec }: CronWorkflow, run: ScheduledRunIdentity) {
   const { name, namespace, uid } = metadata;
   return {
     name: runName({ ...run, schedule: metadata }),

@@ -68,7 +68,7 @@ export class TimeZone {
     let [low, high] = [day * 86_400, (day + 1) * 86_400];
     while (high - low > 1) {
       const middle = Math.floor((low + high) / 2);
-      if (this.#ask(middle * 1_000) === offsetMs) low = middle;
+      if (this.#queryOffset(middle * 1_000) === offsetMs) low = middle;
       else high = middle;
     }
     return high * 1_000;
@@ -77,12 +77,12 @@ export class TimeZone {
   #atMidnight(day: number): number {
     const known = this.#midnights.get(day);
     if (known !== undefined) return known;
-    const offsetMs = this.#ask(day * dayMs);
+    const offsetMs = this.#queryOffset(day * dayMs);
     this.#midnights.set(day, offsetMs);
     return offsetMs;
   }
 
-  #ask(ms: number): number {
+  #queryOffset(ms: number): number {
     const [, sign, hours = 0, minutes = 0, seconds = 0] =
       /GMT([+-])(\d\d):(\d\d)(?::(\d\d))?/.exec(this.#format.format(ms)) ?? [];
     const size = (Number(hours) * 3_600 + Number(minutes) * 60 + Number(seconds)) * 1_000;

@@ -17,27 +17,27 @@ export interface Timetable {
   readonly after: (ms: number) => number | undefined;
 }
 
-type Read<T> = Result<T, readonly SpecProblem[]>;
+type Parsed<T> = Result<T, readonly SpecProblem[]>;
 
-const refused = (path: string, message: string) => fail([{ path, message }]);
+const failAt = (path: string, message: string) => fail([{ path, message }]);
 
 /** Picks the fields of a spec that determine its times. */
 export function timingOf({ cron, every, offset, timeZone, days, clockChanges }: Timing): Timing {
   return defined({ cron, every, offset, timeZone, days, clockChanges });
 }
 
-export function readTimetable(timing: Timing): Read<Timetable> {
+export function readTimetable(timing: Timing): Parsed<Timetable> {
   const { cron, timeZone = 'UTC' } = timing;
-  if (isAbbreviation(timeZone)) return refused('spec.timeZone', noAbbreviation(timeZone));
+  if (isAbbreviation(timeZone)) return failAt('spec.timeZone', abbreviationError(timeZone));
   const zone = TimeZone.named(timeZone);
-  if (zone === undefined) return refused('spec.timeZone', noZone(timeZone));
+  if (zone === undefined) return failAt('spec.timeZone', unknownZoneError(timeZone));
   if (cron === undefined) return readInterval(timing, zone);
   const parsedRules = cron.map((text) => readRule(text, timing, zone));
   const problems = parsedRules.flatMap((line, at) =>
     line.ok ? [] : [{ path: `spec.cron[${at}]`, message: `${line.error}; it is ${JSON.stringify(cron[at])}` }],
   );
   if (problems.length > 0) return fail(problems);
-  const rules = parsedRules.flatMap((line) => (line.ok ? [remembering(line.value)] : []));
+  const rules = parsedRules.flatMap((line) => (line.ok ? [memoized(line.value)] : []));
   const after = (ms: number): number | undefined => {
     const first = Math.min(...rules.map((next) => next(ms) ?? Infinity));
     return first === Infinity ? undefined : first;
@@ -46,7 +46,7 @@ export function readTimetable(timing: Timing): Read<Timetable> {
 }
 
 /** Caches the last result, so that a rare cron expression is not evaluated again for each time of a frequent one. */
-function remembering(rule: CronRule): Timetable['after'] {
+function memoized(rule: CronRule): Timetable['after'] {
   let last: { readonly afterMs: number; readonly nextMs: number | undefined } | undefined;
   return (afterMs) => {
     if (last === undefined || afterMs < last.afterMs || afterMs >= (last.nextMs ?? Infinity))
@@ -65,14 +65,14 @@ function isAbbreviation(name: string): boolean {
   return /^[a-z]{3}$/i.test(name) && !shortZones.has(name.toUpperCase());
 }
 
-function noAbbreviation(name: string): string {
+function abbreviationError(name: string): string {
   return `is ${JSON.stringify(name)}, and such abbreviations stand for several zones; write a name such as Europe/London or America/Chicago`;
 }
 
-function noZone(name: string): string {
+function unknownZoneError(name: string): string {
   const near = nearestWord(name, Intl.supportedValuesOf('timeZone'));
-  const wayOut = near === undefined ? 'write a name such as Europe/Berlin or UTC' : `did you mean ${near}?`;
-  return `is ${JSON.stringify(name)}, which is no time zone; ${wayOut}`;
+  const advice = near === undefined ? 'write a name such as Europe/Berlin or UTC' : `did you mean ${near}?`;
+  return `is ${JSON.stringify(name)}, which is no time zone; ${advice}`;
 }
 
 function readRule(text: string, { days, clockChanges }: Timing, zone: TimeZone): Result<CronRule, string> {
@@ -94,12 +94,12 @@ function hasDate({ days, months }: CronExpression): boolean {
   return months.some((month) => Math.min(...days) <= (maxDaysInMonth[month - 1] ?? 0));
 }
 
-function readInterval({ every = '', offset = '0s' }: Timing, zone: TimeZone): Read<Timetable> {
+function readInterval({ every = '', offset = '0s' }: Timing, zone: TimeZone): Parsed<Timetable> {
   const [everyMs = 0, offsetMs = 0] = [parseDurationMs(every), parseDurationMs(offset)];
   if (everyMs === 0 || everyMs % 1_000 !== 0)
-    return refused('spec.every', `must be a whole number of seconds, and 1s or more; it is ${JSON.stringify(every)}`);
+    return failAt('spec.every', `must be a whole number of seconds, and 1s or more; it is ${JSON.stringify(every)}`);
   if (offsetMs >= everyMs || offsetMs % 1_000 !== 0)
-    return refused(
+    return failAt(
       'spec.offset',
       `must be a whole number of seconds, and less than every; it is ${JSON.stringify(offset)}`,
     );

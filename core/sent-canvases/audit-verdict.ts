@@ -1,10 +1,10 @@
 // Decides what the operator's audit does with a live worker-driven run: conclude it, leave it to its workers, or take
 // it over into the engine. A takeover is always safe, and only costs more.
 import type { AttemptEvent } from '#core/attempts/attempt-note.ts';
-import { endsStep, goesOn } from '#core/workflow/decide/observe-note.ts';
-import { isComplete, sentAtMsOf, type RecordedStep, type RunRecord } from './run-record.ts';
+import { endsStep, isAttemptActive } from '#core/workflow/decide/observe-note.ts';
+import { isRecordComplete, sentAtMsOf, type RecordedStep, type RunRecord } from './run-record.ts';
 
-export interface RunSurroundings {
+export interface AuditContext {
   /** Whether a client has revoked this id. */
   readonly isRevoked: (id: string) => boolean;
   /** Whether a TaskQueue has this queue name in the broker. */
@@ -17,20 +17,20 @@ export interface RunSurroundings {
  */
 export type RecordVerdict = 'Finish' | 'Cancel' | 'Ending' | 'Continuing' | 'Inspect' | 'Deferred';
 
-export function judgeRecord(record: RunRecord, { isRevoked, hasQueue }: RunSurroundings): RecordVerdict {
-  if (isComplete(record)) return judgeComplete(record);
+export function auditRecord(record: RunRecord, { isRevoked, hasQueue }: AuditContext): RecordVerdict {
+  if (isRecordComplete(record)) return auditCompleteRecord(record);
   if (record.isCancelled || isRevoked(record.id)) return 'Cancel';
   const outcomes = [...record.claims.values()].map(({ outcome }) => outcome);
   if (outcomes.includes('Failed')) return 'Ending';
   if (record.owner === 'Operator' || outcomes.includes('Stopped')) return 'Continuing';
   if (record.steps.length === 0) return 'Deferred';
-  const open = record.steps.filter(({ step }) => !record.claims.has(step));
-  if (open.some(({ id }) => id !== undefined && isRevoked(id))) return 'Ending';
-  return open.every(({ queue }) => hasQueue(queue)) ? 'Inspect' : 'Continuing';
+  const unclaimed = record.steps.filter(({ step }) => !record.claims.has(step));
+  if (unclaimed.some(({ id }) => id !== undefined && isRevoked(id))) return 'Ending';
+  return unclaimed.every(({ queue }) => hasQueue(queue)) ? 'Inspect' : 'Continuing';
 }
 
 /** A second execution of the last step may have failed after the first had claimed its success. */
-function judgeComplete({ owner, isCancelled }: RunRecord): RecordVerdict {
+function auditCompleteRecord({ owner, isCancelled }: RunRecord): RecordVerdict {
   return owner === 'Operator' && !isCancelled ? 'Ending' : 'Finish';
 }
 
@@ -58,18 +58,18 @@ export type StepVerdict = 'Running' | 'Sending' | 'Silent' | 'Unclaimed' | 'Over
 /** Workers enforce most limits themselves, and get this much extra time to do so. */
 const OVERDUE_GRACE_MS = 2_000;
 
-export function judgeStep(record: RunRecord, step: RecordedStep, evidence: StepEvidence, nowMs: number): StepVerdict {
+export function auditStep(record: RunRecord, step: RecordedStep, evidence: StepEvidence, nowMs: number): StepVerdict {
   const { note, hasEnded, isBeingSent } = evidence;
   const { timeLimitMs = Infinity } = step;
   if (hasEnded || endsStep(note)) return 'Unclaimed';
   if (note?.attempt === 'Begun') return nowMs - note.beganAtMs > timeLimitMs + OVERDUE_GRACE_MS ? 'Overdue' : 'Running';
   // Only the engine can follow the tasks of a replacement (`self.replace`), so it takes over a run whose replacement is
   // slow.
-  if (goesOn(note)) return 'Unclaimed';
-  return isBeingSent ? 'Sending' : judgeWaiting(record, step, nowMs);
+  if (isAttemptActive(note)) return 'Unclaimed';
+  return isBeingSent ? 'Sending' : auditWaitingStep(record, step, nowMs);
 }
 
-function judgeWaiting(record: RunRecord, step: RecordedStep, nowMs: number): StepVerdict {
+function auditWaitingStep(record: RunRecord, step: RecordedStep, nowMs: number): StepVerdict {
   return nowMs - sentAtMsOf(record, step) > (step.expiresMs ?? Infinity) + OVERDUE_GRACE_MS ? 'Overdue' : 'Silent';
 }
 

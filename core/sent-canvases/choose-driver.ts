@@ -16,7 +16,7 @@ export interface DrivenRoute extends DrivenQueue {
   readonly queue: string;
 }
 
-export interface DriverFacts {
+export interface DriverInput {
   /** The length of the canvas as JSON. */
   readonly bytes: number;
   readonly settings: Pick<WorkflowSpec, 'deadline' | 'maxParallel'>;
@@ -44,13 +44,13 @@ const MAX_MESSAGE_BYTES = 4 * limits.smallRunBytes;
  * Whether a canvas may be stored as the record of a worker-driven run: while workers drive it, or while it waits for
  * capacity in the engine.
  */
-export function isSmallCanvas({ root }: Canvas, { deadline }: DriverFacts['settings'], messageBytes: number): boolean {
+export function isSmallCanvas({ root }: Canvas, { deadline }: DriverInput['settings'], messageBytes: number): boolean {
   if (messageBytes > MAX_MESSAGE_BYTES || deadline !== undefined) return false;
   const all = elementsIn(root);
   return all.length <= limits.smallRunSteps && all.every(({ kind }) => kind !== 'Map');
 }
 
-export function chooseDriver(canvas: Canvas, { bytes, settings, nowMs, routeOf }: DriverFacts): Driver {
+export function chooseDriver(canvas: Canvas, { bytes, settings, nowMs, routeOf }: DriverInput): Driver {
   if (bytes > limits.smallRunBytes || (settings.deadline ?? settings.maxParallel) !== undefined) return engine;
   const stages = stagesOf(canvas);
   if (stages === undefined || !hasUsableIds(canvas, stages)) return engine;
@@ -65,9 +65,9 @@ export function chooseDriver(canvas: Canvas, { bytes, settings, nowMs, routeOf }
 
 /** An app's own result backend may lose the count of a chord, and only the engine copies other results to it. */
 function needsResultCopies({ sent }: Canvas, stages: readonly Stage[], routes: readonly DrivenRoute[]): boolean {
-  const own = routes.filter(({ hasOwnResults }) => hasOwnResults === true).length;
+  const withOwnBackend = routes.filter(({ hasOwnResults }) => hasOwnResults === true).length;
   const hasChord = stages.slice(0, -1).some(({ isGroup }) => isGroup);
-  return own > 0 && (own < routes.length || hasChord || sent?.asCelery !== true);
+  return withOwnBackend > 0 && (withOwnBackend < routes.length || hasChord || sent?.asCelery !== true);
 }
 
 /**

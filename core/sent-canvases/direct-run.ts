@@ -14,7 +14,7 @@ import { taskQueueName } from '#core/from-celery/task-queue-name.ts';
 import { Untranslatable } from '#core/from-celery/untranslatable.ts';
 import { buildRouteTable, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
 import { chooseDriver, type DrivenRoute } from './choose-driver.ts';
-import { declaredFor, type DirectRoutes, type DirectRule } from './direct-rule.ts';
+import { declaredOptionsFor, type DirectRoutes, type DirectRule } from './direct-rule.ts';
 import { nativeRunOf, type NativeRun, type RunStart } from './native-messages.ts';
 import type { RecordMeta } from './run-record.ts';
 
@@ -34,8 +34,8 @@ export class DirectPlanner {
     this.rule = rule;
     this.#routes = routes;
     this.#table = buildRouteTable(routes.taskQueues);
-    const own = routes.taskQueues.filter(({ connection }) => connection === routes.connection);
-    this.#namesByWireName = new Map(own.map(({ queueName, name }) => [queueName, name]));
+    const local = routes.taskQueues.filter(({ connection }) => connection === routes.connection);
+    this.#namesByWireName = new Map(local.map(({ queueName, name }) => [queueName, name]));
   }
 
   /** `message` is the `arpeggio.run` message of the canvas. Undefined if it has to go to the operator. */
@@ -54,7 +54,7 @@ export class DirectPlanner {
       canvas,
       readsResult: ignoreResult !== true,
     });
-    const declared = defined({ declared: declaredFor(tasks, (task) => this.#routes.declared[task] ?? {}) });
+    const declared = defined({ declared: declaredOptionsFor(tasks, (task) => this.#routes.declared[task] ?? {}) });
     return { drafts, chords, meta: { uid: context.uid, id, taskQueue: this.rule.taskQueue, ...own, ...declared } };
   }
 
@@ -64,19 +64,19 @@ export class DirectPlanner {
     const [signature] = JsonPart.of(argsText).items() ?? [];
     if (signature === undefined || signature.string !== undefined) return undefined;
     const { declared } = this.#routes;
-    const surroundings = {
+    const options = {
       servesHighestFirst,
       taskQueueOf: (queue: string) => this.#namesByWireName.get(queue) ?? taskQueueName(queue),
       declaredOf: (task: string) => (Object.hasOwn(declared, task) ? (declared[task] ?? {}) : {}),
     };
     const warnings = new TranslationWarnings();
     try {
-      const steps = readSteps(signature, surroundings, warnings);
+      const steps = readSteps(signature, options, warnings);
       const optional = {
         parentId: parentId ?? undefined,
         headers: headers.size === 0 ? undefined : Object.fromEntries(headers),
       };
-      return warnings.sentences.length > 0 ? undefined : { ...steps, sent: { id, ...defined(optional) } };
+      return warnings.messages.length > 0 ? undefined : { ...steps, sent: { id, ...defined(optional) } };
     } catch (error) {
       if (error instanceof Untranslatable) return undefined;
       throw error;

@@ -9,12 +9,12 @@ import type { TaskId } from '#core/base/task-id.ts';
 import type { Canvas, TaskElement } from '#core/canvas/element.ts';
 import { elementsIn } from '#core/canvas/inner-elements.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
-import { joinedHeaders } from '#core/celery/client-headers.ts';
+import { mergeClientHeaders } from '#core/celery/client-headers.ts';
 import { decodeString, encodeSignature, signature, type Signature } from '#core/celery/signature.ts';
 import { encodeStepIdHeader, stepIdHeader } from '#core/celery/step-id-header.ts';
 import { keyHeader, type TaskMessageDraft } from '#core/celery/task-message.ts';
-import { applyBefore, type ChordHeader } from '#core/execution/apply-signature.ts';
-import { withMore } from '#core/execution/composite.ts';
+import { applyWithChain, type ChordHeader } from '#core/execution/apply-signature.ts';
+import { appendListOptions } from '#core/execution/composite.ts';
 import type { TraceHeaders } from '#core/telemetry/trace.ts';
 import type { Driver } from './choose-driver.ts';
 import { encodedIdOf, type RecordedStep, type RecordMeta } from './run-record.ts';
@@ -49,7 +49,7 @@ export function nativeRunOf(start: RunStart): NativeRun {
   const [first = signature(''), ...rest] = signaturesOf(start);
   const parent = { ...sender, rootId: rootIdOf(start) };
   const context = { nowMs, newId, origin, arityOf: () => undefined };
-  const applied = applyBefore(first, rest.toReversed().map(encodeSignature), { parent, args: [], context });
+  const applied = applyWithChain(first, rest.toReversed().map(encodeSignature), { parent, args: [], context });
   if (!applied.ok) throw new Error(`the canvas cannot be written as Celery's messages: ${applied.error.message}`);
   const drafts = applied.value.drafts.map((draft, at) => {
     const parentId = stages[0]?.tasks[at]?.task.sent?.parentId ?? canvas.sent?.parentId ?? null;
@@ -133,7 +133,7 @@ function memberSignature(member: StageTask, fields: ResultFields, start: RunStar
   const errbacks = member.errbacks.map((each) =>
     encodeSignature(taskSignature(each, { id: each.sent?.id, headers: new Map() }, start)),
   );
-  return withMore(stepSignature(member, fields, start), { link, link_error: errbacks });
+  return appendListOptions(stepSignature(member, fields, start), { link, link_error: errbacks });
 }
 
 function stepSignature({ index, task }: PlannedTask, fields: ResultFields, start: RunStart): Signature {
@@ -171,7 +171,7 @@ function taskSignature(task: TaskElement, { id, headers, storesResult }: Identit
 }
 
 function addClientHeaders(headers: Map<string, JsonText>, task: TaskElement, canvas: Canvas): void {
-  for (const [name, text] of joinedHeaders(canvas.sent?.headers, task.sent?.headers)) {
+  for (const [name, text] of mergeClientHeaders(canvas.sent?.headers, task.sent?.headers)) {
     // Whoever publishes a group sets these two headers.
     if (!headers.has(name) && name !== 'group' && name !== 'group_index') headers.set(name, text);
   }

@@ -3,7 +3,7 @@
 import { defaultPayloadLimits, type PayloadLimits } from '#core/base/payload-limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
-import { decideHere } from '#core/workflow/decide/decide.ts';
+import { decideInPlace } from '#core/workflow/decide/decide.ts';
 import type { AttemptReport, Observation } from '#core/workflow/decide/observation.ts';
 import { countsFromDue } from '#core/workflow/evaluate/counts-from-due.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
@@ -18,7 +18,7 @@ import { firstRoundOf, type RunDetails } from './stored-status.ts';
 /** A worker's attempt event also says when it started the task. */
 export type StepObservation = Observation & { readonly beganAtMs?: number };
 
-export interface RecordFacts {
+export interface RecordEvidence {
   readonly record: RunRecord;
   readonly plan: Plan;
   /** What the results and attempt events of its steps report. */
@@ -64,37 +64,37 @@ const ordinaryObservations: ReadonlySet<Observation['seen']> = new Set([
  * Every step that a worker or the client has sent is in flight or has ended, and all others wait for the engine. The
  * claims say which is which. Results supply values and failures, and may be missing.
  */
-export function recordedState(facts: RecordFacts): RecordedState {
-  const { record, plan, nowMs, payloadLimits = defaultPayloadLimits } = facts;
+export function stateFromRecord(evidence: RecordEvidence): RecordedState {
+  const { record, plan, nowMs, payloadLimits = defaultPayloadLimits } = evidence;
   const { uid, name, sentAtMs: begunAtMs } = record;
   const slots = new Uint8Array(plan.steps.length * slotBytes);
   // A worker of an older release continues without a claim. A failure proves nothing: Celery copies it to later ids.
-  const succeeded = new Set(facts.seen.flatMap(({ seen, step }) => (seen === 'Succeeded' ? step : [])));
+  const succeeded = new Set(evidence.seen.flatMap(({ seen, step }) => (seen === 'Succeeded' ? step : [])));
   const sent = record.steps.filter((each) => isSent(record, each) || succeeded.has(each.step));
-  for (const each of sent) writeSlot(slots, each.step, publishedSlot(facts, each));
-  const ordinary = facts.seen.filter(
+  for (const each of sent) writeSlot(slots, each.step, publishedSlot(evidence, each));
+  const ordinary = evidence.seen.filter(
     (each) => ordinaryObservations.has(each.seen) && agreesWithClaims(record, sent, each),
   );
-  const seen = [...ordinary, ...expiredFailures(facts)];
-  for (const { step } of valuelessSuccesses(facts, succeeded)) change(slots, step, { state: 'Succeeded' });
+  const seen = [...ordinary, ...expiredFailures(evidence)];
+  for (const { step } of valuelessSuccesses(evidence, succeeded)) updateSlot(slots, step, { state: 'Succeeded' });
 
   const context = { nowTicks: ticksSince(begunAtMs, nowMs), run48: run48Of(uid), payloadLimits };
   const run = { name, uid, namespace: '' };
-  const { records, state } = decideHere(plan, { ...initialState(begunAtMs), slots }, seen, { ...context, run });
+  const { records, state } = decideInPlace(plan, { ...initialState(begunAtMs), slots }, seen, { ...context, run });
   const kept = new Map(records.flatMap(({ at, keep }) => (keep === undefined ? [] : [[at, keep] as const])));
-  setTimes(facts, state.slots);
-  for (const step of calledErrbacks(facts, state.slots))
-    change(state.slots, step, { state: 'Succeeded', carried: true, atTicks: context.nowTicks });
+  setTimes(evidence, state.slots);
+  for (const step of calledErrbacks(evidence, state.slots))
+    updateSlot(state.slots, step, { state: 'Succeeded', carried: true, atTicks: context.nowTicks });
   const stored = firstRoundOf({ uid, rev: 1 + record.claims.size, begunAtMs, slots: state.slots, kept });
   const begun = sent.filter(({ step }) => ['Running', 'Retrying'].includes(slotStateAt(state.slots, step)));
-  const sentTimes = begun.map((each) => [each.step, publishedSlot(facts, each).atTicks] as const);
+  const sentTimes = begun.map((each) => [each.step, publishedSlot(evidence, each).atTicks] as const);
   return { stored, sentTimes, ...detailsIn(seen) };
 }
 
 /** Sets each slot to the time at which its step started or ended, instead of the time of this decision. */
-function setTimes({ record, seen }: RecordFacts, slots: Slots): void {
+function setTimes({ record, seen }: RecordEvidence, slots: Slots): void {
   const setTime = (step: number, atMs: number): void =>
-    change(slots, step, { atTicks: ticksSince(record.sentAtMs, atMs) });
+    updateSlot(slots, step, { atTicks: ticksSince(record.sentAtMs, atMs) });
   for (const { step, beganAtMs } of seen)
     if (beganAtMs !== undefined && slotStateAt(slots, step) === 'Running') setTime(step, beganAtMs);
   for (const [step, { atMs }] of record.claims)
@@ -102,7 +102,7 @@ function setTimes({ record, seen }: RecordFacts, slots: Slots): void {
 }
 
 /** A wait limit counts from the time in the slot, so a step with such a limit gets the time at which it is due. */
-function publishedSlot({ record, plan }: RecordFacts, step: RecordedStep): Slot {
+function publishedSlot({ record, plan }: RecordEvidence, step: RecordedStep): Slot {
   const planned = plan.steps[step.step];
   const dueAtMs = planned?.kind === 'Task' && countsFromDue(planned) ? dueAtMsOf(record, step, planned) : 0;
   const atTicks = ticksSince(record.sentAtMs, Math.max(sentAtMsOf(record, step), dueAtMs));
@@ -123,28 +123,28 @@ function agreesWithClaims(record: RunRecord, sent: readonly RecordedStep[], { st
  * The claimed successes without a result. If the engine needs such a value, it runs the task again. The final steps of a
  * live run stay in flight instead, because their workers may be about to store the result.
  */
-function valuelessSuccesses(facts: RecordFacts, succeeded: ReadonlySet<number>): readonly RecordedStep[] {
-  const { record } = facts;
-  const awaited = record.owner === 'Finished' ? [] : finalSteps(record).filter(({ step }) => !isOld(facts, step));
+function valuelessSuccesses(evidence: RecordEvidence, succeeded: ReadonlySet<number>): readonly RecordedStep[] {
+  const { record } = evidence;
+  const awaited = record.owner === 'Finished' ? [] : finalSteps(record).filter(({ step }) => !isPastResultDeadline(evidence, step));
   return record.steps.filter(
     (each) => hasSucceeded(record, each.step) && !succeeded.has(each.step) && !awaited.includes(each),
   );
 }
 
 /** The engine would repeat a failed task whose result has expired, although its client has seen the failure. */
-function expiredFailures(facts: RecordFacts): readonly Observation[] {
+function expiredFailures(evidence: RecordEvidence): readonly Observation[] {
   const failure = engineFailure('ResultLost', 'the task has failed, and its exception is no longer stored');
-  return [...facts.record.claims]
-    .filter(([step, { outcome }]) => outcome === 'Failed' && isOld(facts, step))
+  return [...evidence.record.claims]
+    .filter(([step, { outcome }]) => outcome === 'Failed' && isPastResultDeadline(evidence, step))
     .map(([step]) => ({ step, member: 0, attempt: 0, seen: 'Failed', failure }));
 }
 
-function isOld({ record, nowMs }: RecordFacts, step: number): boolean {
+function isPastResultDeadline({ record, nowMs }: RecordEvidence, step: number): boolean {
   return nowMs - (record.claims.get(step)?.atMs ?? nowMs) > RESULT_DEADLINE_MS;
 }
 
 /** The errbacks that workers have called: those of a failed task, and those of a chord to which all members reported. */
-function calledErrbacks({ record, plan, openChords = [] }: RecordFacts, slots: Slots): readonly number[] {
+function calledErrbacks({ record, plan, openChords = [] }: RecordEvidence, slots: Slots): readonly number[] {
   if (plan.sent?.asCelery !== true) return [];
   const hasFailed = (step: number): boolean =>
     record.claims.get(step)?.outcome === 'Failed' && slotStateAt(slots, step) === 'Failed';
@@ -179,19 +179,19 @@ function detailsIn(seen: readonly Observation[]): Pick<RunDetails, 'workers' | '
   return { workers, reports };
 }
 
-function change(slots: Slots, step: number, fields: Partial<Slot>): void {
+function updateSlot(slots: Slots, step: number, fields: Partial<Slot>): void {
   writeSlot(slots, step, { ...readSlot(slots, step), ...fields });
 }
 
 /** For display only: a step whose message waits for its countdown or eta is shown as scheduled. */
-export function withSchedule(stored: StoredRun, { record, plan, nowMs }: Omit<RecordFacts, 'seen'>): StoredRun {
+export function withSchedule(stored: StoredRun, { record, plan, nowMs }: Omit<RecordEvidence, 'seen'>): StoredRun {
   const slots = stored.slots.slice();
   for (const each of record.steps) {
     const step = plan.steps[each.step];
     if (step?.kind !== 'Task' || slotStateAt(slots, each.step) !== 'Published') continue;
     const dueAtMs = dueAtMsOf(record, each, step);
     if (dueAtMs > nowMs)
-      change(slots, each.step, { state: 'Scheduled', atTicks: ticksSince(record.sentAtMs, dueAtMs) });
+      updateSlot(slots, each.step, { state: 'Scheduled', atTicks: ticksSince(record.sentAtMs, dueAtMs) });
   }
   return { ...stored, slots };
 }

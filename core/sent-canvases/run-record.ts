@@ -96,7 +96,7 @@ export function stepsInFlight(record: Progress): readonly RecordedStep[] {
   return record.steps.filter((each) => !record.claims.has(each.step) && isSent(record, each));
 }
 
-export function isComplete(record: Progress): boolean {
+export function isRecordComplete(record: Progress): boolean {
   return record.steps.length > 0 && record.steps.every(({ step }) => hasSucceeded(record, step));
 }
 

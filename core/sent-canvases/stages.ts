@@ -30,7 +30,7 @@ export interface Stage {
  */
 export function stagesOf({ root, finally: last, sent }: Canvas): readonly Stage[] | undefined {
   const all = elementsIn(root);
-  if (last.length > 0 || all.length > limits.smallRunSteps || !all.every(isPlain)) return undefined;
+  if (last.length > 0 || all.length > limits.smallRunSteps || !all.every(hasNoEngineOnlyOptions)) return undefined;
   const hasWorkerErrbacks = sent?.asCelery === true;
   if (hasWorkerErrbacks && !all.every(({ linkError }) => linkError.every(isBareTask))) return undefined;
   const planned = (task: TaskElement): PlannedTask => ({ index: all.indexOf(task), task });
@@ -66,9 +66,9 @@ function partsOf(element: Element, outer: readonly TaskElement[]): readonly Part
   const callbacks = [...element.link, ...outer];
   switch (element.kind) {
     case 'Chain':
-      return joined(element.members.map((each, at, all) => partsOf(each, at === all.length - 1 ? callbacks : [])));
+      return concatParts(element.members.map((each, at, all) => partsOf(each, at === all.length - 1 ? callbacks : [])));
     case 'Chord':
-      return joined([groupOf(element.header), partsOf(element.body, callbacks)]);
+      return concatParts([groupOf(element.header), partsOf(element.body, callbacks)]);
     case 'Group':
       // Celery has no callback that gets the list of a group's results.
       return callbacks.length > 0 ? undefined : groupOf(element.members);
@@ -83,7 +83,7 @@ function groupOf(members: readonly Element[]): readonly Part[] | undefined {
   return isFlat && tasks.length > 0 ? [{ isGroup: true, tasks, callbacks: [] }] : undefined;
 }
 
-function joined(lists: readonly (readonly Part[] | undefined)[]): readonly Part[] | undefined {
+function concatParts(lists: readonly (readonly Part[] | undefined)[]): readonly Part[] | undefined {
   return lists.length > 0 && lists.every((each) => each !== undefined) ? lists.flat() : undefined;
 }
 
@@ -92,7 +92,7 @@ function isBareTask(element: Element): element is TaskElement {
 }
 
 /** Whether the element avoids all options that only the engine implements. */
-function isPlain(element: Element): boolean {
+function hasNoEngineOnlyOptions(element: Element): boolean {
   if (element.kind === 'Map' || (element.when ?? element.dependsOn) !== undefined) return false;
   if (element.kind === 'Task') return (element.cache ?? element.retry) === undefined;
   return element.kind === 'Chain' || element.maxFailures === undefined;

@@ -14,13 +14,13 @@ import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';
 import { ticksSince, type Slots } from '#core/workflow/state/slots.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
-import type { Workers } from '#core/workflow/status/whereabouts.ts';
+import type { WorkersBySlot } from '#core/workflow/status/whereabouts.ts';
 
 /** What a status shows in addition to the state slots. Each map is keyed by slot. */
 export interface RunDetails {
   /** The names of TaskQueues. */
   readonly queues: ReadonlyMap<number, string>;
-  readonly workers: Workers;
+  readonly workers: WorkersBySlot;
   readonly reports: Reports;
 }
 
@@ -30,7 +30,7 @@ export interface StoredWithPlan extends RunDetails {
   readonly lost?: WorkflowStatus['lost'];
 }
 
-export interface ShowOptions {
+export interface StoredStatusOptions {
   readonly nowMs: number;
   readonly showResult: boolean;
   /**
@@ -74,7 +74,7 @@ export function viewOf({ plan, stored }: Pick<StoredWithPlan, 'plan' | 'stored'>
   return { plan, state, evaluation, payloadLimits: defaultPayloadLimits };
 }
 
-export function statusOfStored(run: StoredWithPlan, { nowMs, showResult, isConcluded }: ShowOptions): WorkflowStatus {
+export function statusOfStored(run: StoredWithPlan, { nowMs, showResult, isConcluded }: StoredStatusOptions): WorkflowStatus {
   const { stored, queues, workers, reports, lost } = run;
   const { rev, begunAtMs } = stored.head;
   const found = viewOf(run, nowMs);

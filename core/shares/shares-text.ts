@@ -1,6 +1,6 @@
 // Encodes and parses the assignment of namespaces to operators, as it is stored in an annotation of the operators'
 // Lease.
-import { nobody, ownedBy, type Partitions } from './shares.ts';
+import { noOperator, ownedBy, type Partitions } from './shares.ts';
 
 /**
  * Writes one human-readable line for each operator: `<identity>: ml shop>next-identity`. A namespace that is moving has
@@ -9,7 +9,7 @@ import { nobody, ownedBy, type Partitions } from './shares.ts';
 export function encodePartitions(partitions: Partitions): string {
   const { operators, moves } = partitions;
   const word = (namespace: string): string =>
-    moves.has(namespace) ? `${namespace}>${moves.get(namespace) ?? nobody}` : namespace;
+    moves.has(namespace) ? `${namespace}>${moves.get(namespace) ?? noOperator}` : namespace;
   const line = (operator: string): string =>
     [`${operator}:`, ...ownedBy(partitions, operator).toSorted().map(word)].join(' ');
   return operators.map((operator) => `${line(operator)}\n`).join('');
@@ -27,7 +27,7 @@ export function parsePartitions(text: string): Partitions {
   for (const { operator, words } of lines) {
     for (const [namespace = '', destination] of words.map((word) => word.split('>'))) {
       owners.set(namespace, operator);
-      if (destination !== undefined && [nobody, ...operators].includes(destination)) moves.set(namespace, destination);
+      if (destination !== undefined && [noOperator, ...operators].includes(destination)) moves.set(namespace, destination);
     }
   }
   return { operators, owners, moves };

@@ -4,7 +4,7 @@
 /**
  * The destination of a namespace that no longer has work. It leaves the partitions once its operator has released it.
  */
-export const nobody = '';
+export const noOperator = '';
 
 /** Which operator owns which namespace. */
 export interface Partitions {
@@ -24,7 +24,7 @@ export function ownedBy({ owners }: Partitions, operator: string): string[] {
 }
 
 /** The owner of the namespace after any pending move. Undefined if it has no owner. */
-export function destinationOf({ owners, moves }: Partitions, namespace: string): string | undefined {
+export function eventualOwnerOf({ owners, moves }: Partitions, namespace: string): string | undefined {
   return moves.get(namespace) ?? owners.get(namespace);
 }
 
@@ -44,13 +44,13 @@ export function withMoves(partitions: Partitions, namespaces: readonly string[],
 }
 
 /** Completes the moves of namespaces that their owner has released. One without a destination then has no owner. */
-export function handedOver(partitions: Partitions, namespaces: readonly string[]): Partitions {
+export function completeMoves(partitions: Partitions, namespaces: readonly string[]): Partitions {
   if (namespaces.length === 0) return partitions;
   const [owners, moves] = [new Map(partitions.owners), new Map(partitions.moves)];
   for (const namespace of namespaces) {
-    const destination = moves.get(namespace) ?? nobody;
+    const destination = moves.get(namespace) ?? noOperator;
     moves.delete(namespace);
-    if (destination === nobody) owners.delete(namespace);
+    if (destination === noOperator) owners.delete(namespace);
     else owners.set(namespace, destination);
   }
   return { ...partitions, owners, moves };

@@ -5,7 +5,7 @@ import type { Condition } from '../resources/condition.ts';
 import type { TaskQueue } from '../resources/task-queue.ts';
 import type { WorkerPool } from '../resources/worker-pool.ts';
 import type { Workflow } from '../resources/workflow.ts';
-import { usualStartMs } from '../scaling/pod-start.ts';
+import { typicalStartMs } from '../scaling/pod-start.ts';
 import type { LabelsOf, MetricOf } from './metrics.ts';
 
 /** Sets one gauge. An undefined value means unknown, and the series is omitted. */
@@ -34,7 +34,7 @@ export interface SmallRunCounts {
 }
 
 /** A number of runs that have this status. */
-interface Counted {
+interface RunsWithStatus {
   readonly namespace: string;
   readonly runs: number;
   readonly status: Workflow['status'];
@@ -52,7 +52,7 @@ export function setClusterGauges(
   for (const pool of workerPools) setBeatGauge(pool, set);
   for (const pool of workerPools) setPodStartGauge(pool, set);
   setBrokerGauges(taskQueues, set);
-  const counted: readonly Counted[] = [
+  const counted: readonly RunsWithStatus[] = [
     ...workflows.map(({ metadata: { namespace }, status }) => ({ namespace, runs: 1, status })),
     ...smallRuns.map(({ namespace, live: runs, total, done, inFlight: running }) => {
       return { namespace, runs, status: { state: 'Running', total, done, running } };
@@ -71,8 +71,8 @@ function setQueueGauges({ metadata, spec, status = {} }: TaskQueue, nowMs: numbe
   set('arpeggio_queue_oldest_age_seconds', of, waitedMs === undefined ? undefined : waitedMs / 1_000);
   set('arpeggio_queue_workers', of, workers);
   set('arpeggio_queue_paused', of, spec.paused === true ? 1 : 0);
-  for (const { type, status: word } of conditions ?? [])
-    set('arpeggio_queue_condition', { ...of, condition: type }, truthOf(word));
+  for (const { type, status: conditionStatus } of conditions ?? [])
+    set('arpeggio_queue_condition', { ...of, condition: type }, conditionValueOf(conditionStatus));
 }
 
 function setParkedGauges({ metadata: { namespace, name: queue }, status = {} }: TaskQueue, set: SetGauge): void {
@@ -115,12 +115,12 @@ function setPoolGauges({ metadata, status = {} }: WorkerPool, set: SetGauge): vo
   }
   const isAtLimit = conditions.some(({ type, reason }) => type === 'ScalingLimited' && reason === 'TooManyReplicas');
   set('arpeggio_pool_at_limit', of, Number(isAtLimit));
-  for (const { type, status: word } of conditions)
-    set('arpeggio_pool_condition', { ...of, condition: type }, truthOf(word));
+  for (const { type, status: conditionStatus } of conditions)
+    set('arpeggio_pool_condition', { ...of, condition: type }, conditionValueOf(conditionStatus));
 }
 
 function setPodStartGauge({ metadata: { namespace, name }, status }: WorkerPool, set: SetGauge): void {
-  const startMs = usualStartMs(status?.podStart);
+  const startMs = typicalStartMs(status?.podStart);
   if (startMs !== undefined) set('arpeggio_pool_pod_start_seconds', { namespace, pool: name }, startMs / 1_000);
 }
 
@@ -129,11 +129,11 @@ function setBeatGauge({ metadata, status }: WorkerPool, set: SetGauge): void {
   set('arpeggio_beat_missed_runs', { namespace: metadata.namespace, pool: metadata.name }, missed);
 }
 
-function truthOf(word: Condition['status']): number | undefined {
-  return word === 'Unknown' ? undefined : Number(word === 'True');
+function conditionValueOf(conditionStatus: Condition['status']): number | undefined {
+  return conditionStatus === 'Unknown' ? undefined : Number(conditionStatus === 'True');
 }
 
-function countWorkflows(workflows: readonly Counted[], set: SetGauge): void {
+function countWorkflows(workflows: readonly RunsWithStatus[], set: SetGauge): void {
   const counts = new Map<string, Map<string, number>>();
   for (const { namespace, runs, status } of workflows) {
     const ofNamespace = counts.get(namespace) ?? new Map<string, number>();
@@ -144,7 +144,7 @@ function countWorkflows(workflows: readonly Counted[], set: SetGauge): void {
     for (const [state, count] of states) set('arpeggio_workflows', { namespace, state }, count);
 }
 
-function countTasks(workflows: readonly Counted[], set: SetGauge): void {
+function countTasks(workflows: readonly RunsWithStatus[], set: SetGauge): void {
   for (const [namespace, all] of Map.groupBy(workflows, (each) => each.namespace)) {
     const live = all.filter(({ status }) => status?.finishedAt === undefined);
     const sumOf = (key: 'done' | 'running' | 'total'): number =>

@@ -2,18 +2,18 @@
 // the exception.
 import { failedWithin } from '../workflow/evaluate/failed-member.ts';
 import type { RunView } from '../workflow/evaluate/run-view.ts';
-import type { Recorded } from '../workflow/state/advance.ts';
+import type { SlotRecord } from '../workflow/state/advance.ts';
 import { decodeFailure } from '../workflow/state/failure.ts';
 import { slotOf } from '../workflow/state/layout.ts';
-import type { KeptText } from '../workflow/state/left-texts.ts';
-import { shownError } from '../workflow/state/shown-error.ts';
+import type { RetainedText } from '../workflow/state/left-texts.ts';
+import { displayError } from '../workflow/state/shown-error.ts';
 import { taskOutcomeOf } from './telemetry.ts';
 
 /** OpenTelemetry's `error.type` for an error whose class is not known. */
 const unknownType = '_OTHER';
 
 /** Returns the class of the error with which an attempt ended. Undefined unless it failed permanently or was lost. */
-export function errorTypeOfTask({ slot, keep }: Pick<Recorded, 'slot' | 'keep'>): string | undefined {
+export function errorTypeOfTask({ slot, keep }: Pick<SlotRecord, 'slot' | 'keep'>): string | undefined {
   const outcome = taskOutcomeOf(slot.state);
   if (outcome === 'lost') return typeIn(keep) ?? 'WorkerLostError';
   return outcome === 'failed' ? (typeIn(keep) ?? unknownType) : undefined;
@@ -26,6 +26,6 @@ export function errorTypeOfRun(view: RunView): string | undefined {
   return typeIn(view.state.kept.get(slotOf(view.plan, view.state.maps, step, member))) ?? unknownType;
 }
 
-function typeIn(kept: KeptText | undefined): string | undefined {
-  return typeof kept === 'string' ? shownError(decodeFailure(kept), { areDiscreet: true }).type : undefined;
+function typeIn(storedFailure: RetainedText | undefined): string | undefined {
+  return typeof storedFailure === 'string' ? displayError(decodeFailure(storedFailure), { areDiscreet: true }).type : undefined;
 }

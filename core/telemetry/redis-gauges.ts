@@ -2,11 +2,11 @@
 // full, and whether writes are refused.
 
 import type { ServerMemory } from '../connection/redis-memory.ts';
-import { conditionOf, type QueueSeen } from '../why/why.ts';
+import { conditionOf, type ObservedQueue } from '../why/why.ts';
 import type { SetGauge } from './cluster-gauges.ts';
 
 export function setRedisGauges(
-  taskQueues: readonly QueueSeen[],
+  taskQueues: readonly ObservedQueue[],
   memoryOf: (connection: { readonly namespace: string; readonly name: string }) => readonly ServerMemory[] | undefined,
   set: SetGauge,
 ): void {
@@ -30,7 +30,7 @@ function setMemoryGauges(
   if (secondsUntilFull !== Infinity) set('arpeggio_redis_memory_full_in_seconds', labels, secondsUntilFull);
 }
 
-function reportsRefusal(queue: QueueSeen): boolean {
+function reportsRefusal(queue: ObservedQueue): boolean {
   const [ready, memory] = [conditionOf(queue, 'Ready'), conditionOf(queue, 'RedisMemoryAvailable')];
   return ready?.reason === 'WritesRefused' || memory?.reason === 'RedisFull';
 }

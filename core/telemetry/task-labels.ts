@@ -2,7 +2,7 @@
 // series. At the limit, a new name replaces one that has been unused for an hour, or else is reported as `(other)`.
 import { otherTasks } from '../attempts/fold/kept-limits.ts';
 
-const yieldsAfterMs = 3_600_000;
+const evictAfterMs = 3_600_000;
 
 /** Chooses the value of the label `task`, with least-recently-used eviction. */
 export class TaskLabels {
@@ -24,7 +24,7 @@ export class TaskLabels {
       return { task };
     }
     const [replaced, atMs = nowMs] = used.entries().next().value ?? [];
-    if (replaced === undefined || nowMs - atMs < yieldsAfterMs) return { task: otherTasks };
+    if (replaced === undefined || nowMs - atMs < evictAfterMs) return { task: otherTasks };
     used.delete(replaced);
     used.set(task, nowMs);
     return { task, replaced };

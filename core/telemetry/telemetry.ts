@@ -17,7 +17,7 @@ export const taskOutcomes = ['succeeded', 'failed', 'retried', 'lost', 'cancelle
 export type TaskOutcome = (typeof taskOutcomes)[number];
 
 /** What one pass of a run did with the cache: the outcomes of its calls, and then those of its entries. */
-export type CacheUse = Readonly<Record<'hit' | 'miss' | 'bypassed' | 'stored' | 'refused' | 'evicted', number>>;
+export type CacheUsage = Readonly<Record<'hit' | 'miss' | 'bypassed' | 'stored' | 'refused' | 'evicted', number>>;
 
 /**
  * The events that the operator reports about its own work, each from the code where it happens. Implementations must be
@@ -37,7 +37,7 @@ export interface Telemetry {
   recordRead(namespace: string, gaps: number): void;
   /** The time of pods was charged. Each millisecond is reported once. */
   costCharged(namespace: string, charges: Charges): void;
-  cacheUsed(namespace: string, use: CacheUse): void;
+  cacheUsed(namespace: string, use: CacheUsage): void;
   /** The status of a Workflow was written. `earlier` is the status that it replaced, if any. */
   statusWritten(namespace: string, status: WorkflowStatus, earlier: WorkflowStatus | undefined): void;
   /** The depths of the queues of one connection were read. */
@@ -57,7 +57,7 @@ export interface Telemetry {
   /** A controller has reconciled one object. */
   reconciled(controller: string, outcome: 'done' | 'failed', seconds: number): void;
   /** A request to the API server ended. `code` is undefined if there was no response. */
-  apiAnswered(method: string, code: number | undefined): void;
+  apiResponded(method: string, code: number | undefined): void;
   /** Objects of this kind are watched from now on. */
   watchBegan(resource: string): void;
   /** A watch or a list failed, and is restarted. */
@@ -66,30 +66,30 @@ export interface Telemetry {
   watchLagged(resource: string, seconds: number): void;
 }
 
-const ignored = (): void => undefined;
+const noop = (): void => undefined;
 
 /** A no-op implementation, for programs and tests without metrics. */
 export const noTelemetry: Telemetry = {
-  tasksSent: ignored,
-  taskEnded: ignored,
-  taskRan: ignored,
-  attemptsEnded: ignored,
-  recordRead: ignored,
-  costCharged: ignored,
-  cacheUsed: ignored,
-  statusWritten: ignored,
-  depthsRead: ignored,
-  callsMerged: ignored,
-  keysMissing: ignored,
-  workflowEnded: ignored,
-  workDone: ignored,
-  poolScaled: ignored,
-  predictionEnded: ignored,
-  reconciled: ignored,
-  apiAnswered: ignored,
-  watchBegan: ignored,
-  watchFailed: ignored,
-  watchLagged: ignored,
+  tasksSent: noop,
+  taskEnded: noop,
+  taskRan: noop,
+  attemptsEnded: noop,
+  recordRead: noop,
+  costCharged: noop,
+  cacheUsed: noop,
+  statusWritten: noop,
+  depthsRead: noop,
+  callsMerged: noop,
+  keysMissing: noop,
+  workflowEnded: noop,
+  workDone: noop,
+  poolScaled: noop,
+  predictionEnded: noop,
+  reconciled: noop,
+  apiResponded: noop,
+  watchBegan: noop,
+  watchFailed: noop,
+  watchLagged: noop,
 };
 
 /**

@@ -82,11 +82,11 @@ export function encodeTraceparent({ traceId, spanId, isSampled }: SpanContext): 
   return `00-${traceId}-${spanId}-${isSampled ? '01' : '00'}`;
 }
 
-const shape = /^(?!ff)[0-9a-f]{2}-(?!0{32})([0-9a-f]{32})-(?!0{16})([0-9a-f]{16})-([0-9a-f]{2})(?:-|$)/;
+const traceparentPattern = /^(?!ff)[0-9a-f]{2}-(?!0{32})([0-9a-f]{32})-(?!0{16})([0-9a-f]{16})-([0-9a-f]{2})(?:-|$)/;
 
 /** Returns undefined for an invalid header, in which case the caller starts a new trace. */
 export function decodeTraceparent(text: unknown): SpanContext | undefined {
-  const [, traceId, spanId, flags = ''] = (typeof text === 'string' ? shape.exec(text) : null) ?? [];
+  const [, traceId, spanId, flags = ''] = (typeof text === 'string' ? traceparentPattern.exec(text) : null) ?? [];
   if (traceId === undefined || spanId === undefined) return undefined;
   return { traceId, spanId, isSampled: Number.parseInt(flags, 16) % 2 === 1 };
 }

@@ -4,13 +4,13 @@ import type { ResourceKind } from '../resources/api-group.ts';
 import { beatTroubles } from '../why/beat-trouble.ts';
 import { scheduleTroubles } from '../why/why-schedule.ts';
 import { templateTroubles } from '../why/why-template.ts';
-import type { NamespaceSeen } from '../why/troubles.ts';
-import type { Identity, Trouble } from '../why/why.ts';
+import type { ObservedNamespace } from '../why/troubles.ts';
+import type { ObjectIdentity, Trouble } from '../why/why.ts';
 import type { SetGauge } from './cluster-gauges.ts';
 
 /** Covers the problems that have no gauge of their own. The objects may be from any namespace. */
-export function setTroubleGauges({ schedules = [], templates = [], pools = [] }: NamespaceSeen, set: SetGauge): void {
-  const report = (kind: ResourceKind, { namespace, name }: Identity, troubles: readonly Trouble[]): void => {
+export function setTroubleGauges({ schedules = [], templates = [], pools = [] }: ObservedNamespace, set: SetGauge): void {
+  const report = (kind: ResourceKind, { namespace, name }: ObjectIdentity, troubles: readonly Trouble[]): void => {
     for (const { why } of troubles)
       set('arpeggio_trouble', { namespace, kind, name, cause: why.cause ?? 'Unknown' }, 1);
   };

@@ -58,7 +58,7 @@ export function parseKeyPath(text: string): KeyPath {
  * The last part of `encodeTrafficRules`: the limits of a key, and then the JSON by which messages are sorted into
  * per-key queues. When that JSON changes, all waiting messages are sorted again.
  */
-export function keyRulesText(rules: KeyRules): string {
+export function encodeKeyRules(rules: KeyRules): string {
   const { maxInFlight = 0, everyMs = 0, parkedBytes, key, unique, fallbackKeys, strictOrder } = rules;
   const sorting = JSON.stringify({ key, unique, fallbackKeys, strictOrder });
   return [maxInFlight, Math.round(everyMs * 1_000), parkedBytes, sorting].join(' ');

@@ -1,7 +1,7 @@
 // The cluster-wide limits on a queue (pause, `maxInFlight`, rate limit, weight), the arithmetic of its rate limiter,
 // and the text in which the rules are stored in Redis. Older workers read that text too, so its format must stay
 // compatible.
-import { keyRulesText, needsCurrentWorkers, parseKeyRules, type KeyRules } from './key-rules.ts';
+import { encodeKeyRules, needsCurrentWorkers, parseKeyRules, type KeyRules } from './key-rules.ts';
 
 /** The limits apply to all workers of the cluster together. */
 export interface TrafficRules {
@@ -56,7 +56,7 @@ export function startsWithin(
 }
 
 /** When the next task may start, after `count` have started now. */
-export function nextAfter(
+export function nextStartAfter(
   everyMs: number,
   { nextAtMs }: Pick<Traffic, 'nextAtMs'>,
   nowMs: number,
@@ -66,14 +66,14 @@ export function nextAfter(
 }
 
 /** Inverse of `encodeTrafficRules`. */
-export function parseRules(text: string): TrafficRules {
-  const [, own = text, sixth, byKey, reallyPaused = sixth] =
+export function parseTrafficRules(text: string): TrafficRules {
+  const [, queueWide = text, sixth, byKey, reallyPaused = sixth] =
     /^((?:\d+ ){4}\d+) (\d) (.*\})(?: (\d))?$/s.exec(text) ?? [];
-  const rules = parseOwnRules(own);
+  const rules = parseQueueWideRules(queueWide);
   return byKey === undefined ? rules : { ...rules, isPaused: reallyPaused === '1', byKey: parseKeyRules(byKey) };
 }
 
-function parseOwnRules(text: string): TrafficRules {
+function parseQueueWideRules(text: string): TrafficRules {
   const [paused = 0, maxInFlight = 0, everyUs = 0, weight = 1, canvases = 0] = text.split(' ').map(Number);
   return {
     isPaused: paused === 1,
@@ -85,10 +85,10 @@ function parseOwnRules(text: string): TrafficRules {
 }
 
 /** The text that a broker stores for these rules. Undefined if they do not limit what workers may take. */
-export function storedText(rules: TrafficRules | undefined): string | undefined {
+export function storedRulesText(rules: TrafficRules | undefined): string | undefined {
   if (rules === undefined) return undefined;
-  const text = rulesText(rules);
-  return rules.keptFailures !== undefined && text === rulesText({}) ? undefined : text;
+  const text = encodeTrafficRules(rules);
+  return rules.keptFailures !== undefined && text === encodeTrafficRules({}) ? undefined : text;
 }
 
 /**
@@ -100,15 +100,15 @@ export function storedText(rules: TrafficRules | undefined): string | undefined 
  * the rules too, the sixth number is 1, and the real value comes last. Since that text does not end with `}`, those
  * workers also sort nothing.
  */
-export function rulesText({ byKey, ...rules }: TrafficRules): string {
-  if (byKey === undefined) return ownRulesText(rules);
-  const own = ownRulesText({ ...rules, isPaused: true, weight: 1, takesCanvases: false });
+export function encodeTrafficRules({ byKey, ...rules }: TrafficRules): string {
+  if (byKey === undefined) return encodeQueueWideRules(rules);
+  const queueWide = encodeQueueWideRules({ ...rules, isPaused: true, weight: 1, takesCanvases: false });
   const paused = rules.isPaused === true ? 1 : 0;
-  const keyed = needsCurrentWorkers(byKey) ? [1, keyRulesText(byKey), paused] : [paused, keyRulesText(byKey)];
-  return [own, rules.weight ?? 1, 0, ...keyed].join(' ');
+  const keyed = needsCurrentWorkers(byKey) ? [1, encodeKeyRules(byKey), paused] : [paused, encodeKeyRules(byKey)];
+  return [queueWide, rules.weight ?? 1, 0, ...keyed].join(' ');
 }
 
-function ownRulesText(rules: TrafficRules): string {
+function encodeQueueWideRules(rules: TrafficRules): string {
   const { isPaused = false, maxInFlight = 0, everyMs = 0, weight = 1 } = rules;
   const more = rules.takesCanvases === true ? [weight, 1] : weight === 1 ? [] : [weight];
   return [isPaused ? 1 : 0, maxInFlight, Math.round(everyMs * 1_000), ...more].join(' ');

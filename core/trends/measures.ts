@@ -4,7 +4,7 @@ import { msOf } from '../base/iso-date.ts';
 import type { PoolPoint, QueuePoint } from '../resources/queue-contents/trend.ts';
 import type { TaskQueue } from '../resources/task-queue.ts';
 import type { WorkerPool } from '../resources/worker-pool.ts';
-import { perSecondOf } from '../traffic/queue-flow.ts';
+import { parseRatePerSecond } from '../traffic/queue-flow.ts';
 
 /** One number for each measure, in order. Undefined means unknown, which is different from 0. */
 export type Sample = readonly (number | undefined)[];
@@ -36,7 +36,7 @@ export function sampleQueue({ status = {} }: TaskQueue, nowMs: number): Sample {
   const { waiting, held = 0, inFlight, rateIn, rateOut, oldestSince } = status;
   const depth = waiting === undefined ? undefined : waiting + held;
   const waited = oldestSince === undefined ? undefined : Math.max(0, Math.round((nowMs - msOf(oldestSince)) / 1_000));
-  return [depth, inFlight, perSecondOf(rateIn), perSecondOf(rateOut), depth === 0 ? 0 : waited];
+  return [depth, inFlight, parseRatePerSecond(rateIn), parseRatePerSecond(rateOut), depth === 0 ? 0 : waited];
 }
 
 export function samplePool({ status = {} }: WorkerPool): Sample {
@@ -45,7 +45,7 @@ export function samplePool({ status = {} }: WorkerPool): Sample {
 }
 
 /** Aggregates the samples of a minute into one. A number is unknown only if it is unknown in every sample. */
-export function summarise(samples: readonly Sample[], measures: readonly Measure[]): Sample {
+export function aggregateSamples(samples: readonly Sample[], measures: readonly Measure[]): Sample {
   return measures.map(([, summary], index) => {
     const known = samples.flatMap((sample) => sample[index] ?? []);
     if (known.length === 0) return undefined;

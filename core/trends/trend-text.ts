@@ -9,7 +9,7 @@ import type { Sample } from './measures.ts';
 
 export const minuteMs = 60_000;
 export const pageMinutes = 180;
-export const keptMinutes = 24 * 60;
+export const retainedMinutes = 24 * 60;
 
 /** The numbers of all objects of a connection in one minute, by their UIDs. */
 export interface MinuteOfObjects {
@@ -40,7 +40,7 @@ export function pageOf(minute: number): number {
 }
 
 /** `before` is the last minute that was stored, if that is certain. */
-export function additionOf({ minute, samples }: MinuteOfObjects, before?: MinuteOfObjects): PageAddition {
+export function pageAdditionOf({ minute, samples }: MinuteOfObjects, before?: MinuteOfObjects): PageAddition {
   const place = minute % pageMinutes;
   const base = before?.minute === minute - 1 && place > 0 ? before.samples : undefined;
   const entries = new Map<string, string>();
@@ -60,19 +60,19 @@ function textOf(sample: Sample = []): string {
  * omitted.
  */
 export function samplesIn({ page, seen, entries }: StoredPage): ReadonlyMap<number, Sample> {
-  const changes = new Map(wordsOf(entries).map((entry) => entry.split(':', 2) as [string, string]));
+  const changes = new Map(tokensOf(entries).map((entry) => entry.split(':', 2) as [string, string]));
   const samples = new Map<number, Sample>();
   let text = '';
-  for (const word of wordsOf(seen)) {
-    const offset = Number.parseInt(word, 10);
-    text = changes.get(String(offset)) ?? (word.endsWith('!') ? '' : text);
+  for (const token of tokensOf(seen)) {
+    const offset = Number.parseInt(token, 10);
+    text = changes.get(String(offset)) ?? (token.endsWith('!') ? '' : text);
     if (text !== '' && offset >= 0) samples.set(page * pageMinutes + offset, text.split(',').map(numberOf));
   }
   return samples;
 }
 
-function wordsOf(text: string): readonly string[] {
-  return text.split(' ').filter((word) => word !== '');
+function tokensOf(text: string): readonly string[] {
+  return text.split(' ').filter((token) => token !== '');
 }
 
 function numberOf(text: string): number | undefined {

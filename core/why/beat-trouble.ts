@@ -1,14 +1,14 @@
 // Part of `kubectl arpeggio why`: finds the problems of a pool's Celery beat in the pool's status. The beat may not be
 // sending, an entry may fail to be sent, its task may keep failing, or runs may have been missed.
 import type { BeatEntry, BeatFailing, BeatStatus } from '#core/resources/beat-status.ts';
-import { pluginCommand, shellWord } from './commands.ts';
-import { rootIn, troubleOf } from './root.ts';
-import { conditionOf, counted, type PoolSeen, type Trouble } from './why.ts';
+import { pluginCommand, shellQuote } from './commands.ts';
+import { rootCauseInMessage, troubleOf } from './root.ts';
+import { conditionOf, pluralize, type ObservedPool, type Trouble } from './why.ts';
 
 const maxEntries = 10;
 
 /** The number of consecutive failures from which an entry is reported. A single failure may be bad luck. */
-const failingFrom = 2;
+const minFailuresInRow = 2;
 
 /** Returns the entries that could not be sent or whose task keeps failing, up to the number that is reported. */
 export function failedEntries(beat: BeatStatus | undefined): readonly BeatEntry[] {
@@ -16,11 +16,11 @@ export function failedEntries(beat: BeatStatus | undefined): readonly BeatEntry[
 }
 
 function keepsFailing({ failing }: BeatEntry): boolean {
-  return (failing?.runs ?? 0) >= failingFrom;
+  return (failing?.runs ?? 0) >= minFailuresInRow;
 }
 
 /** Describes the failures of an entry: `failed 3 times in a row, last with KeyError('shop')`. */
-export function failingWords({ runs, error }: BeatFailing): string {
+export function describeBeatFailures({ runs, error }: BeatFailing): string {
   return runs === 1 ? `failed with ${error}` : `failed ${runs} times in a row, last with ${error}`;
 }
 
@@ -36,7 +36,7 @@ export function failedEntriesText(beat: BeatStatus | undefined): string | undefi
   return others.length === 0 ? text : `${text}; status.beat has more entries that fail`;
 }
 
-function entryTroubles(entry: BeatEntry, { metadata }: PoolSeen): readonly Trouble[] {
+function entryTroubles(entry: BeatEntry, { metadata }: ObservedPool): readonly Trouble[] {
   const { name, task, error, failing } = entry;
   const beat = `the beat of WorkerPool ${metadata.name}`;
   if (error !== undefined) {
@@ -44,8 +44,8 @@ function entryTroubles(entry: BeatEntry, { metadata }: PoolSeen): readonly Troub
     return [troubleOf({ cause: 'BeatEntryFails', sentence, command: pluginCommand('beat', metadata) })];
   }
   if (failing === undefined) return [];
-  const sentence = `${beat} sends ${name}, and its task ${task} ${failingWords(failing)}`;
-  const command = pluginCommand('tasks show', { ...metadata, name: shellWord(failing.taskId) });
+  const sentence = `${beat} sends ${name}, and its task ${task} ${describeBeatFailures(failing)}`;
+  const command = pluginCommand('tasks show', { ...metadata, name: shellQuote(failing.taskId) });
   return [troubleOf({ cause: 'BeatTaskFails', sentence, command })];
 }
 
@@ -53,27 +53,27 @@ function entryTroubles(entry: BeatEntry, { metadata }: PoolSeen): readonly Troub
  * Explains why a pool's beat does not send its schedule or some entries, or why their tasks fail. A beat that is merely
  * starting is not a problem.
  */
-export function beatTroubles(pool: PoolSeen): readonly Trouble[] {
-  const lead = `the beat of WorkerPool ${pool.metadata.name}`;
+export function beatTroubles(pool: ObservedPool): readonly Trouble[] {
+  const subject = `the beat of WorkerPool ${pool.metadata.name}`;
   const command = pluginCommand('beat', pool.metadata);
   const ofEntries = failedEntries(pool.status?.beat).flatMap((entry) => entryTroubles(entry, pool));
   const { status, reason, message = '' } = conditionOf(pool, 'BeatSending') ?? {};
   if (reason === 'OldPodSends')
     return [
-      troubleOf({ cause: 'BeatNotReplaced', sentence: `${lead} has its old settings: ${message}`, command }),
+      troubleOf({ cause: 'BeatNotReplaced', sentence: `${subject} has its old settings: ${message}`, command }),
       ...ofEntries,
     ];
   if (status === undefined || status === 'True' || reason === 'BeatStarting') return ofEntries;
-  const sentence = `${lead} ${status === 'False' ? 'does' : 'may'} not send: ${message}`;
-  return [troubleOf({ cause: 'BeatNotSending', sentence, command }, rootIn(message)), ...ofEntries];
+  const sentence = `${subject} ${status === 'False' ? 'does' : 'may'} not send: ${message}`;
+  return [troubleOf({ cause: 'BeatNotSending', sentence, command }, rootCauseInMessage(message)), ...ofEntries];
 }
 
 /** Reports missed runs as a warning. They are in the past, but they may be what the user is asking about. */
-export function missedRuns({ metadata, status }: PoolSeen): readonly Trouble[] {
+export function missedRuns({ metadata, status }: ObservedPool): readonly Trouble[] {
   const missed = status?.beat?.entries.filter((entry) => entry.missed > 0) ?? [];
   const [latest] = missed.toSorted((a, b) => ((a.lastMissedAt ?? '') < (b.lastMissedAt ?? '') ? 1 : -1));
   if (latest?.lastMissedAt === undefined) return [];
-  const runs = counted(
+  const runs = pluralize(
     missed.reduce((sum, entry) => sum + entry.missed, 0),
     'run',
   );

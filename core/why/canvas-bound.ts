@@ -2,16 +2,16 @@
 // sent to a TaskQueue, and gives the command that helps.
 import { limits } from '../base/limits.ts';
 import { patchCommand } from './commands.ts';
-import { listQueues } from './why-routing.ts';
-import { conditionOf, type Cause, type QueueSeen } from './why.ts';
+import { listQueuesCommand } from './why-routing.ts';
+import { conditionOf, type Cause, type ObservedQueue } from './why.ts';
 
 /** Returns undefined if no limit holds the queue's canvases back. */
-export function canvasBound(queue: QueueSeen): Cause | undefined {
+export function canvasLimitCause(queue: ObservedQueue): Cause | undefined {
   const { metadata, spec } = queue;
   const { status, reason, message } = conditionOf(queue, 'TakesCanvases') ?? {};
   if (status !== 'False' || reason === 'Paused') return undefined;
   const sentence = `TaskQueue ${metadata.name} holds canvases back: ${message}`;
-  if (reason !== 'MaxRunning') return { cause: 'CanvasQueueFull', sentence, command: listQueues(metadata.namespace) };
+  if (reason !== 'MaxRunning') return { cause: 'CanvasQueueFull', sentence, command: listQueuesCommand(metadata.namespace) };
   const doubled = 2 * (spec.canvases?.maxRunning ?? Infinity);
   const maxRunning = doubled > limits.runningCanvases ? null : doubled;
   return { cause: 'MaxRunning', sentence, command: patchCommand('taskqueues', metadata, { canvases: { maxRunning } }) };

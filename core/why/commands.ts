@@ -10,8 +10,8 @@ type Named = Pick<ObjectMetadata, 'name' | 'namespace'>;
  * Builds a command of the plugin, such as `kubectl arpeggio retry nightly -n ml`. If `subcommand` ends in `/`, it names
  * the kind, as in `resume queue/mail`.
  */
-export function pluginCommand(words: string, { name, namespace }: Named, extraArgs = ''): string {
-  return `kubectl arpeggio ${words}${words.endsWith('/') ? '' : ' '}${name} -n ${namespace}${extraArgs === '' ? '' : ` ${extraArgs}`}`;
+export function pluginCommand(subcommand: string, { name, namespace }: Named, extraArgs = ''): string {
+  return `kubectl arpeggio ${subcommand}${subcommand.endsWith('/') ? '' : ' '}${name} -n ${namespace}${extraArgs === '' ? '' : ` ${extraArgs}`}`;
 }
 
 /**
@@ -19,11 +19,11 @@ export function pluginCommand(words: string, { name, namespace }: Named, extraAr
  * product.
  */
 export function patchCommand(plural: string, { name, namespace }: Named, spec: object): string {
-  return `kubectl patch ${plural}.arpeggio.dev ${name} -n ${namespace} --type merge -p ${shellWord(JSON.stringify({ spec }))}`;
+  return `kubectl patch ${plural}.arpeggio.dev ${name} -n ${namespace} --type merge -p ${shellQuote(JSON.stringify({ spec }))}`;
 }
 
 /** Quotes any text as one word for a POSIX shell. */
-export function shellWord(text: string): string {
+export function shellQuote(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
@@ -37,7 +37,7 @@ export function appendCommand(plural: string, object: Named, list: string, value
 }
 
 export function jsonPatchCommand(plural: string, { name, namespace }: Named, patch: readonly object[]): string {
-  return `kubectl patch ${plural}.arpeggio.dev ${name} -n ${namespace} --type json -p ${shellWord(JSON.stringify(patch))}`;
+  return `kubectl patch ${plural}.arpeggio.dev ${name} -n ${namespace} --type json -p ${shellQuote(JSON.stringify(patch))}`;
 }
 
 export function describeCommand(plural: string, { name, namespace }: Named): string {

@@ -5,7 +5,7 @@ import type { ScalingDecision } from '#core/resources/scaling-decision.ts';
 const reasons: Readonly<Record<string, string | undefined>> = scalingDecisionReasons;
 
 /** For example, `4 pods: the work needs as many`. */
-export function decisionText({
+export function describeScalingDecision({
   replicas,
   reason,
   message,

@@ -44,11 +44,11 @@ export function withFailedRuns(
 ): readonly Finding[] {
   const failed = runs.filter((run) => hasFailed(run) && run.atMs > nowMs - recentMs).sort((a, b) => b.atMs - a.atMs);
   const roots = new Set(found.map(({ root }) => root));
-  const alike = Map.groupBy(failed, ({ labels, state, why }) => {
+  const byRootCause = Map.groupBy(failed, ({ labels, state, why }) => {
     const ofSchedule = failingRoot(labels.find((label) => label.startsWith(`${scheduleLabel}=`))?.split('=')[1] ?? '');
     return roots.has(ofSchedule) ? ofSchedule : `${state} ${why.sentence}`;
   });
-  const own = [...alike].flatMap(([root, [first, ...others]]): Finding[] =>
+  const runFindings = [...byRootCause].flatMap(([root, [first, ...others]]): Finding[] =>
     first === undefined || roots.has(root)
       ? []
       : [{ ...troubleOf(first.why, root), level: 'Warning', ...subjectOf(first), sufferers: others.map(subjectOf) }],
@@ -56,9 +56,9 @@ export function withFailedRuns(
   return [
     ...found.map((each) => ({
       ...each,
-      sufferers: [...each.sufferers, ...(alike.get(each.root) ?? []).map(subjectOf)],
+      sufferers: [...each.sufferers, ...(byRootCause.get(each.root) ?? []).map(subjectOf)],
     })),
-    ...own,
+    ...runFindings,
   ];
 }
 

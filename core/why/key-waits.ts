@@ -1,14 +1,14 @@
 // Part of `kubectl arpeggio why`: explains when the per-key limits (`perKey`) or the deduplication (`unique`) of a
 // TaskQueue hold tasks back, in which case more pods would not help.
 import type { Parked } from '../resources/queue-contents/parked.ts';
-import { pluginCommand, shellWord } from './commands.ts';
-import { counted, type Cause, type QueueSeen, type Why } from './why.ts';
+import { pluginCommand, shellQuote } from './commands.ts';
+import { pluralize, type Cause, type ObservedQueue, type Why } from './why.ts';
 
 /**
  * Returns the cause if `perKey` or `unique` blocks the tasks of a queue. The message names no key, because everybody
  * who can see the queue may read it.
  */
-export function keyHold(queue: QueueSeen, hasFreeSlot: boolean): Cause | undefined {
+export function keyLimitCause(queue: ObservedQueue, hasFreeSlot: boolean): Cause | undefined {
   const { parked = 0, startable } = queue.status ?? {};
   const isHeld = parked > 0 && (startable === 0 || (hasFreeSlot && (startable ?? 0) < parked && fitsQueue(queue)));
   return isHeld ? rulesOf(queue) : undefined;
@@ -18,20 +18,20 @@ export function keyHold(queue: QueueSeen, hasFreeSlot: boolean): Cause | undefin
  * Whether the queue's own `maxInFlight` admits all tasks that their keys allow. Otherwise that limit is the tighter
  * one.
  */
-function fitsQueue({ spec: { maxInFlight = Infinity }, status }: QueueSeen): boolean {
+function fitsQueue({ spec: { maxInFlight = Infinity }, status }: ObservedQueue): boolean {
   return (status?.inFlight ?? 0) + (status?.startable ?? 0) <= maxInFlight;
 }
 
-function limitsOf(perKey: QueueSeen['spec']['perKey']): readonly string[] {
+function limitsOf(perKey: ObservedQueue['spec']['perKey']): readonly string[] {
   const { maxInFlight, rateLimit, strictOrder } = perKey ?? {};
   const order = strictOrder === true ? ', and none overtake a retry' : '';
   return [
-    ...(maxInFlight === undefined ? [] : [`${counted(maxInFlight, 'task')} of a key run at once${order}`]),
+    ...(maxInFlight === undefined ? [] : [`${pluralize(maxInFlight, 'task')} of a key run at once${order}`]),
     ...(rateLimit === undefined ? [] : [`${rateLimit} of a key begin`]),
   ];
 }
 
-function rulesOf({ metadata, spec: { perKey, unique = [] } }: QueueSeen): Cause | undefined {
+function rulesOf({ metadata, spec: { perKey, unique = [] } }: ObservedQueue): Cause | undefined {
   const limits = limitsOf(perKey);
   const debounces = unique.some(({ debounce }) => debounce !== undefined);
   const schedules = unique.some(({ includeScheduled }) => includeScheduled === true);
@@ -46,7 +46,7 @@ function rulesOf({ metadata, spec: { perKey, unique = [] } }: QueueSeen): Cause 
 }
 
 /** Returns the rule that blocks one parked task, or undefined if none does. */
-export function holdOf(
+export function parkedCauseOf(
   { reason, survivor }: Parked,
   queue: { readonly namespace: string; readonly name: string },
 ): Omit<Cause, 'sentence'> | undefined {
@@ -54,13 +54,13 @@ export function holdOf(
   if (reason === 'MaxInFlight' || reason === 'RateLimit' || reason === 'StrictOrder')
     return { cause: 'KeyLimit', command: pluginCommand('keys', queue) };
   if (survivor === undefined) return { cause: 'EqualCall' };
-  return { cause: 'EqualCall', command: pluginCommand('why', { ...queue, name: shellWord(`task/${survivor}`) }) };
+  return { cause: 'EqualCall', command: pluginCommand('why', { ...queue, name: shellQuote(`task/${survivor}`) }) };
 }
 
-export const unreadableWayOut =
+export const unreadableKeyAdvice =
   'arguments that are pickled, compressed or very large cannot be read, so such tasks count as one key: send the key in a header, and name that in perKey.key, such as headers.tenant';
 
 /** Returns advice if the task's key cannot be read, otherwise undefined. */
-export function wayOutFor(parked: Parked | undefined): Why | undefined {
-  return parked?.line === 'Unreadable' ? { sentence: unreadableWayOut } : undefined;
+export function adviceForParked(parked: Parked | undefined): Why | undefined {
+  return parked?.line === 'Unreadable' ? { sentence: unreadableKeyAdvice } : undefined;
 }

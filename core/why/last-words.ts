@@ -9,7 +9,7 @@ const tracebackStart = 'Traceback (most recent call last):';
 const frame = /^\s+File ".*", line \d+/;
 
 /** Returns the reason as a single line. */
-export function lastWords(output: string): string {
+export function crashMessageOf(output: string): string {
   const lines = output.split('\n').filter((line) => line.trim() !== '');
   const lastFrame = lines.findLastIndex((line) => frame.test(line) || line.endsWith(tracebackStart));
   const exception = lastFrame < 0 ? -1 : lines.findIndex((line, at) => at > lastFrame && /^\S/.test(line));

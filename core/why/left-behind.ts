@@ -1,12 +1,12 @@
 // The message for tasks that are stranded because their TaskQueue was changed to another connection or queue name, so
 // that no pool serves the queue in which they wait.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { counted } from './why.ts';
+import { pluralize } from './why.ts';
 
 type FormerLocation = NonNullable<NonNullable<TaskQueue['status']>['movedFrom']>[number];
 
 /** Says how many tasks wait in the queue's former location, and how to get them run. */
 export function leftBehindText({ connection, queueName, waiting = 0 }: FormerLocation): string {
-  const wait = `${counted(waiting, 'task')} ${waiting === 1 ? 'waits' : 'wait'}`;
+  const wait = `${pluralize(waiting, 'task')} ${waiting === 1 ? 'waits' : 'wait'}`;
   return `${wait} in ${queueName} of connection ${connection}, where the queue was before and no pool serves it: set spec.connection to ${connection} and spec.queueName to ${queueName} again until they have run`;
 }

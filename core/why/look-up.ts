@@ -1,6 +1,6 @@
 // Lookups of TaskQueues, WorkerPools and runs by name or queue, for the diagnoses in this folder. They use cached
 // indexes, because the dashboard diagnoses every queue and pool against the same lists.
-import type { PoolSeen, QueueSeen, RunSeen } from './why.ts';
+import type { ObservedPool, ObservedQueue, ObservedRun } from './why.ts';
 
 /* Builds a lookup that indexes each list once. The lists must never change. */
 
@@ -25,11 +25,11 @@ function indexedLookup<Item>(keysOf: (item: Item) => readonly string[]) {
 }
 
 /** Returns a key that is equal for TaskQueues that refer to the same queue in the broker. */
-export function queueLocationOf({ metadata, spec }: QueueSeen): string {
+export function queueLocationOf({ metadata, spec }: ObservedQueue): string {
   return `${spec.connection} ${spec.queueName ?? metadata.name}`;
 }
 
-export const queuesByName = indexedLookup<QueueSeen>(({ metadata }) => [metadata.name]);
-export const queuesByLocation = indexedLookup<QueueSeen>((queue) => [queueLocationOf(queue)]);
-export const runsByName = indexedLookup<RunSeen>(({ metadata }) => [metadata.name]);
-export const poolsByQueue = indexedLookup<PoolSeen>(({ spec }) => spec.queues);
+export const queuesByName = indexedLookup<ObservedQueue>(({ metadata }) => [metadata.name]);
+export const queuesByLocation = indexedLookup<ObservedQueue>((queue) => [queueLocationOf(queue)]);
+export const runsByName = indexedLookup<ObservedRun>(({ metadata }) => [metadata.name]);
+export const poolsByQueue = indexedLookup<ObservedPool>(({ spec }) => spec.queues);

@@ -5,7 +5,7 @@ import { msOf } from '#core/base/iso-date.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 
 /** The changes of `spec`, which must be applied in one patch. */
-export interface NextRound {
+export interface RetryPatch {
   readonly retryFailed: number;
   readonly cancel?: false;
   /** The field stays in the spec, so the value of an earlier round would otherwise apply to this one too. */
@@ -17,15 +17,15 @@ export interface NextRound {
   readonly deadline?: null;
 }
 
-const withoutSuccess: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
+const retryableStates: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
 
 /** Whether a run has ended in a state in which raising `retryFailed` starts another round. */
 export function mayRunAgain({ spec, status: { state, failed = 0 } = {} }: Pick<Workflow, 'spec' | 'status'>): boolean {
-  if (state !== 'Succeeded') return withoutSuccess.has(state);
+  if (state !== 'Succeeded') return retryableStates.has(state);
   return failed > 0 && (spec as { readonly retryItems?: boolean }).retryItems === true;
 }
 
-export function nextRound(workflow: Pick<Workflow, 'spec' | 'status'>, nowMs: number, withItems = false): NextRound {
+export function retryPatchOf(workflow: Pick<Workflow, 'spec' | 'status'>, nowMs: number, withItems = false): RetryPatch {
   const spec = workflow.spec as {
     readonly retryFailed?: number;
     readonly cancel?: boolean;

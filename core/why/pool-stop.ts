@@ -6,27 +6,27 @@ import type { Condition } from '#core/resources/condition.ts';
 import { keyRulesOf } from '#core/resources/key-rules-of.ts';
 import { keyRulesVersions, requiredKeyRulesVersion } from '#core/resources/key-rules-version.ts';
 import { createQueueCommand, describeCommand, pluginCommand, podsCommand, scaleCommand } from './commands.ts';
-import { rootIn } from './root.ts';
-import { conditionOf, type Cause, type PoolFault, type PoolSeen, type QueueSeen, type Surroundings } from './why.ts';
+import { rootCauseInMessage } from './root.ts';
+import { conditionOf, type Cause, type PoolFault, type ObservedPool, type ObservedQueue, type WhyContext } from './why.ts';
 
 /** Returns why a pool takes no task of a queue at all. Undefined if it takes some, or will without intervention. */
-export function poolStop(pool: PoolSeen, around: Surroundings, queue: QueueSeen): Cause | undefined {
-  return poolStops(pool, around, queue)[0];
+export function poolBlockerOf(pool: ObservedPool, context: WhyContext, queue: ObservedQueue): Cause | undefined {
+  return poolBlockersOf(pool, context, queue)[0];
 }
 
 /** Returns every reason why a pool takes no task of a queue. */
-export function poolStops(pool: PoolSeen, around: Surroundings, queue: QueueSeen): readonly Cause[] {
-  const broken = faultCauses(pool, around).filter(({ cause }) => cause === 'PoolBroken');
+export function poolBlockersOf(pool: ObservedPool, context: WhyContext, queue: ObservedQueue): readonly Cause[] {
+  const broken = faultCauses(pool, context).filter(({ cause }) => cause === 'PoolBroken');
   const isAffected =
     (pool.status?.keyRulesVersion ?? keyRulesVersions.none) < requiredKeyRulesVersion(keyRulesOf(queue.spec));
-  return [...chosenStops(pool), ...broken, ...(isAffected ? tooOldWorkers(pool) : [])];
+  return [...deliberateStops(pool), ...broken, ...(isAffected ? tooOldWorkers(pool) : [])];
 }
 
 /**
  * Returns the cause if the pool's workers are too old for the key rules of a queue. Their pods run, and they still
  * serve the queues whose rules they support.
  */
-export function tooOldWorkers(pool: PoolSeen): readonly Cause[] {
+export function tooOldWorkers(pool: ObservedPool): readonly Cause[] {
   const [{ name }, ready] = [pool.metadata, conditionOf(pool, 'Ready')];
   if (ready?.reason !== 'WorkersTooOld') return [];
   const sentence = `WorkerPool ${name} cannot run tasks by key: ${ready.message}`;
@@ -34,7 +34,7 @@ export function tooOldWorkers(pool: PoolSeen): readonly Cause[] {
 }
 
 /** Returns the ways in which somebody has deliberately stopped the pool. */
-export function chosenStops({ metadata, spec }: PoolSeen): readonly Cause[] {
+export function deliberateStops({ metadata, spec }: ObservedPool): readonly Cause[] {
   const { name } = metadata;
   const stops: Cause[] = [];
   if (spec.paused === true) {
@@ -49,13 +49,13 @@ export function chosenStops({ metadata, spec }: PoolSeen): readonly Cause[] {
 }
 
 /** Returns why a pool cannot run some or all of its pods. */
-export function faultCause(pool: PoolSeen, around: Surroundings): Cause | undefined {
-  return faultCauses(pool, around)[0];
+export function faultCause(pool: ObservedPool, context: WhyContext): Cause | undefined {
+  return faultCauses(pool, context)[0];
 }
 
 /** Returns every such reason: a quota may reject one pod while another finds no node. */
-export function faultCauses(pool: PoolSeen, { firstHand }: Surroundings): readonly Cause[] {
-  const faults = firstHand === undefined ? shownFaults(pool) : [firstHand.faultOf(pool) ?? []].flat();
+export function faultCauses(pool: ObservedPool, { firstHand }: WhyContext): readonly Cause[] {
+  const faults = firstHand === undefined ? faultsInConditions(pool) : [firstHand.faultOf(pool) ?? []].flat();
   const { name } = pool.metadata;
   const ofPods = faults.filter(({ reason }) => reason !== 'WorkersTooOld');
   return ofPods.map((fault) => ({
@@ -63,26 +63,26 @@ export function faultCauses(pool: PoolSeen, { firstHand }: Surroundings): readon
     pool: name,
     sentence: `WorkerPool ${name} cannot run ${fault.running === 0 ? 'its pods' : 'all its pods'}: ${fault.message}`,
     command: faultCommand(pool, fault),
-    ...defined({ root: fault.reason === 'ConnectionNotReady' ? rootIn(fault.message) : undefined }),
+    ...defined({ root: fault.reason === 'ConnectionNotReady' ? rootCauseInMessage(fault.message) : undefined }),
   }));
 }
 
 /** Returns the first fault in the conditions of a pool. */
-export function shownFault(pool: Pick<PoolSeen, 'status'>): PoolFault | undefined {
-  return shownFaults(pool)[0];
+export function faultInConditions(pool: Pick<ObservedPool, 'status'>): PoolFault | undefined {
+  return faultsInConditions(pool)[0];
 }
 
-function shownFaults(pool: Pick<PoolSeen, 'status'>): readonly PoolFault[] {
-  const [ready, placed] = [conditionOf(pool, 'Ready'), conditionOf(pool, 'PodsSchedulable')];
+function faultsInConditions(pool: Pick<ObservedPool, 'status'>): readonly PoolFault[] {
+  const [ready, schedulable] = [conditionOf(pool, 'Ready'), conditionOf(pool, 'PodsSchedulable')];
   const running = pool.status?.readyReplicas ?? 0;
-  const homeless = placed?.status === 'False' ? [placed] : [];
-  const failing = [...(ready !== undefined && isFault(ready, homeless.length > 0) ? [ready] : []), ...homeless];
+  const unschedulable = schedulable?.status === 'False' ? [schedulable] : [];
+  const failing = [...(ready !== undefined && isFault(ready, unschedulable.length > 0) ? [ready] : []), ...unschedulable];
   return failing.map(({ reason, message }) => ({ reason, message, running }));
 }
 
 /** If pods are unschedulable, `Stuck` only repeats that. */
-function isFault({ status, reason }: Condition, areHomeless: boolean): boolean {
-  if (reason === 'Stuck' || reason === 'PartlyStuck') return !areHomeless;
+function isFault({ status, reason }: Condition, areUnschedulable: boolean): boolean {
+  if (reason === 'Stuck' || reason === 'PartlyStuck') return !areUnschedulable;
   return status === 'False' && reason !== 'Progressing';
 }
 
@@ -98,7 +98,7 @@ const seenInPods: ReadonlySet<string> = new Set([
 ]);
 
 /** Only a person knows the right image, node or code, so most of these commands show the evidence. */
-function faultCommand({ metadata, spec }: PoolSeen, { reason, message }: PoolFault): string {
+function faultCommand({ metadata, spec }: ObservedPool, { reason, message }: PoolFault): string {
   if (reason === 'ContainerCrashing') return podsCommand('logs', metadata, '--previous --tail=50 --prefix');
   if (seenInLogs.has(reason)) return podsCommand('logs', metadata, '--tail=50 --prefix');
   if (seenInPods.has(reason)) return podsCommand('describe pods', metadata);

@@ -2,14 +2,14 @@
 // back, and gives the command that raises the limit.
 import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
 import { patchCommand } from './commands.ts';
-import { isIdleByChoice } from './pool-room.ts';
-import { counted, type Cause, type PoolSeen, type QueueSeen } from './why.ts';
+import { seesNoNeedToScale } from './pool-room.ts';
+import { pluralize, type Cause, type ObservedPool, type ObservedQueue } from './why.ts';
 
 /** The largest `maxInFlight` that a TaskQueue may have. */
 const maxInFlightCeiling = 10_000;
 
 /** Returns the cause if the queue has reached `maxInFlight`. */
-export function inFlightLimit({ metadata, spec: { maxInFlight }, status }: QueueSeen): Cause | undefined {
+export function inFlightLimitCause({ metadata, spec: { maxInFlight }, status }: ObservedQueue): Cause | undefined {
   const inFlight = status?.inFlight ?? 0;
   if (maxInFlight === undefined || inFlight < maxInFlight) return undefined;
   const more = Math.min(maxInFlightCeiling, maxInFlight * 2);
@@ -21,7 +21,7 @@ export function inFlightLimit({ metadata, spec: { maxInFlight }, status }: Queue
  * Returns the cause if tasks wait although a slot is free, and messages may be waiting for their eta in workers. Those
  * messages hold a permit under `maxInFlight`, but the status does not count them as in flight.
  */
-export function etaPermitsCause({ metadata, spec: { maxInFlight, etaWaitsIn } }: QueueSeen): Cause | undefined {
+export function etaPermitsCause({ metadata, spec: { maxInFlight, etaWaitsIn } }: ObservedQueue): Cause | undefined {
   if (maxInFlight === undefined || etaWaitsIn !== 'Worker') return undefined;
   const early = 'with etaWaitsIn: Worker, tasks that wait for a countdown or a retry count as well';
   // Workers keep the messages that they already have, so the limit must be raised as well.
@@ -34,7 +34,7 @@ export function etaPermitsCause({ metadata, spec: { maxInFlight, etaWaitsIn } }:
 }
 
 function inFlightText(name: string, maxInFlight: number): string {
-  return `maxInFlight of TaskQueue ${name} lets ${counted(maxInFlight, 'task')} run at once`;
+  return `maxInFlight of TaskQueue ${name} lets ${pluralize(maxInFlight, 'task')} run at once`;
 }
 
 /**
@@ -45,12 +45,12 @@ const nearRate = 0.8;
 const seenWithinMs = 30_000;
 
 /** Returns the cause if `rateLimit` holds tasks back: the queue runs at its rate, or its pools could do more. */
-export function rateLimit(queue: QueueSeen, pools: readonly PoolSeen[], hasFreeSlot: boolean): Cause | undefined {
+export function rateLimitCause(queue: ObservedQueue, pools: readonly ObservedPool[], hasFreeSlot: boolean): Cause | undefined {
   const { metadata, spec, status: { rateOut = '' } = {} } = queue;
   if (spec.rateLimit === undefined) return undefined;
   const intervalMs = parseRateLimitMs(spec.rateLimit) ?? 0;
   if (rateOut === '0/m' && intervalMs <= seenWithinMs) return undefined;
-  if (!isAtRate(rateOut, intervalMs) && !hasFreeSlot && !pools.some(isIdleByChoice)) return undefined;
+  if (!isAtRate(rateOut, intervalMs) && !hasFreeSlot && !pools.some(seesNoNeedToScale)) return undefined;
   return {
     cause: 'RateLimit',
     sentence: `rateLimit of TaskQueue ${metadata.name} lets ${spec.rateLimit} begin; lift it only if the tasks may run faster`,

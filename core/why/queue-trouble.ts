@@ -3,7 +3,7 @@
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import { describeCommand, patchCommand } from './commands.ts';
 import { leftBehindText } from './left-behind.ts';
-import { conditionOf, type Cause, type QueueSeen } from './why.ts';
+import { conditionOf, type Cause, type ObservedQueue } from './why.ts';
 
 /** With these reasons a queue is not ready, but its connection works. */
 const stillServed: ReadonlySet<string> = new Set<TaskQueueReason>([
@@ -15,7 +15,7 @@ const stillServed: ReadonlySet<string> = new Set<TaskQueueReason>([
   'SortingFails',
 ]);
 
-export function connectionTrouble(queue: QueueSeen): Cause | undefined {
+export function connectionTrouble(queue: ObservedQueue): Cause | undefined {
   const { metadata } = queue;
   const ready = conditionOf(queue, 'Ready');
   if (ready?.status !== 'False' || stillServed.has(ready.reason)) return undefined;
@@ -31,7 +31,7 @@ export function connectionTrouble(queue: QueueSeen): Cause | undefined {
 }
 
 /** Returns the cause if the store for large values does not work, so that tasks with a large result cannot finish. */
-export function valueStoreTrouble(queue: QueueSeen): Cause | undefined {
+export function valueStoreProblem(queue: ObservedQueue): Cause | undefined {
   const { name, namespace } = queue.metadata;
   const ready = conditionOf(queue, 'Ready');
   if (ready?.reason !== 'ValueStoreUnavailable') return undefined;
@@ -44,7 +44,7 @@ export function valueStoreTrouble(queue: QueueSeen): Cause | undefined {
 }
 
 /** Returns the cause if tasks wait in a former location of the queue. */
-export function leftBehind({ metadata, status }: QueueSeen): Cause | undefined {
+export function leftBehindCause({ metadata, status }: ObservedQueue): Cause | undefined {
   const location = status?.movedFrom?.find(({ waiting = 0 }) => waiting > 0);
   if (location === undefined) return undefined;
   return {
@@ -54,6 +54,6 @@ export function leftBehind({ metadata, status }: QueueSeen): Cause | undefined {
   };
 }
 
-function editConnection({ metadata, spec }: QueueSeen): string {
+function editConnection({ metadata, spec }: ObservedQueue): string {
   return `kubectl edit secret ${spec.connection} -n ${metadata.namespace}`;
 }

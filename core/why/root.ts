@@ -2,7 +2,7 @@
 // for all objects that are affected by the same thing, such as a broken connection or an invalid template.
 import type { CauseName, Trouble, Why } from './why.ts';
 
-const chosen: ReadonlySet<CauseName | undefined> = new Set([
+const deliberateCauses: ReadonlySet<CauseName | undefined> = new Set([
   'QueuePaused',
   'PoolPaused',
   'PoolScaledToZero',
@@ -14,14 +14,14 @@ const chosen: ReadonlySet<CauseName | undefined> = new Set([
  * all affected objects.
  */
 export function troubleOf(why: Why, root: string = why.sentence): Trouble {
-  return { why, root, ...(chosen.has(why.cause) ? { level: 'Chosen' } : {}) };
+  return { why, root, ...(deliberateCauses.has(why.cause) ? { level: 'Chosen' } : {}) };
 }
 
 export const connectionRoot = (name: string): string => `connection ${name}`;
 export const templateRoot = (name: string): string => `template ${name}`;
 
 /** Returns the key of the connection or template that the message of a condition blames, if it blames one. */
-export function rootIn(message: string): string | undefined {
+export function rootCauseInMessage(message: string): string | undefined {
   const connection = /^connection (\S+):/.exec(message)?.[1];
   if (connection !== undefined) return connectionRoot(connection);
   const [, missing, invalid] =

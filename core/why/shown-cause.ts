@@ -1,9 +1,9 @@
 // Writes the reason why the tasks of a run wait into its status, as a suffix of the Succeeded condition's message and
 // as fields such as `pausedQueue`. Also parses that suffix again, for readers that cannot see the queues and pools.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { partsOf } from './together.ts';
+import { flattenWhy } from './together.ts';
 import type { Cause, Why } from './why.ts';
 
 /** Why a task of a run waits, with the TaskQueue of that task. */
@@ -11,41 +11,41 @@ export interface QueueCause extends Cause {
   readonly queue: string;
 }
 
-const lead = '; waiting for a worker: ';
-const beforeCommand = '. Try: ';
+const causePrefix = '; waiting for a worker: ';
+const commandPrefix = '. Try: ';
 
 const maxCauses = 5;
 
 /** Builds the suffix of the message of the condition Succeeded. The command is that of the first cause. */
 export function causeText(cause: Cause): string {
-  const all = partsOf(cause).map(({ sentence }) => cutText(sentence, 1_000));
+  const all = flattenWhy(cause).map(({ sentence }) => truncateText(sentence, 1_000));
   const shown = [...all.slice(0, maxCauses), ...(all.length > maxCauses ? [`${all.length - maxCauses} more`] : [])];
-  return `${lead}${shown.join('; also: ')}${cause.command === undefined ? '' : beforeCommand + cause.command}`;
+  return `${causePrefix}${shown.join('; also: ')}${cause.command === undefined ? '' : commandPrefix + cause.command}`;
 }
 
 /** Removes the command that `causeText` appended, because that lacks the reader's context. */
 export function withoutCommand(message: string): string {
-  const end = message.lastIndexOf(beforeCommand);
-  return end < 0 || !message.includes(lead) ? message : message.slice(0, end);
+  const end = message.lastIndexOf(commandPrefix);
+  return end < 0 || !message.includes(causePrefix) ? message : message.slice(0, end);
 }
 
 /** Returns the causes in a message, without the counts and pod names that change while a cause persists. */
-export function gistOfCause(message = ''): string {
+export function stableCauseText(message = ''): string {
   const words = causeInMessage(message)?.sentence.split(' ') ?? [];
   return words.filter((word) => !/\d/.test(word)).join(' ');
 }
 
 /** Returns the causes in a message that end only when somebody changes a spec. */
-export function chosenStopsIn(message = ''): readonly string[] {
+export function deliberateStopsIn(message = ''): readonly string[] {
   const causes = causeInMessage(message)?.sentence.split('; also: ') ?? [];
   return causes.filter((cause) => /is paused$|spec\.replicas is 0$|^no WorkerPool serves/.test(cause));
 }
 
 /** Extracts the sentence that `causeText` appended. */
 export function causeInMessage(message: string): Why | undefined {
-  const at = message.indexOf(lead);
+  const at = message.indexOf(causePrefix);
   if (at < 0) return undefined;
-  return { sentence: withoutCommand(message).slice(at + lead.length) };
+  return { sentence: withoutCommand(message).slice(at + causePrefix.length) };
 }
 
 /** Returns the status fields that name the objects behind these causes. */
@@ -60,6 +60,6 @@ export function causeFields(
 }
 
 /** Whether the operator has found that tasks of a run wait for something that will not resolve itself. */
-export function isHeldUp({ silentWorker, pausedQueue, stuckPool, unservedQueue }: WorkflowStatus): boolean {
+export function isRunBlocked({ silentWorker, pausedQueue, stuckPool, unservedQueue }: WorkflowStatus): boolean {
   return (silentWorker ?? pausedQueue ?? stuckPool ?? unservedQueue) !== undefined;
 }

@@ -3,9 +3,9 @@
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Cause } from './why.ts';
 
-type SilentWorker = NonNullable<WorkflowStatus['silentWorker']>;
+type UnresponsiveWorker = NonNullable<WorkflowStatus['silentWorker']>;
 
-export function silenceText({ path, pod, node, since, againAt }: SilentWorker): string {
+export function describeUnresponsiveWorker({ path, pod, node, since, againAt }: UnresponsiveWorker): string {
   const who = `${path} is with the worker in pod ${pod} on node ${node}, which has said nothing since ${since}`;
   if (againAt === undefined)
     return `${who}; its node counts as ready: if it stays so, delete the pod to run the task again`;
@@ -16,10 +16,10 @@ export function silenceText({ path, pod, node, since, againAt }: SilentWorker): 
  * The command sets a short grace period, because a hung worker does not stop when asked to, and its pod would stay for
  * the whole `drainTimeout`.
  */
-export function silenceCause(silent: SilentWorker, namespace: string): Cause {
+export function unresponsiveWorkerCause(worker: UnresponsiveWorker, namespace: string): Cause {
   const command =
-    silent.againAt === undefined
-      ? `kubectl delete pod ${silent.pod} -n ${namespace} --grace-period=1`
-      : `kubectl get node ${silent.node}`;
-  return { cause: 'WorkerSilent', sentence: silenceText(silent), command };
+    worker.againAt === undefined
+      ? `kubectl delete pod ${worker.pod} -n ${namespace} --grace-period=1`
+      : `kubectl get node ${worker.node}`;
+  return { cause: 'WorkerSilent', sentence: describeUnresponsiveWorker(worker), command };
 }

@@ -2,28 +2,28 @@
 // The operator writes this for other runs, but a worker-driven run stores no status, so the data API derives it from
 // the TaskQueues.
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { causeIn } from './cause.ts';
+import { queueCauseOf } from './cause.ts';
 import { causeFields, causeText, type QueueCause } from './shown-cause.ts';
-import { together } from './together.ts';
+import { combineWhys } from './together.ts';
 import { queueNamed } from './why-routing.ts';
-import { conditionOf, type Cause, type QueueSeen } from './why.ts';
+import { conditionOf, type Cause, type ObservedQueue } from './why.ts';
 
 /** `queues` are all TaskQueues of the run's namespace. */
-export function withHoldOfQueues(status: WorkflowStatus, queues: readonly QueueSeen[]): WorkflowStatus {
+export function withQueueBlockers(status: WorkflowStatus, queues: readonly ObservedQueue[]): WorkflowStatus {
   const rows = [...(status.steps ?? []), ...(status.handlers ?? [])];
   const causes = rows.flatMap(({ state, queue: name }): QueueCause[] => {
     const queue = state === 'Queued' || state === 'Held' ? queueNamed(name, { queues }) : undefined;
-    const cause = queue && holdIn(queue, queues);
+    const cause = queue && blockerOf(queue, queues);
     return queue === undefined || cause === undefined ? [] : [{ ...cause, queue: queue.metadata.name }];
   });
-  const first = together(causes);
+  const first = combineWhys(causes);
   if (first === undefined) return status;
   const conditions = (status.conditions ?? []).map((each) => ({ ...each, message: each.message + causeText(first) }));
   return { ...status, ...causeFields(causes), conditions };
 }
 
-function holdIn(queue: QueueSeen, queues: readonly QueueSeen[]): Cause | undefined {
-  const cause = causeIn(queue, { queues });
+function blockerOf(queue: ObservedQueue, queues: readonly ObservedQueue[]): Cause | undefined {
+  const cause = queueCauseOf(queue, { queues });
   if (cause.cause === 'QueuePaused' || cause.cause === 'NoWorkerPool') return cause;
   const { reason, message = '' } = conditionOf(queue, 'Ready') ?? {};
   const [sentence, pool] = (reason === 'WorkerPoolStuck' && /WorkerPool (\S+) cannot run .*/s.exec(message)) || [];

@@ -6,11 +6,11 @@ import type { Trouble, Why } from './why.ts';
  * Returns the first explanation, with the rest as its `others`. One whose sentence is contained in an earlier one is
  * dropped.
  */
-export function together<First extends Why>(whys: readonly [First, ...(Why | undefined)[]]): First;
-export function together<First extends Why>(whys: readonly First[]): First | undefined;
-export function together(whys: readonly (Why | undefined)[]): Why | undefined {
+export function combineWhys<First extends Why>(whys: readonly [First, ...(Why | undefined)[]]): First;
+export function combineWhys<First extends Why>(whys: readonly First[]): First | undefined;
+export function combineWhys(whys: readonly (Why | undefined)[]): Why | undefined {
   const all: Why[] = [];
-  for (const { others: _, ...why } of whys.flatMap((each) => (each === undefined ? [] : partsOf(each))))
+  for (const { others: _, ...why } of whys.flatMap((each) => (each === undefined ? [] : flattenWhy(each))))
     if (!all.some(({ sentence }) => sentence.includes(why.sentence))) all.push(why);
   const [first, ...rest] = all;
   const others = rest.map(({ sentence, command, cause }) => ({
@@ -21,13 +21,13 @@ export function together(whys: readonly (Why | undefined)[]): Why | undefined {
   return first === undefined || others.length === 0 ? first : { ...first, others };
 }
 
-export function partsOf(why: Why): readonly Why[] {
+export function flattenWhy(why: Why): readonly Why[] {
   return [why, ...(why.others ?? [])];
 }
 
 /** Combines the troubles that are more serious than a warning. */
-export function worstOf(troubles: readonly Trouble[]): Why | undefined {
-  return together(troubles.flatMap(({ why, level }) => (level === 'Warning' ? [] : [why])));
+export function combineSeriousTroubles(troubles: readonly Trouble[]): Why | undefined {
+  return combineWhys(troubles.flatMap(({ why, level }) => (level === 'Warning' ? [] : [why])));
 }
 
 export function warningsOf(troubles: readonly Trouble[]): readonly Why[] {
@@ -35,8 +35,8 @@ export function warningsOf(troubles: readonly Trouble[]): readonly Why[] {
 }
 
 /** Joins all parts of an explanation into one line, as a table needs it. */
-export function wholeSentence(why: Why): string {
-  return partsOf(why)
+export function formatWhyOnOneLine(why: Why): string {
+  return flattenWhy(why)
     .map(({ sentence }) => sentence)
     .join('; also: ');
 }

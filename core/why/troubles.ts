@@ -4,14 +4,14 @@ import type { ResourceKind } from '#core/resources/api-group.ts';
 import { runTroubles } from './run-troubles.ts';
 import { poolTroubles } from './why-pool.ts';
 import { queueTroubles } from './why-queue.ts';
-import { scheduleTroubles, type ScheduleSeen } from './why-schedule.ts';
-import { templateTroubles, type TemplateSeen } from './why-template.ts';
-import type { CauseName, Identity, Surroundings, Trouble } from './why.ts';
+import { scheduleTroubles, type ObservedSchedule } from './why-schedule.ts';
+import { templateTroubles, type ObservedTemplate } from './why-template.ts';
+import type { CauseName, ObjectIdentity, WhyContext, Trouble } from './why.ts';
 
 /** The objects of one namespace. A list is absent if it could not be read. */
-export interface NamespaceSeen extends Surroundings {
-  readonly schedules?: readonly ScheduleSeen[] | undefined;
-  readonly templates?: readonly TemplateSeen[] | undefined;
+export interface ObservedNamespace extends WhyContext {
+  readonly schedules?: readonly ObservedSchedule[] | undefined;
+  readonly templates?: readonly ObservedTemplate[] | undefined;
 }
 
 export interface Subject {
@@ -24,12 +24,12 @@ export interface Finding extends Trouble, Subject {
   readonly sufferers: readonly Subject[];
 }
 
-type Judge = (seen: NamespaceSeen) => readonly (Trouble & Pick<Subject, 'name'>)[];
+type Diagnoser = (seen: ObservedNamespace) => readonly (Trouble & Pick<Subject, 'name'>)[];
 
-function judge<T extends { readonly metadata: Identity }>(
-  listOf: (seen: NamespaceSeen) => readonly T[] | undefined,
-  troublesOf: (object: T, around: Surroundings) => readonly Trouble[],
-): Judge {
+function diagnoserOf<T extends { readonly metadata: ObjectIdentity }>(
+  listOf: (seen: ObservedNamespace) => readonly T[] | undefined,
+  troublesOf: (object: T, context: WhyContext) => readonly Trouble[],
+): Diagnoser {
   return (seen) =>
     (listOf(seen) ?? [])
       .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
@@ -37,17 +37,17 @@ function judge<T extends { readonly metadata: Identity }>(
 }
 
 /** The kinds on which others depend come first. */
-const judges: Readonly<Record<ResourceKind, Judge>> = {
-  WorkerPool: judge(({ pools }) => pools, poolTroubles),
-  TaskQueue: judge(({ queues }) => queues, queueTroubles),
-  WorkflowTemplate: judge(({ templates }) => templates, templateTroubles),
-  CronWorkflow: judge(({ schedules }) => schedules, scheduleTroubles),
-  Workflow: judge(({ runs }) => runs, runTroubles),
+const diagnosers: Readonly<Record<ResourceKind, Diagnoser>> = {
+  WorkerPool: diagnoserOf(({ pools }) => pools, poolTroubles),
+  TaskQueue: diagnoserOf(({ queues }) => queues, queueTroubles),
+  WorkflowTemplate: diagnoserOf(({ templates }) => templates, templateTroubles),
+  CronWorkflow: diagnoserOf(({ schedules }) => schedules, scheduleTroubles),
+  Workflow: diagnoserOf(({ runs }) => runs, runTroubles),
 };
 
 /** Returns one finding for each root cause in a namespace. */
-export function findTroubles(seen: NamespaceSeen): readonly Finding[] {
-  const all = Object.entries(judges).flatMap(([kind, of]) =>
+export function findTroubles(seen: ObservedNamespace): readonly Finding[] {
+  const all = Object.entries(diagnosers).flatMap(([kind, of]) =>
     of(seen).map((trouble) => ({ ...trouble, kind: kind as ResourceKind })),
   );
   return [...Map.groupBy(all, ({ root }) => root).values()].flatMap((same): Finding[] => {

@@ -4,8 +4,8 @@ import { keyText, numberText } from '../queue-contents/waiting/waiting-words.ts'
 import type { BacklogFields } from '../resources/queue-contents/backlog.ts';
 import type { BusyKey, KeyCycle } from '../resources/queue-contents/parked.ts';
 import { editCommand, jsonPatchCommand } from './commands.ts';
-import { unreadableWayOut } from './key-waits.ts';
-import { conditionOf, tasksWait, type QueueSeen, type Why } from './why.ts';
+import { unreadableKeyAdvice } from './key-waits.ts';
+import { conditionOf, tasksWait, type ObservedQueue, type Why } from './why.ts';
 
 /**
  * Messages without the key are reported from this number and this fraction on. Fewer are probably meant to have none.
@@ -32,7 +32,7 @@ export function busiestText(backlog: BacklogFields): string | undefined {
  * Returns what keeps the key rules of a queue from doing what their author expects, beyond what its status already
  * says.
  */
-export function keyRuleWarnings(queue: QueueSeen, backlog: BacklogFields): readonly Why[] {
+export function keyRuleWarnings(queue: ObservedQueue, backlog: BacklogFields): readonly Why[] {
   const { metadata } = queue;
   const { busiestKeys = [], keys, beyondMaxParked } = backlog;
   const [name, command] = [`TaskQueue ${metadata.name}`, editCommand('taskqueues', metadata)];
@@ -44,18 +44,18 @@ export function keyRuleWarnings(queue: QueueSeen, backlog: BacklogFields): reado
     warnings.push({ cause: 'MaxParked', sentence, command });
   }
   if (tasksIn('Unreadable') > 0) {
-    const sentence = `${name} cannot read the key of ${numberText(tasksIn('Unreadable'))} of its tasks; ${unreadableWayOut}`;
+    const sentence = `${name} cannot read the key of ${numberText(tasksIn('Unreadable'))} of its tasks; ${unreadableKeyAdvice}`;
     warnings.push({ sentence, command });
   }
   // If other tasks have keys, those without one are most likely meant to have none.
-  return keys === 0 && tasksIn('NoKey') > 0 ? [...warnings, ...wrongPath(queue)] : warnings;
+  return keys === 0 && tasksIn('NoKey') > 0 ? [...warnings, ...wrongKeyPathWarnings(queue)] : warnings;
 }
 
 /**
  * Describes a possible deadlock. It cannot be seen from outside whether the running task really waits: one that only
  * sent the other will end normally.
  */
-export function whyCycle({ rule, running, waiting }: KeyCycle, queue: QueueSeen['metadata']): Why {
+export function whyCycle({ rule, running, waiting }: KeyCycle, queue: ObservedQueue['metadata']): Why {
   const block =
     rule === 'PerKey'
       ? `needs the permit of their key in TaskQueue ${queue.name}, which ${running} holds`
@@ -64,7 +64,7 @@ export function whyCycle({ rule, running, waiting }: KeyCycle, queue: QueueSeen[
   return { sentence };
 }
 
-function wrongPath(queue: QueueSeen): readonly Why[] {
+function wrongKeyPathWarnings(queue: ObservedQueue): readonly Why[] {
   const { metadata, spec } = queue;
   // With many such tasks, the status already says so.
   if (isKeyNotFound(queue) || missingKeyWarning(queue) !== undefined) return [];
@@ -72,12 +72,12 @@ function wrongPath(queue: QueueSeen): readonly Why[] {
   return [{ sentence, command: editCommand('taskqueues', metadata) }];
 }
 
-function isKeyNotFound(queue: QueueSeen): boolean {
+function isKeyNotFound(queue: ObservedQueue): boolean {
   return conditionOf(queue, 'Ready')?.reason === 'KeyNotFound';
 }
 
 /** Undefined unless many messages have bypassed a limit or deduplication because they lacked the key. */
-export function missingKeyWarning(queue: QueueSeen): Why | undefined {
+export function missingKeyWarning(queue: ObservedQueue): Why | undefined {
   const { metadata, spec, status: { missingKey = 0, keyed = missingKey } = {} } = queue;
   const effects = effectsOfMissingKey(spec);
   const areMany = missingKey >= Math.max(MIN_MISSING_KEYS, keyed * MIN_MISSING_FRACTION);
@@ -87,7 +87,7 @@ export function missingKeyWarning(queue: QueueSeen): Why | undefined {
   return { sentence, command: editCommand('taskqueues', metadata) };
 }
 
-function effectsOfMissingKey({ perKey, unique = [] }: QueueSeen['spec']): readonly string[] {
+function effectsOfMissingKey({ perKey, unique = [] }: ObservedQueue['spec']): readonly string[] {
   const isLimited = perKey !== undefined && (perKey.maxInFlight ?? perKey.rateLimit) !== undefined;
   return [
     ...(isLimited ? [`bypassed the limits of perKey (${perKey.key})`] : []),
@@ -99,7 +99,7 @@ function effectsOfMissingKey({ perKey, unique = [] }: QueueSeen['spec']): readon
  * Builds the command that adds the first header of `status.separatedByHeader` to `ignoreHeaders`. The command fails if
  * the entry has moved in the meantime.
  */
-export function ignoreHeaderCommand({ metadata, spec: { unique = [] }, status }: QueueSeen): string | undefined {
+export function ignoreHeaderCommand({ metadata, spec: { unique = [] }, status }: ObservedQueue): string | undefined {
   const [separated] = status?.separatedByHeader ?? [];
   const index = unique.findIndex(({ task }) => task === separated?.task);
   // A sender chooses the name, and a final `*` would make the rule ignore other headers too.

@@ -2,26 +2,26 @@
 // problems of the queue and its connection.
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import { withBacklogWait } from './backlog-wait.ts';
-import { canvasBound } from './canvas-bound.ts';
-import { blockersIn, causeIn, faultsBehind } from './cause.ts';
+import { canvasLimitCause } from './canvas-bound.ts';
+import { queueBlockersOf, queueCauseOf, poolFaultsOfQueue } from './cause.ts';
 import { describeCommand, doctorCommand } from './commands.ts';
-import { leftBehind, valueStoreTrouble } from './queue-trouble.ts';
+import { leftBehindCause, valueStoreProblem } from './queue-trouble.ts';
 import { connectionRoot, troubleOf } from './root.ts';
-import { together, warningsOf, worstOf } from './together.ts';
+import { combineWhys, warningsOf, combineSeriousTroubles } from './together.ts';
 import { ignoreHeaderCommand, missingKeyWarning } from './why-keys.ts';
-import { behind, conditionOf, counted, tasksWait, waitingIn } from './why.ts';
-import type { Cause, CauseName, QueueSeen, Surroundings, Trouble, Why } from './why.ts';
+import { withCause, conditionOf, pluralize, tasksWait, waitingIn } from './why.ts';
+import type { Cause, CauseName, ObservedQueue, WhyContext, Trouble, Why } from './why.ts';
 
-const troubleByThemselves: ReadonlySet<CauseName> = new Set(['ConnectionNotReady', 'QueuePaused', 'PoolBroken']);
+const causesEvenWhenEmpty: ReadonlySet<CauseName> = new Set(['ConnectionNotReady', 'QueuePaused', 'PoolBroken']);
 
 /** The most serious cause comes first. */
-export function whyQueue(queue: QueueSeen, around: Surroundings = {}): Why {
-  const troubles = queueTroubles(queue, around);
-  const faults = (waitingIn(queue) ?? 0) > 0 ? faultsBehind(queue, around) : [];
-  return together([worstOf(troubles) ?? untroubled(queue, around), ...faults, ...warningsOf(troubles)]);
+export function whyQueue(queue: ObservedQueue, context: WhyContext = {}): Why {
+  const troubles = queueTroubles(queue, context);
+  const faults = (waitingIn(queue) ?? 0) > 0 ? poolFaultsOfQueue(queue, context) : [];
+  return combineWhys([combineSeriousTroubles(troubles) ?? describeHealthyQueue(queue, context), ...faults, ...warningsOf(troubles)]);
 }
 
-function untroubled(queue: QueueSeen, around: Surroundings): Why {
+function describeHealthyQueue(queue: ObservedQueue, context: WhyContext): Why {
   const { metadata } = queue;
   if (queue.status?.conditions === undefined)
     return {
@@ -30,35 +30,35 @@ function untroubled(queue: QueueSeen, around: Surroundings): Why {
     };
   const waiting = waitingIn(queue);
   if (waiting === undefined) return { sentence: `it is not known yet what waits in TaskQueue ${metadata.name}` };
-  return waiting === 0 ? describeEmptyQueue(queue) : withBacklogWait(behind(tasksWait(waiting), causeIn(queue, around)), queue);
+  return waiting === 0 ? describeEmptyQueue(queue) : withBacklogWait(withCause(tasksWait(waiting), queueCauseOf(queue, context)), queue);
 }
 
 /** Returns all problems that need a person. A deliberately stopped pool counts only while tasks wait for it. */
-export function queueTroubles(queue: QueueSeen, around: Surroundings = {}): readonly Trouble[] {
+export function queueTroubles(queue: ObservedQueue, context: WhyContext = {}): readonly Trouble[] {
   const waiting = waitingIn(queue) ?? 0;
-  const blockers = blockersIn(queue, around).filter(({ cause }) => waiting > 0 || troubleByThemselves.has(cause));
+  const blockers = queueBlockersOf(queue, context).filter(({ cause }) => waiting > 0 || causesEvenWhenEmpty.has(cause));
   const blocked = blockers.map(({ root, ...cause }, at) => {
     const isCounted = at === 0 && waiting > 0 && cause.cause !== 'ConnectionNotReady';
-    return troubleOf(isCounted ? behind(tasksWait(waiting), cause) : cause, root ?? rootOf(cause, queue));
+    return troubleOf(isCounted ? withCause(tasksWait(waiting), cause) : cause, root ?? rootCauseOf(cause, queue));
   });
-  const own = [leftBehind(queue), valueStoreTrouble(queue)].flatMap((cause) =>
-    cause === undefined ? [] : [troubleOf(cause, rootOf(cause, queue))],
+  const own = [leftBehindCause(queue), valueStoreProblem(queue)].flatMap((cause) =>
+    cause === undefined ? [] : [troubleOf(cause, rootCauseOf(cause, queue))],
   );
   const named = [...blocked, ...own, ...heldCanvases(queue)];
-  return [...named, ...shownTrouble(queue, named), ...lowMemory(queue), ...lostMessages(queue), ...missingKeys(queue)];
+  return [...named, ...readyConditionTrouble(queue, named), ...lowMemory(queue), ...lostMessages(queue), ...missingKeys(queue)];
 }
 
 /** Returns the root cause key, which a cause in this queue shares with the same cause in other queues. */
-export function rootOf({ cause, sentence, root }: Cause, { spec }: QueueSeen): string {
+export function rootCauseOf({ cause, sentence, root }: Cause, { spec }: ObservedQueue): string {
   if (cause === 'ConnectionNotReady') return connectionRoot(spec.connection);
   return cause === 'ValueStoreUnavailable' ? `values of ${connectionRoot(spec.connection)}` : (root ?? sentence);
 }
 
 /** Reaching `maxRunning` is only a warning: its author wants canvases to wait, but should still learn that they do. */
-function heldCanvases(queue: QueueSeen): readonly Trouble[] {
-  const bound = canvasBound(queue);
-  if (bound === undefined) return [];
-  return [bound.cause === 'MaxRunning' ? { ...troubleOf(bound), level: 'Warning' } : troubleOf(bound)];
+function heldCanvases(queue: ObservedQueue): readonly Trouble[] {
+  const limit = canvasLimitCause(queue);
+  if (limit === undefined) return [];
+  return [limit.cause === 'MaxRunning' ? { ...troubleOf(limit), level: 'Warning' } : troubleOf(limit)];
 }
 
 const warnings: ReadonlySet<string | undefined> = new Set<TaskQueueReason>([
@@ -75,7 +75,7 @@ const ofRedis: ReadonlySet<string | undefined> = new Set<TaskQueueReason>(['Redi
 /**
  * Returns what the condition Ready reports beyond the known troubles. The pools give more detail if they can be read.
  */
-function shownTrouble(queue: QueueSeen, named: readonly Trouble[]): readonly Trouble[] {
+function readyConditionTrouble(queue: ObservedQueue, named: readonly Trouble[]): readonly Trouble[] {
   const { metadata } = queue;
   const { status, reason = '', message = '' } = conditionOf(queue, 'Ready') ?? {};
   const why = { sentence: `TaskQueue ${metadata.name}: ${message}`, command: commandFor(reason, queue) };
@@ -84,21 +84,21 @@ function shownTrouble(queue: QueueSeen, named: readonly Trouble[]): readonly Tro
   );
   const isBad = status === 'False' || badThoughReady.has(reason);
   if (isNamed || !(isBad || warnings.has(reason))) return [];
-  const trouble = troubleOf(why, rootShown(queue, reason, message));
+  const trouble = troubleOf(why, rootCauseOfCondition(queue, reason, message));
   return [isBad ? trouble : { ...trouble, level: 'Warning' }];
 }
 
-function commandFor(reason: string, queue: QueueSeen): string {
+function commandFor(reason: string, queue: ObservedQueue): string {
   const patch = reason === 'HeaderPreventsMerging' ? ignoreHeaderCommand(queue) : undefined;
   return patch ?? describeCommand('taskqueues', queue.metadata);
 }
 
-function rootShown({ spec }: QueueSeen, reason: string, message: string): string | undefined {
+function rootCauseOfCondition({ spec }: ObservedQueue, reason: string, message: string): string | undefined {
   if (ofRedis.has(reason)) return `memory of ${connectionRoot(spec.connection)}`;
   return /WorkerPool \S+ cannot run .*/s.exec(message)?.[0];
 }
 
-function lowMemory(queue: QueueSeen): readonly Trouble[] {
+function lowMemory(queue: ObservedQueue): readonly Trouble[] {
   const memory = conditionOf(queue, 'RedisMemoryAvailable');
   if (memory?.status !== 'False') return [];
   const root = connectionRoot(queue.spec.connection);
@@ -107,12 +107,12 @@ function lowMemory(queue: QueueSeen): readonly Trouble[] {
   return [{ ...troubleOf({ ...why, cause: 'RedisNearlyFull' }, `memory usage of ${root}`), level: 'Warning' }];
 }
 
-function missingKeys(queue: QueueSeen): readonly Trouble[] {
+function missingKeys(queue: ObservedQueue): readonly Trouble[] {
   const why = missingKeyWarning(queue);
   return why === undefined ? [] : [{ ...troubleOf(why), level: 'Warning' }];
 }
 
-function lostMessages(queue: QueueSeen): readonly Trouble[] {
+function lostMessages(queue: ObservedQueue): readonly Trouble[] {
   const { metadata } = queue;
   const kept = conditionOf(queue, 'MessagesKept');
   if (kept?.status !== 'False') return [];
@@ -120,13 +120,13 @@ function lostMessages(queue: QueueSeen): readonly Trouble[] {
   return [troubleOf({ sentence, command: describeCommand('taskqueues', metadata) })];
 }
 
-function describeEmptyQueue({ metadata, status = {} }: QueueSeen): Why {
+function describeEmptyQueue({ metadata, status = {} }: ObservedQueue): Why {
   const { inFlight = 0, scheduled = 0, dead = 0 } = status;
   const parts = [
     `nothing waits in TaskQueue ${metadata.name}`,
-    ...(inFlight === 0 ? [] : [`${counted(inFlight, 'task')} at work`]),
+    ...(inFlight === 0 ? [] : [`${pluralize(inFlight, 'task')} at work`]),
     ...(scheduled === 0 ? [] : [`${scheduled} for later`]),
-    ...(dead === 0 ? [] : [counted(dead, 'dead letter')]),
+    ...(dead === 0 ? [] : [pluralize(dead, 'dead letter')]),
   ];
   const command = dead === 0 ? {} : { command: `kubectl arpeggio dead list ${metadata.name} -n ${metadata.namespace}` };
   return { sentence: parts.join('; '), ...command };

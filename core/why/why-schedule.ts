@@ -5,43 +5,43 @@ import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow
 import { skipReasons, type SkipReason } from '#core/resources/schedules/schedule-reasons.ts';
 import { describeCommand, doctorCommand, editCommand, patchCommand, pluginCommand } from './commands.ts';
 import { runsByName } from './look-up.ts';
-import { rootIn, troubleOf } from './root.ts';
+import { rootCauseInMessage, troubleOf } from './root.ts';
 import { runTroubles } from './run-troubles.ts';
-import { together, worstOf } from './together.ts';
+import { combineWhys, combineSeriousTroubles } from './together.ts';
 import {
   conditionOf,
-  counted,
+  pluralize,
   type CauseName,
-  type Identity,
-  type RunSeen,
-  type Surroundings,
+  type ObjectIdentity,
+  type ObservedRun,
+  type WhyContext,
   type Trouble,
   type Why,
 } from './why.ts';
 
-export interface ScheduleSeen {
-  readonly metadata: Identity;
+export interface ObservedSchedule {
+  readonly metadata: ObjectIdentity;
   readonly spec: Pick<CronWorkflowSpec, 'suspend'>;
   readonly status?: CronWorkflowStatus;
 }
 
 /** The most serious cause comes first. */
-export function whySchedule(schedule: ScheduleSeen, around: Surroundings = {}): Why {
+export function whySchedule(schedule: ObservedSchedule, context: WhyContext = {}): Why {
   const { metadata, spec } = schedule;
-  const trouble = worstOf(scheduleTroubles(schedule, around));
-  if (spec.suspend !== true) return together([trouble ?? untroubled(schedule), ...heldRun(schedule, around)]);
+  const trouble = combineSeriousTroubles(scheduleTroubles(schedule, context));
+  if (spec.suspend !== true) return combineWhys([trouble ?? describeHealthySchedule(schedule), ...blockedRun(schedule, context)]);
   const command = patchCommand('cronworkflows', metadata, { suspend: false });
-  return together([{ sentence: `CronWorkflow ${metadata.name} is suspended`, command }, trouble]);
+  return combineWhys([{ sentence: `CronWorkflow ${metadata.name} is suspended`, command }, trouble]);
 }
 
 /**
  * Reports a blocked run. If runs may overlap, no time is skipped however many of them wait, so the oldest one is
  * reported for all.
  */
-function heldRun({ status }: ScheduleSeen, around: Surroundings): readonly Why[] {
+function blockedRun({ status }: ObservedSchedule, context: WhyContext): readonly Why[] {
   const name = status?.active?.[0]?.workflow ?? '';
-  const [run] = runsByName(around.runs ?? [], [name]);
-  if (run === undefined || status?.state === 'Stuck' || runTroubles(run, around).length === 0) return [];
+  const [run] = runsByName(context.runs ?? [], [name]);
+  if (run === undefined || status?.state === 'Stuck' || runTroubles(run, context).length === 0) return [];
   return [{ ...run.why, sentence: `its run ${name} is held up: ${run.why.sentence}` }];
 }
 
@@ -49,13 +49,13 @@ function heldRun({ status }: ScheduleSeen, around: Surroundings): readonly Why[]
  * Returns all problems that need a person. Failures of a suspended schedule are omitted, because whoever suspended it
  * has seen them.
  */
-export function scheduleTroubles(schedule: ScheduleSeen, around: Surroundings = {}): readonly Trouble[] {
+export function scheduleTroubles(schedule: ObservedSchedule, context: WhyContext = {}): readonly Trouble[] {
   const own = cannotStart(schedule);
   if (schedule.spec.suspend === true) return own;
   return [
     ...own,
-    ...stuck(schedule, around),
-    ...failing(schedule, around),
+    ...stuck(schedule, context),
+    ...failing(schedule, context),
     ...(own.length > 0 ? [] : missed(schedule)),
   ];
 }
@@ -64,11 +64,11 @@ export function scheduleTroubles(schedule: ScheduleSeen, around: Surroundings = 
  * The number of consecutive failures from which the schedule is reported. A single failure may be bad luck, and is
  * shown only on its run.
  */
-const failingFrom = 2;
+const minFailuresInRow = 2;
 
 /** Undefined unless the latest runs have all ended without success. */
 export function failingText({ failing: runs }: CronWorkflowStatus): string | undefined {
-  if (runs === undefined || runs.runs < failingFrom) return undefined;
+  if (runs === undefined || runs.runs < minFailuresInRow) return undefined;
   return `the latest ${runs.runs} runs ended without success; the last one, ${runs.workflow}: ${runs.message}`;
 }
 
@@ -79,17 +79,17 @@ const causes: Readonly<Record<string, CauseName | undefined>> = {
   TooManyRunning: 'TooManyRunning',
 };
 
-function cannotStart(schedule: ScheduleSeen): readonly Trouble[] {
+function cannotStart(schedule: ObservedSchedule): readonly Trouble[] {
   const { metadata } = schedule;
   const ready = conditionOf(schedule, 'Ready');
   if (ready?.status !== 'False') return [];
   const { reason, message } = ready;
   const sentence = `CronWorkflow ${metadata.name} starts no run: ${message}`;
   const why = { cause: causes[reason] ?? 'Unknown', sentence, command: startCommand(metadata, reason, message) };
-  return [troubleOf(why, rootIn(message))];
+  return [troubleOf(why, rootCauseInMessage(message))];
 }
 
-function startCommand(metadata: Identity, reason: string, message: string): string {
+function startCommand(metadata: ObjectIdentity, reason: string, message: string): string {
   const { namespace } = metadata;
   const invalid = /WorkflowTemplate (\S+) is invalid/.exec(message)?.[1];
   if (invalid !== undefined) return editCommand('workflowtemplates', { name: invalid, namespace });
@@ -102,24 +102,24 @@ function startCommand(metadata: Identity, reason: string, message: string): stri
 }
 
 /** If the run is blocked, the schedule is affected by the same causes, and their commands help. */
-function stuck(schedule: ScheduleSeen, around: Surroundings): readonly Trouble[] {
+function stuck(schedule: ObservedSchedule, context: WhyContext): readonly Trouble[] {
   const { metadata, status } = schedule;
   const ready = conditionOf(schedule, 'Ready');
   if (ready?.reason !== 'Stuck') return [];
   const name = status?.behind?.workflow ?? '';
   const sentence = `CronWorkflow ${metadata.name} is stuck: ${ready.message}`;
   const root = `stuck schedule ${metadata.name}`;
-  const [run] = runsByName(around.runs ?? [], [name]);
+  const [run] = runsByName(context.runs ?? [], [name]);
   if (run === undefined)
-    return [troubleOf({ cause: 'ScheduleStuck', sentence, command: askAbout(name, metadata) }, root)];
-  return [behindRun(run, around, troubleOf({ sentence }, root))];
+    return [troubleOf({ cause: 'ScheduleStuck', sentence, command: whyCommandFor(name, metadata) }, root)];
+  return [behindRun(run, context, troubleOf({ sentence }, root))];
 }
 
-function behindRun(run: RunSeen, around: Surroundings, own: Trouble): Trouble {
+function behindRun(run: ObservedRun, context: WhyContext, own: Trouble): Trouble {
   const { why, metadata, state } = run;
-  const [held] = runTroubles(run, around);
-  const isMendable = held !== undefined || state === 'Suspended';
-  const command = isMendable ? (why.command ?? pluginCommand('why', metadata)) : pluginCommand('cancel', metadata);
+  const [held] = runTroubles(run, context);
+  const isFixable = held !== undefined || state === 'Suspended';
+  const command = isFixable ? (why.command ?? pluginCommand('why', metadata)) : pluginCommand('cancel', metadata);
   const sentence = `${own.why.sentence}: ${why.sentence}`;
   return troubleOf({ ...why, cause: 'ScheduleStuck', sentence, command }, held?.root ?? own.root);
 }
@@ -127,26 +127,26 @@ function behindRun(run: RunSeen, around: Surroundings, own: Trouble): Trouble {
 /** The root cause key for the failed runs of a schedule, once they count as a problem of the schedule. */
 export const failingRoot = (schedule: string): string => `failing schedule ${schedule}`;
 
-function failing({ metadata, status = {} }: ScheduleSeen, { runs }: Surroundings): readonly Trouble[] {
+function failing({ metadata, status = {} }: ObservedSchedule, { runs }: WhyContext): readonly Trouble[] {
   const text = failingText(status);
   if (text === undefined) return [];
   const name = status.failing?.workflow ?? '';
   const [run] = runsByName(runs ?? [], [name]);
   const command =
-    run === undefined ? describeCommand('cronworkflows', metadata) : (run.why.command ?? askAbout(name, metadata));
+    run === undefined ? describeCommand('cronworkflows', metadata) : (run.why.command ?? whyCommandFor(name, metadata));
   const sentence = `CronWorkflow ${metadata.name} fails: ${text}`;
   return [troubleOf({ cause: 'RunsFail', sentence, command }, failingRoot(metadata.name))];
 }
 
 /** Reports skips that nobody asked for. They are reported until a later time gets its run. */
-function missed({ metadata, status: { skips = [], lastRun } = {} }: ScheduleSeen): readonly Trouble[] {
+function missed({ metadata, status: { skips = [], lastRun } = {} }: ObservedSchedule): readonly Trouble[] {
   const [skip] = skips;
   if ((skip?.reason !== 'Missed' && skip?.reason !== 'TooLate') || skip.lastTime < (lastRun?.time ?? '')) return [];
   const sentence = `CronWorkflow ${metadata.name} has skipped its run of ${skip.lastTime}. ${skipReasons[skip.reason as SkipReason]}`;
   return [troubleOf({ cause: 'TimesSkipped', sentence, command: describeCommand('cronworkflows', metadata) })];
 }
 
-function untroubled(schedule: ScheduleSeen): Why {
+function describeHealthySchedule(schedule: ObservedSchedule): Why {
   const { metadata, status = {} } = schedule;
   const ready = conditionOf(schedule, 'Ready');
   if (ready === undefined)
@@ -158,23 +158,23 @@ function untroubled(schedule: ScheduleSeen): Why {
   const isDue = ready.reason === 'Scheduled' && nextRun !== undefined;
   const parts = [
     isDue ? `the next run of CronWorkflow ${metadata.name} begins at ${nextRun}` : ready.message,
-    ...pastOf(status),
+    ...describeHistory(status),
   ];
   const run = behind?.workflow;
-  const command = run === undefined ? failed && describeCommand('cronworkflows', metadata) : askAbout(run, metadata);
+  const command = run === undefined ? failed && describeCommand('cronworkflows', metadata) : whyCommandFor(run, metadata);
   return { sentence: parts.join('; '), ...(command === undefined ? {} : { command }) };
 }
 
-function pastOf({ lastOutcome, failing: failed, skips = [], backfill }: CronWorkflowStatus): readonly string[] {
+function describeHistory({ lastOutcome, failing: failed, skips = [], backfill }: CronWorkflowStatus): readonly string[] {
   const lost = backfill?.failed ?? 0;
   const error = failed === undefined ? '' : `; ${failed.workflow}: ${failed.message}`;
   return [
     ...(lastOutcome === undefined ? [] : [`its latest run ended as ${lastOutcome.state}${error}`]),
-    ...skips.map(({ reason, count, lastTime }) => `${counted(count, 'time')} skipped as ${reason}, up to ${lastTime}`),
-    ...(lost === 0 ? [] : [`${counted(lost, 'run')} of its backfill failed`]),
+    ...skips.map(({ reason, count, lastTime }) => `${pluralize(count, 'time')} skipped as ${reason}, up to ${lastTime}`),
+    ...(lost === 0 ? [] : [`${pluralize(lost, 'run')} of its backfill failed`]),
   ];
 }
 
-function askAbout(run: string, metadata: Identity): string {
+function whyCommandFor(run: string, metadata: ObjectIdentity): string {
   return run === '' ? describeCommand('cronworkflows', metadata) : pluginCommand('why', { ...metadata, name: run });
 }

@@ -2,16 +2,16 @@
 // because a sender misspelled its name.
 import { numberText } from '../queue-contents/waiting/waiting-words.ts';
 import type { Stray } from '../resources/queue-contents/stray.ts';
-import { shellWord } from './commands.ts';
+import { shellQuote } from './commands.ts';
 import type { Why } from './why.ts';
 
 /** A stray queue does not count as a problem, because workers outside Arpeggio may serve it. */
 export function whyStray(queue: string, { connection, waiting, nearest }: Stray, namespace: string): Why {
   const tasks = waiting === 1 ? '1 task waits' : `${numberText(waiting)} tasks wait`;
   const meant = nearest === undefined ? '' : ` (did the sender mean ${nearest}?)`;
-  const way = `correct the sender, or add a TaskQueue with queueName ${queue} to a WorkerPool, which also runs what waits`;
+  const advice = `correct the sender, or add a TaskQueue with queueName ${queue} to a WorkerPool, which also runs what waits`;
   return {
-    sentence: `${tasks} in queue ${queue} of connection ${connection}, which has no TaskQueue${meant}; unless workers outside Arpeggio serve it, ${way}`,
-    command: `kubectl get queuedtasks -n ${namespace} --field-selector ${shellWord(`queue=${queue}`)} -o wide`,
+    sentence: `${tasks} in queue ${queue} of connection ${connection}, which has no TaskQueue${meant}; unless workers outside Arpeggio serve it, ${advice}`,
+    command: `kubectl get queuedtasks -n ${namespace} --field-selector ${shellQuote(`queue=${queue}`)} -o wide`,
   };
 }

@@ -3,15 +3,15 @@
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { doctorCommand, editCommand } from './commands.ts';
 import { templateRoot, troubleOf } from './root.ts';
-import { worstOf } from './together.ts';
-import { conditionOf, type Identity, type Trouble, type Why } from './why.ts';
+import { combineSeriousTroubles } from './together.ts';
+import { conditionOf, type ObjectIdentity, type Trouble, type Why } from './why.ts';
 
-export interface TemplateSeen extends Pick<WorkflowTemplate, 'status'> {
-  readonly metadata: Identity;
+export interface ObservedTemplate extends Pick<WorkflowTemplate, 'status'> {
+  readonly metadata: ObjectIdentity;
 }
 
 /** The explanation comes from the template's Ready condition. */
-export function whyTemplate(template: TemplateSeen): Why {
+export function whyTemplate(template: ObservedTemplate): Why {
   const { metadata } = template;
   if (conditionOf(template, 'Ready') === undefined)
     return {
@@ -19,11 +19,11 @@ export function whyTemplate(template: TemplateSeen): Why {
       command: doctorCommand(metadata),
     };
   return (
-    worstOf(templateTroubles(template)) ?? { sentence: `Workflows can be made from WorkflowTemplate ${metadata.name}` }
+    combineSeriousTroubles(templateTroubles(template)) ?? { sentence: `Workflows can be made from WorkflowTemplate ${metadata.name}` }
   );
 }
 
-export function templateTroubles(template: TemplateSeen): readonly Trouble[] {
+export function templateTroubles(template: ObservedTemplate): readonly Trouble[] {
   const { metadata } = template;
   const ready = conditionOf(template, 'Ready');
   if (ready?.status !== 'False') return [];

@@ -3,10 +3,10 @@
 import type { TaskAttemptFields, TaskAttemptState } from '../resources/queue-contents/task-attempt.ts';
 import type { TaskResultFields } from '../resources/queue-contents/task-result.ts';
 import { adviceFor } from './attempt-advice.ts';
-import { shellWord } from './commands.ts';
+import { shellQuote } from './commands.ts';
 import type { Why } from './why.ts';
 
-const happened: Readonly<Record<TaskAttemptState, string>> = {
+const stateTexts: Readonly<Record<TaskAttemptState, string>> = {
   Scheduled: 'is scheduled',
   Running: 'runs',
   Succeeded: 'succeeded',
@@ -27,13 +27,13 @@ export function whyAttempt(attempt: TaskAttemptFields, namespace: string): Why {
   const { task, taskId, state, pod, endTime, error, mergedInto } = attempt;
   const where = `${pod === undefined ? '' : ` in pod ${pod}`}${endTime === undefined ? '' : ` at ${endTime}`}`;
   const into = mergedInto === undefined ? '' : ` into ${mergedInto}, and got its outcome`;
-  const sentence = [`${task} ${taskId} ${happened[state]}${into}${where}`, error, adviceFor(attempt)]
+  const sentence = [`${task} ${taskId} ${stateTexts[state]}${into}${where}`, error, adviceFor(attempt)]
     .filter((part) => part !== undefined)
     .join(': ');
   if (state === 'Succeeded') return { sentence };
   return {
     sentence,
-    command: `kubectl arpeggio tasks show ${shellWord(mergedInto ?? taskId)} -n ${namespace}`,
+    command: `kubectl arpeggio tasks show ${shellQuote(mergedInto ?? taskId)} -n ${namespace}`,
   };
 }
 
@@ -45,5 +45,5 @@ export function whyResult(id: string, { state, error }: TaskResultFields): Why {
 /**
  * The explanation for a task that was not found. Stray queues are searched only in Redis, and not always all of them.
  */
-export const whereElse =
+export const taskNotFoundText =
   'it waits in no TaskQueue and has no result: it may be in a queue that has no TaskQueue and could not be searched, a worker may have fetched it, it runs outside the pools, or it ended too long ago';

@@ -34,7 +34,7 @@ export interface Trouble {
 }
 
 /** These causes last until a person does something. */
-const holdingUp = [
+const blockingCauses = [
   'ConnectionNotReady',
   'QueuePaused',
   'TasksLeftBehind',
@@ -47,7 +47,7 @@ const holdingUp = [
 ] as const;
 
 export type CauseName =
-  | (typeof holdingUp)[number]
+  | (typeof blockingCauses)[number]
   | 'MaxParallel'
   | 'SameCall'
   | 'MaxInFlight'
@@ -87,15 +87,15 @@ export interface Cause extends Why {
   readonly root?: string;
 }
 
-export function holdsUp(why: Why | undefined): boolean {
-  return holdingUp.some((name) => name === why?.cause);
+export function isBlockingCause(why: Why | undefined): boolean {
+  return blockingCauses.some((name) => name === why?.cause);
 }
 
-export type Identity = Pick<ObjectMetadata, 'name' | 'namespace' | 'annotations' | 'deletionTimestamp'>;
+export type ObjectIdentity = Pick<ObjectMetadata, 'name' | 'namespace' | 'annotations' | 'deletionTimestamp'>;
 
 /** The fields of a TaskQueue that the diagnoses read. */
-export interface QueueSeen {
-  readonly metadata: Identity;
+export interface ObservedQueue {
+  readonly metadata: ObjectIdentity;
   readonly spec: Pick<
     TaskQueueSpec,
     | 'connection'
@@ -113,8 +113,8 @@ export interface QueueSeen {
 }
 
 /** The fields of a WorkerPool that the diagnoses read. */
-export interface PoolSeen {
-  readonly metadata: Identity;
+export interface ObservedPool {
+  readonly metadata: ObjectIdentity;
   readonly spec: Pick<WorkerPoolSpec, 'queues' | 'paused' | 'replicas' | 'autoscaling'>;
   readonly status?: Pick<
     WorkerPoolStatus,
@@ -129,8 +129,8 @@ export interface PoolFault extends Pick<Condition, 'reason' | 'message'> {
 }
 
 /** What the diagnoses of other objects need to know about a run. */
-export interface RunSeen {
-  readonly metadata: Identity;
+export interface ObservedRun {
+  readonly metadata: ObjectIdentity;
   readonly state: string;
   readonly why: Why;
   /** The TaskQueues in which its tasks wait, if its status says that they are blocked there. */
@@ -140,10 +140,10 @@ export interface RunSeen {
 }
 
 /** The other objects of the same namespace. A list is absent if it could not be read, and empty if there are none. */
-export interface Surroundings {
-  readonly queues?: readonly QueueSeen[] | undefined;
-  readonly pools?: readonly PoolSeen[] | undefined;
-  readonly runs?: readonly RunSeen[] | undefined;
+export interface WhyContext {
+  readonly queues?: readonly ObservedQueue[] | undefined;
+  readonly pools?: readonly ObservedPool[] | undefined;
+  readonly runs?: readonly ObservedRun[] | undefined;
   /** Without it, no expected time is mentioned, because that time may have passed. */
   readonly nowMs?: number | undefined;
   /** The names of worker pods that Kubernetes has asked to stop. */
@@ -154,38 +154,38 @@ export interface Surroundings {
   readonly firstHand?: {
     /** No worker has taken a task from the queue for some time. */
     readonly isStalled: boolean;
-    readonly faultOf: (pool: PoolSeen) => PoolFault | undefined;
+    readonly faultOf: (pool: ObservedPool) => PoolFault | undefined;
   };
 }
 
 /** An object that may have conditions. It has none until the operator has written its status. */
-interface Judged {
+interface WithConditions {
   readonly status?: { readonly conditions?: readonly Condition[] | undefined } | undefined;
 }
 
-export function conditionOf({ status }: Judged, type: string): Condition | undefined {
+export function conditionOf({ status }: WithConditions, type: string): Condition | undefined {
   return status?.conditions?.find((condition) => condition.type === type);
 }
 
 /** Formats a count with its noun: `1 pod`, `2 pods`. */
-export function counted(count: number, thing: string): string {
-  return `${count} ${thing}${count === 1 ? '' : 's'}`;
+export function pluralize(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 /**
  * Returns the number of tasks in the broker plus those that the operator holds back. Undefined while they are not
  * counted.
  */
-export function waitingIn({ status: { waiting, held = 0 } = {} }: QueueSeen): number | undefined {
+export function waitingIn({ status: { waiting, held = 0 } = {} }: ObservedQueue): number | undefined {
   return waiting === undefined && held === 0 ? undefined : (waiting ?? 0) + held;
 }
 
 /** Formats `1 task waits` or `2 tasks wait`. */
 export function tasksWait(count: number): string {
-  return `${counted(count, 'task')} ${count === 1 ? 'waits' : 'wait'}`;
+  return `${pluralize(count, 'task')} ${count === 1 ? 'waits' : 'wait'}`;
 }
 
 /** Builds the explanation `<fact>: <cause>`. */
-export function behind(fact: string, { sentence, command, cause, others }: Why): Why {
+export function withCause(fact: string, { sentence, command, cause, others }: Why): Why {
   return { sentence: `${fact}: ${sentence}`, ...defined({ command, cause, others }) };
 }

@@ -4,20 +4,20 @@ import { useEffect, type ReactNode } from 'react';
 import type { Session } from '../messages.ts';
 import type { PageName, Route, RouteOf } from './address/routes.ts';
 import { useRoute } from './address/use-place.ts';
-import { WithDefinitions } from './connection/definitions.tsx';
-import { followCluster } from './connection/live.ts';
+import { DefinitionsProvider } from './connection/definitions.tsx';
+import { subscribeToCluster } from './connection/live.ts';
 import { SessionContext } from './connection/session.ts';
-import { chosenNamespace } from './connection/namespace.ts';
+import { selectedNamespace } from './connection/namespace.ts';
 import { useRemote } from './connection/use-remote.ts';
 import { readJson } from './connection/request.ts';
-import { useCell } from './connection/cell.ts';
+import { useObservable } from './connection/cell.ts';
 import { token } from './connection/token.ts';
 import { CopyCommand } from './parts/copy-command.tsx';
 import { Loading, Notice, ProblemNotice } from './parts/notice.tsx';
 import { CostsPage } from './pages/costs-page.tsx';
 import { FailurePage } from './pages/failure-page.tsx';
 import { FailuresPage } from './pages/failures-page.tsx';
-import { LettersPage } from './pages/letters-page.tsx';
+import { DeadLettersPage } from './pages/letters-page.tsx';
 import { OverviewPage } from './pages/overview-page.tsx';
 import { PastRunPage } from './pages/past-run-page.tsx';
 import { PastRunsPage } from './pages/past-runs-page.tsx';
@@ -28,7 +28,7 @@ import { QueuesPage } from './pages/queues-page.tsx';
 import { SchedulesPage } from './pages/schedules-page.tsx';
 import { SignInPage } from './pages/sign-in-page.tsx';
 import { StatisticsPage } from './pages/statistics-page.tsx';
-import { TaskNamePage } from './pages/task-name-page.tsx';
+import { TaskStatisticsPage } from './pages/task-name-page.tsx';
 import { TaskPage } from './pages/task-page.tsx';
 import { TasksPage } from './pages/tasks-page.tsx';
 import { WorkersPage } from './pages/workers-page.tsx';
@@ -39,12 +39,12 @@ import { TemplatePage } from './templates/template-page.tsx';
 import { TemplatesPage } from './templates/templates-page.tsx';
 
 /** How often the session is reloaded, to pick up new namespaces and permissions, and to detect an expired token. */
-const SESSION_MS = 60_000;
+const SESSION_REFRESH_INTERVAL_MS = 60_000;
 
 export function App() {
-  const bearer = useCell(token);
+  const bearer = useObservable(token);
   const session = useRemote(`session ${bearer}`, (signal) => readJson<Session>('api/session', signal), {
-    everyMs: bearer === '' ? undefined : SESSION_MS,
+    everyMs: bearer === '' ? undefined : SESSION_REFRESH_INTERVAL_MS,
   });
   if (session.problem?.kind === 'SignedOut' || session.problem?.kind === 'Denied')
     return <SignInPage problem={bearer === '' ? undefined : session.problem} />;
@@ -62,20 +62,20 @@ export function App() {
 
 function SignedIn({ session }: { readonly session: Session }) {
   const route = useRoute();
-  const namespace = useCell(chosenNamespace);
-  useEffect(() => followCluster(namespace), [namespace]);
+  const namespace = useObservable(selectedNamespace);
+  useEffect(() => subscribeToCluster(namespace), [namespace]);
   return (
     <SessionContext value={session}>
-      <WithDefinitions>
-        <Shell session={session} place={route} namespace={namespace} choose={chosenNamespace.set}>
-          {session.namespaces.length === 0 ? <NothingToSee /> : <Page key={route.page} place={route} />}
+      <DefinitionsProvider>
+        <Shell session={session} place={route} namespace={namespace} choose={selectedNamespace.set}>
+          {session.namespaces.length === 0 ? <NoNamespacesNotice /> : <Page key={route.page} place={route} />}
         </Shell>
-      </WithDefinitions>
+      </DefinitionsProvider>
     </SessionContext>
   );
 }
 
-function NothingToSee() {
+function NoNamespacesNotice() {
   return (
     <Notice title="Your account sees no namespace">
       <p>It may list nothing of Arpeggio, or nothing is there yet.</p>
@@ -101,15 +101,15 @@ const pages: { readonly [Name in PageName]: (props: { readonly place: RouteOf<Na
   failures: FailuresPage,
   failure: FailurePage,
   statistics: StatisticsPage,
-  taskName: TaskNamePage,
+  taskName: TaskStatisticsPage,
   costs: CostsPage,
-  letters: LettersPage,
+  letters: DeadLettersPage,
   pastRuns: PastRunsPage,
   pastRun: PastRunPage,
   schedules: SchedulesPage,
 };
 
 function Page({ place }: { readonly place: Route }) {
-  const Shown = pages[place.page] as (props: { readonly place: Route }) => ReactNode;
-  return <Shown place={place} />;
+  const PageComponent = pages[place.page] as (props: { readonly place: Route }) => ReactNode;
+  return <PageComponent place={place} />;
 }

@@ -4,14 +4,14 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { parseRoute } from './address/routes.ts';
 import { App } from './app.tsx';
-import { chosenNamespace } from './connection/namespace.ts';
-import { takeTokenFromAddress } from './connection/token.ts';
-import { showTheme } from './shell/theme.ts';
+import { selectedNamespace } from './connection/namespace.ts';
+import { consumeTokenFromUrl } from './connection/token.ts';
+import { applyTheme } from './shell/theme.ts';
 import './style/page.css';
 
-takeTokenFromAddress();
-showTheme();
-chosenNamespace.set(parseRoute(location.hash).query['namespace'] ?? '');
+consumeTokenFromUrl();
+applyTheme();
+selectedNamespace.set(parseRoute(location.hash).query['namespace'] ?? '');
 const container = document.getElementById('page');
 if (container === null) throw new Error('index.html has no element with the id page');
 createRoot(container).render(

@@ -8,13 +8,13 @@ import type { CredentialSource } from '#io/kube/credentials.ts';
 import { Forwarder } from '#io/kube/forwarder.ts';
 import { openHealthServer } from '#io/process/health.ts';
 import { processTimers } from '#io/process-timers.ts';
-import { Rights } from './callers/rights.ts';
-import { SignIn } from './callers/sign-in.ts';
+import { Authorizer } from './callers/rights.ts';
+import { Authenticator } from './callers/sign-in.ts';
 import { ClusterRows } from './changes/cluster-rows.ts';
 import type { DashboardConfig } from './config.ts';
-import { readPageFiles } from './serving/page-files.ts';
+import { loadStaticFiles } from './serving/page-files.ts';
 import { respond } from './serving/respond.ts';
-import type { ServerParts } from './serving/routes.ts';
+import type { ServerContext } from './serving/routes.ts';
 import { StreamLimiter } from './serving/stream-places.ts';
 
 export interface DashboardOptions {
@@ -35,7 +35,7 @@ export interface RunningDashboard {
  * Proxies and load balancers keep idle connections for up to ten minutes. If the server closed one first, a write that
  * was sent on it at that moment would fail.
  */
-const idleMs = 620_000;
+const keepAliveTimeoutMs = 620_000;
 
 /** Starts the server. It reports ready once it has listed the cluster's objects. */
 export async function startDashboard(options: DashboardOptions): Promise<RunningDashboard> {
@@ -45,16 +45,16 @@ export async function startDashboard(options: DashboardOptions): Promise<Running
   const forwarder = new Forwarder(kubeConfig);
   const nowMs = (): number => processTimers.nowMs();
   const rows = new ClusterRows({ client, watchNamespaces, log });
-  const parts: ServerParts = {
-    files: readPageFiles(pageFolder),
-    signIn: new SignIn({ client, nowMs }),
-    rights: new Rights({ client, nowMs }),
+  const context: ServerContext = {
+    files: loadStaticFiles(pageFolder),
+    signIn: new Authenticator({ client, nowMs }),
+    rights: new Authorizer({ client, nowMs }),
     streamLimiter: new StreamLimiter(),
     timers: processTimers,
     ...{ rows, forwarder, watchNamespaces, version },
   };
-  const server = createServer({ maxHeaderSize: 64 * 1024, keepAliveTimeout: idleMs }, (request, response) => {
-    void respond(request, response, parts, log);
+  const server = createServer({ maxHeaderSize: 64 * 1024, keepAliveTimeout: keepAliveTimeoutMs }, (request, response) => {
+    void respond(request, response, context, log);
   });
   const port = await listen(server, config);
   const health = await openHealthServer({

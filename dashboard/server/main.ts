@@ -3,8 +3,8 @@
 import { fileURLToPath } from 'node:url';
 import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
-import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';
-import { shedStartUpGarbage } from '#io/process/garbage.ts';
+import { configOrExit, logUnhandledErrors, stopOnSignal } from '#io/process/setup.ts';
+import { scheduleStartupGc } from '#io/process/garbage.ts';
 import { exitIfAskedForVersion } from '#io/process/version.ts';
 import { parseDashboardConfig } from './config.ts';
 import { startDashboard } from './dashboard.ts';
@@ -12,12 +12,12 @@ import { startDashboard } from './dashboard.ts';
 exitIfAskedForVersion();
 const config = configOrExit(parseDashboardConfig);
 const log = openLog(config);
-logFailures(log);
+logUnhandledErrors(log);
 
 const kubeConfig = configOrExit(programCredentials);
 // In the image, the page's built files are next to this program.
 const pageFolder = fileURLToPath(new URL('./page', import.meta.url));
 const dashboard = await startDashboard({ kubeConfig, config, pageFolder, log });
 log.info({ version: config.version, port: dashboard.port, healthPort: dashboard.healthPort }, 'started');
-shedStartUpGarbage();
+scheduleStartupGc();
 stopOnSignal(log, () => dashboard.stop());

@@ -2,7 +2,7 @@
 // operator aggregates. The latest event of each Workflow task is also stored under its own key and published, because
 // the engine acts on it.
 import type { Redis } from 'ioredis';
-import { keptMs, eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
+import { eventTtlMs, eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
@@ -20,8 +20,8 @@ export interface AttemptEventWrite {
 /**
  * Keys under the result prefix: the list of event batches (`NoteBatch`), newest first, and their total size in bytes.
  */
-export const recordKey = 'arp:record';
-export const recordBytesKey = 'arp:record:bytes';
+export const attemptEventListKey = 'arp:record';
+export const attemptEventListBytesKey = 'arp:record:bytes';
 
 /**
  * ARGV: the batch or '', then for each further key an event, the start time of its attempt, and its TTL. Those keys are
@@ -54,7 +54,7 @@ redis.call('EXPIRE', bytesKey, 86400)
 const writeAttemptEvents = redisScript(writeAttemptEventsScript);
 
 /** Writes attempt events to the results Redis. */
-export class AttemptRecord {
+export class AttemptEventWriter {
   readonly #client: Redis;
   readonly #prefix: string;
 
@@ -65,13 +65,13 @@ export class AttemptRecord {
   }
 
   async write({ batch, latest }: AttemptEventWrite): Promise<void> {
-    const start = resultKeyPrefixesOf(this.#prefix)[0] + resultKeyPrefix;
+    const keyPrefix = resultKeyPrefixesOf(this.#prefix)[0] + resultKeyPrefix;
     const keys = [
-      this.#prefix + recordKey,
-      this.#prefix + recordBytesKey,
-      ...[...latest.keys()].map((id) => start + id),
+      this.#prefix + attemptEventListKey,
+      this.#prefix + attemptEventListBytesKey,
+      ...[...latest.keys()].map((id) => keyPrefix + id),
     ];
-    const each = [...latest.values()].flatMap((event) => [JSON.stringify(event), event.beganAtMs, keptMs[event.attempt]]);
-    await writeAttemptEvents.run(this.#client, keys, [batch === undefined ? '' : JSON.stringify(batch), ...each]);
+    const eventArgs = [...latest.values()].flatMap((event) => [JSON.stringify(event), event.beganAtMs, eventTtlMs[event.attempt]]);
+    await writeAttemptEvents.run(this.#client, keys, [batch === undefined ? '' : JSON.stringify(batch), ...eventArgs]);
   }
 }

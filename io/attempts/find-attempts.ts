@@ -1,10 +1,10 @@
 // Searches the stored history of ended task attempts in Redis: by time and predicate, by task id, or for a traceback.
 // Attempts are stored in size-limited ring buffers, so old ones may be missing.
-import { groupOf, isFailure } from '#core/attempts/fold/failure-groups.ts';
-import { attemptName, latestOf, unpackAttempts, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
+import { failureGroupOf, isFailure } from '#core/attempts/fold/failure-groups.ts';
+import { attemptName, latestAttemptsOf, unpackAttempts, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { entrySpanMs } from '#core/attempts/fold/time-steps.ts';
 import { otherTasks } from '#core/attempts/fold/kept-limits.ts';
-import type { KeptAttempts } from './kept-attempts.ts';
+import type { AttemptStatsStore } from './kept-attempts.ts';
 
 export type AttemptRing = 'succeeded' | 'others';
 
@@ -25,35 +25,35 @@ export interface AttemptSearch {
  * Returns matching attempts from a ring buffer, unordered. They include the `most` latest, and all ties in end time.
  */
 export async function searchRing(
-  kept: KeptAttempts,
+  store: AttemptStatsStore,
   ring: AttemptRing,
   search: AttemptSearch,
 ): Promise<EndedAttempt[]> {
   const { sinceMs, untilMs, most, clues } = search;
   const found: EndedAttempt[] = [];
-  let enoughAtMs = -Infinity;
-  for await (const { atMs, text } of kept.entries(ring, sinceMs, untilMs + entrySpanMs)) {
-    if (atMs < enoughAtMs) break;
+  let cutoffMs = -Infinity;
+  for await (const { atMs, text } of store.entries(ring, sinceMs, untilMs + entrySpanMs)) {
+    if (atMs < cutoffMs) break;
     if (clues?.some((clue) => text.includes(clue)) === false) continue;
-    found.push(...wantedOf(unpackAttempts(text), search));
-    if (enoughAtMs === -Infinity && found.length >= most) enoughAtMs = latestOf(found, most).at(-1)?.endedAtMs ?? 0;
+    found.push(...filterMatches(unpackAttempts(text), search));
+    if (cutoffMs === -Infinity && found.length >= most) cutoffMs = latestAttemptsOf(found, most).at(-1)?.endedAtMs ?? 0;
   }
   return found;
 }
 
 /** Searches the samples stored per task name (latest attempts and example failures), which outlive the ring buffers. */
-export async function searchNames(
-  kept: KeptAttempts,
+export async function searchTaskSamples(
+  store: AttemptStatsStore,
   tasks: readonly string[] | undefined,
   search: AttemptSearch,
 ): Promise<EndedAttempt[]> {
   const names = tasks && [...tasks, otherTasks];
-  const [profiles, failures] = await Promise.all([kept.read('profiles', names), kept.read('failures', names)]);
+  const [profiles, failures] = await Promise.all([store.read('profiles', names), store.read('failures', names)]);
   const texts = [
     ...[...profiles.values()].map(({ latest }) => latest),
     ...[...failures.values()].flat().map(({ examples }) => examples),
   ];
-  return wantedOf(texts.flatMap(unpackAttempts), search);
+  return filterMatches(texts.flatMap(unpackAttempts), search);
 }
 
 /**
@@ -61,7 +61,7 @@ export async function searchNames(
  * entries.
  */
 export async function latestAttempts(
-  kept: KeptAttempts,
+  store: AttemptStatsStore,
   ids: readonly string[],
   { sinceMs = 0, untilMs = Infinity } = {},
 ): Promise<ReadonlyMap<string, EndedAttempt>> {
@@ -69,9 +69,9 @@ export async function latestAttempts(
   const search = { sinceMs, untilMs, most: Infinity, isWanted: ({ id }: EndedAttempt) => wanted.has(id) };
   // The ids of one run share a prefix.
   const clues = [...new Set(ids.map((id) => JSON.stringify(id).slice(0, 9)))];
-  const found = await Promise.all(attemptRings.map((ring) => searchRing(kept, ring, { ...search, clues })));
+  const found = await Promise.all(attemptRings.map((ring) => searchRing(store, ring, { ...search, clues })));
   return new Map(
-    latestOf(found.flat(), Infinity)
+    latestAttemptsOf(found.flat(), Infinity)
       .toReversed()
       .map((attempt) => [attempt.id, attempt]),
   );
@@ -79,17 +79,17 @@ export async function latestAttempts(
 
 /** Returns the traceback of an attempt, or else that of the latest task with the same kind of error. */
 export async function findTraceback(
-  kept: KeptAttempts,
+  store: AttemptStatsStore,
   attempt: EndedAttempt,
 ): Promise<{ readonly id: string; readonly text: string } | undefined> {
   if (!isFailure(attempt)) return undefined;
   const start = `${attemptName(attempt)}\n`;
-  for await (const { text } of kept.entries('tracebacks', attempt.endedAtMs, attempt.endedAtMs))
+  for await (const { text } of store.entries('tracebacks', attempt.endedAtMs, attempt.endedAtMs))
     if (text.startsWith(start)) return { id: attempt.id, text: text.slice(start.length) };
-  const groups = await kept.read('failures', [attempt.task, otherTasks]);
-  return groupOf([...groups.values()].flat(), attempt)?.traceback;
+  const groups = await store.read('failures', [attempt.task, otherTasks]);
+  return failureGroupOf([...groups.values()].flat(), attempt)?.traceback;
 }
 
-function wantedOf(attempts: readonly EndedAttempt[], { sinceMs, untilMs, isWanted }: AttemptSearch): EndedAttempt[] {
+function filterMatches(attempts: readonly EndedAttempt[], { sinceMs, untilMs, isWanted }: AttemptSearch): EndedAttempt[] {
   return attempts.filter((each) => each.endedAtMs >= sinceMs && each.endedAtMs <= untilMs && isWanted(each));
 }

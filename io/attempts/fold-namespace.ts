@@ -1,40 +1,40 @@
 // Aggregates the attempt events of one namespace into running attempts per worker, per-task profiles, failure groups,
 // counts over time and costs. It only reads Redis and returns the commands to run; `fold-turn.ts` commits them
 // atomically.
-import { isFailure, recentGroups, withFailures } from '#core/attempts/fold/failure-groups.ts';
-import { followWorker, type ClusterFacts, type FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
-import { keptLimits, stepStart, type RingName } from '#core/attempts/fold/kept-limits.ts';
-import { abandonedRetentionMs, sortEnds } from '#core/attempts/fold/late-ends.ts';
+import { isFailure, recentFailureGroups, withFailures } from '#core/attempts/fold/failure-groups.ts';
+import { trackWorker, type ClusterFacts, type TrackedWorker } from '#core/attempts/fold/follow-worker.ts';
+import { attemptRetention, bucketStartOf, type RingName } from '#core/attempts/fold/kept-limits.ts';
+import { abandonedRetentionMs, classifyEnds } from '#core/attempts/fold/late-ends.ts';
 import { attemptName, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
-import type { SilenceVerdict } from '#core/attempts/fold/silent-worker.ts';
+import type { LivenessVerdict } from '#core/attempts/fold/silent-worker.ts';
 import { addTally, emptyTally } from '#core/attempts/fold/tally.ts';
-import { nameAttempts, withAttempts } from '#core/attempts/fold/task-profile.ts';
-import { ringEntriesOf, tallyBySteps, type RingEntry } from '#core/attempts/fold/time-steps.ts';
-import { podOf, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
+import { groupByTaskName, withAttempts } from '#core/attempts/fold/task-profile.ts';
+import { ringEntriesOf, tallyByBuckets, type RingEntry } from '#core/attempts/fold/time-steps.ts';
+import { podNameOf, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import type { PodWork } from '#core/cost/book-work.ts';
-import { aggregateCost, type CostSurroundings, type AggregatedCost } from '../cost/fold-cost.ts';
-import type { KeptAttempts } from './kept-attempts.ts';
-import { ringWrite, type Write } from './record-turns.ts';
+import { aggregateCost, type CostContext, type AggregatedCost } from '../cost/fold-cost.ts';
+import type { AttemptStatsStore } from './kept-attempts.ts';
+import { ringWrite, type RedisWrite } from './record-turns.ts';
 
 export interface NamespaceAggregationContext {
-  readonly kept: KeptAttempts;
+  readonly kept: AttemptStatsStore;
   readonly cluster: ClusterFacts;
   /** Decides what has become of a worker that wrote no events. Set only when such workers are to be checked. */
-  readonly judge?: ((worker: FollowedWorker) => SilenceVerdict | undefined) | undefined;
+  readonly judge?: ((worker: TrackedWorker) => LivenessVerdict | undefined) | undefined;
   /** Without it, costs are not accounted. */
-  readonly cost?: CostSurroundings | undefined;
+  readonly cost?: CostContext | undefined;
 }
 
 const rings: readonly RingName[] = ['succeeded', 'others', 'tracebacks'];
 const pruneIntervalMs = 3_600_000;
 
-type ByName = ReadonlyMap<string, readonly EndedAttempt[]>;
+type AttemptsByTask = ReadonlyMap<string, readonly EndedAttempt[]>;
 
 interface Aggregation {
-  readonly kept: KeptAttempts;
+  readonly kept: AttemptStatsStore;
   readonly nowMs: number;
   readonly maxAgeMs: number;
-  readonly writes: Write[];
+  readonly writes: RedisWrite[];
   readonly ended: EndedAttempt[];
   /** Late end events of attempts that were already counted as lost. They are listed, but not counted again. */
   readonly late: EndedAttempt[];
@@ -48,12 +48,12 @@ export async function aggregateNamespace(
   namespace: NamespaceAggregationContext,
   batches: readonly AttemptEventBatch[],
   time: Pick<Aggregation, 'nowMs' | 'maxAgeMs'>,
-): Promise<{ readonly writes: readonly Write[]; readonly byName: ByName; readonly cost: AggregatedCost | undefined }> {
+): Promise<{ readonly writes: readonly RedisWrite[]; readonly byName: AttemptsByTask; readonly cost: AggregatedCost | undefined }> {
   const { kept } = namespace;
   const aggregation: Aggregation = { kept, ...time, writes: [], ended: [], late: [], tracebacks: new Map(), works: new Map() };
   const { writes, works } = aggregation;
-  await followWorkers(aggregation, namespace, batches);
-  writes.push(['PEXPIRE', kept.keyOf('workers'), keptLimits.ageMs]);
+  await trackWorkers(aggregation, namespace, batches);
+  writes.push(['PEXPIRE', kept.keyOf('workers'), attemptRetention.ageMs]);
   const [byName, cost] = await Promise.all([
     addEnded(aggregation),
     namespace.cost && aggregateCost(namespace.cost, works, aggregation),
@@ -61,35 +61,35 @@ export async function aggregateNamespace(
   return { writes, byName, cost };
 }
 
-async function addEnded(aggregation: Aggregation): Promise<ByName> {
+async function addEnded(aggregation: Aggregation): Promise<AttemptsByTask> {
   const { kept, nowMs, writes, ended, late } = aggregation;
   if (ended.length + late.length === 0) return new Map();
   const seenAtMs = await kept.names();
   // Pruning comes first, so that the later writes of this pass override it.
-  if (Math.max(...seenAtMs.values()) < stepStart(nowMs, pruneIntervalMs)) await dropOld(aggregation);
-  const { byName, dropped } = nameAttempts(ended, seenAtMs, nowMs);
+  if (Math.max(...seenAtMs.values()) < bucketStartOf(nowMs, pruneIntervalMs)) await pruneExpired(aggregation);
+  const { byName, dropped } = groupByTaskName(ended, seenAtMs, nowMs);
   for (const name of dropped) {
     writes.push(['ZREM', kept.keyOf('names'), name]);
     writes.push(['HDEL', kept.keyOf('profiles'), name], ['HDEL', kept.keyOf('failures'), name]);
   }
-  await Promise.all([addToProfiles(aggregation, byName), addToFailures(aggregation, byName), addToSteps(aggregation, byName)]);
+  await Promise.all([addToProfiles(aggregation, byName), addToFailures(aggregation, byName), addToTimeBuckets(aggregation, byName)]);
   addToRings(aggregation);
   for (const part of ['names', 'profiles', 'failures', 'sizes', ...rings] as const)
-    writes.push(['PEXPIRE', kept.keyOf(part), Math.min(aggregation.maxAgeMs, keptLimits.ageMs)]);
+    writes.push(['PEXPIRE', kept.keyOf(part), Math.min(aggregation.maxAgeMs, attemptRetention.ageMs)]);
   return byName;
 }
 
-async function followWorkers(
+async function trackWorkers(
   aggregation: Aggregation,
   { cluster, judge }: NamespaceAggregationContext,
   batches: readonly AttemptEventBatch[],
 ): Promise<void> {
   const { kept, nowMs, tracebacks, works } = aggregation;
-  const byPod = Map.groupBy(batches, ({ worker }) => podOf(worker));
+  const byPod = Map.groupBy(batches, ({ worker }) => podNameOf(worker));
   const known = await kept.read('workers', judge === undefined ? [...byPod.keys()] : undefined);
-  const verdicts = new Map<string, SilenceVerdict>();
-  for (const [pod, own] of byPod) {
-    const followed = followWorker(known.get(pod), own as [AttemptEventBatch], { cluster, nowMs });
+  const verdicts = new Map<string, LivenessVerdict>();
+  for (const [pod, podBatches] of byPod) {
+    const followed = trackWorker(known.get(pod), podBatches as [AttemptEventBatch], { cluster, nowMs });
     verdicts.set(pod, followed);
     for (const [name, text] of followed.tracebacks) tracebacks.set(name, text);
   }
@@ -97,32 +97,32 @@ async function followWorkers(
     const verdict = byPod.has(pod) ? undefined : judge?.(worker);
     if (verdict !== undefined) verdicts.set(pod, verdict);
   }
-  await keepWorkers(aggregation, verdicts, known);
+  await storeWorkers(aggregation, verdicts, known);
   for (const [pod, { worker, ended }] of verdicts)
     works.set(pod, { before: known.get(pod), batches: byPod.get(pod) ?? [], running: runningOf(worker), ended });
 }
 
-const runningOf = (worker: FollowedWorker | undefined) => worker?.running ?? [];
+const runningOf = (worker: TrackedWorker | undefined) => worker?.running ?? [];
 
-async function keepWorkers(
+async function storeWorkers(
   aggregation: Aggregation,
-  verdicts: ReadonlyMap<string, SilenceVerdict>,
-  known: ReadonlyMap<string, FollowedWorker>,
+  verdicts: ReadonlyMap<string, LivenessVerdict>,
+  known: ReadonlyMap<string, TrackedWorker>,
 ): Promise<void> {
   // An unknown worker may have been removed when its attempts were declared lost.
-  const doubted = [...verdicts.keys()].filter((pod) => !known.has(pod) || known.get(pod)?.hasGivenUp === true);
-  const reading = doubted.map(async (pod) => [pod, await aggregation.kept.lostAttemptsIn(pod)] as const);
+  const mayHaveLostAttempts = [...verdicts.keys()].filter((pod) => !known.has(pod) || known.get(pod)?.hasGivenUp === true);
+  const reading = mayHaveLostAttempts.map(async (pod) => [pod, await aggregation.kept.lostAttemptsIn(pod)] as const);
   const givenUp = new Map(await Promise.all(reading));
   for (const [pod, verdict] of verdicts) {
-    keepWorker(aggregation, pod, verdict, givenUp.get(pod) ?? []);
+    storeWorker(aggregation, pod, verdict, givenUp.get(pod) ?? []);
     aggregation.late.push(...(verdict.explained ?? []));
   }
 }
 
 /** `before`: the attempts of the pod that earlier passes declared lost. */
-function keepWorker(aggregation: Aggregation, pod: string, { worker, ended }: SilenceVerdict, before: readonly string[]): void {
+function storeWorker(aggregation: Aggregation, pod: string, { worker, ended }: LivenessVerdict, before: readonly string[]): void {
   const { kept, writes } = aggregation;
-  const { first, late, givenUp } = sortEnds(ended, before);
+  const { first, late, givenUp } = classifyEnds(ended, before);
   for (const attempt of first) aggregation.ended.push(attempt);
   for (const attempt of late) aggregation.late.push(attempt);
   for (const name of givenUp) writes.push(['SADD', kept.lostAttemptsKeyOf(pod), name]);
@@ -136,21 +136,21 @@ function keepWorker(aggregation: Aggregation, pod: string, { worker, ended }: Si
  * Errors and tracebacks may quote user data, so they must expire even while other tasks succeed and renew the keys'
  * TTL.
  */
-async function dropOld(aggregation: Aggregation): Promise<void> {
+async function pruneExpired(aggregation: Aggregation): Promise<void> {
   const { kept, nowMs, writes } = aggregation;
   for (const name of rings) addToRing(aggregation, name, undefined);
   for (const [name, before] of await kept.read('failures')) {
-    const groups = recentGroups(before, nowMs);
+    const groups = recentFailureGroups(before, nowMs);
     if (groups.length < before.length) writes.push(['HSET', kept.keyOf('failures'), name, JSON.stringify(groups)]);
   }
 }
 
 function addToRing({ kept, nowMs, maxAgeMs, writes }: Aggregation, name: RingName, entry: RingEntry | undefined): void {
   const ring = { key: kept.keyOf(name), sizes: kept.keyOf('sizes'), name };
-  writes.push(ringWrite(ring, entry, nowMs - Math.min(maxAgeMs, keptLimits.ageMs)));
+  writes.push(ringWrite(ring, entry, nowMs - Math.min(maxAgeMs, attemptRetention.ageMs)));
 }
 
-async function addToProfiles({ kept, nowMs, writes }: Aggregation, byName: ByName): Promise<void> {
+async function addToProfiles({ kept, nowMs, writes }: Aggregation, byName: AttemptsByTask): Promise<void> {
   const before = await kept.read('profiles', [...byName.keys()]);
   for (const [name, attempts] of byName) {
     writes.push(['HSET', kept.keyOf('profiles'), name, JSON.stringify(withAttempts(before.get(name), attempts))]);
@@ -158,7 +158,7 @@ async function addToProfiles({ kept, nowMs, writes }: Aggregation, byName: ByNam
   }
 }
 
-async function addToFailures({ kept, nowMs, writes, tracebacks }: Aggregation, byName: ByName): Promise<void> {
+async function addToFailures({ kept, nowMs, writes, tracebacks }: Aggregation, byName: AttemptsByTask): Promise<void> {
   const failing = [...byName.keys()].filter((name) => byName.get(name)?.some(isFailure));
   const before = await kept.read('failures', failing);
   for (const name of failing) {
@@ -170,8 +170,8 @@ async function addToFailures({ kept, nowMs, writes, tracebacks }: Aggregation, b
   }
 }
 
-async function addToSteps({ kept, nowMs, maxAgeMs, writes }: Aggregation, byName: ByName): Promise<void> {
-  const adding = tallyBySteps(byName, nowMs, maxAgeMs).map(async (step) => {
+async function addToTimeBuckets({ kept, nowMs, maxAgeMs, writes }: Aggregation, byName: AttemptsByTask): Promise<void> {
+  const adding = tallyByBuckets(byName, nowMs, maxAgeMs).map(async (step) => {
     const before = await kept.tallies(step, [...step.byName.keys()]);
     const fields = [...step.byName].flatMap(([name, tally]) => [
       name,
@@ -189,9 +189,9 @@ function addToRings(aggregation: Aggregation): void {
     for (const entry of entries) addToRing(aggregation, name, entry);
   };
   // A flood of deduplicated calls must not push failures out of their ring buffer.
-  const isUsual = ({ state }: EndedAttempt): boolean => state === 'Succeeded' || state === 'Merged';
-  const others = ended.filter((each) => !isUsual(each));
-  add('succeeded', ringEntriesOf(ended.filter(isUsual)));
+  const isSuccess = ({ state }: EndedAttempt): boolean => state === 'Succeeded' || state === 'Merged';
+  const others = ended.filter((each) => !isSuccess(each));
+  add('succeeded', ringEntriesOf(ended.filter(isSuccess)));
   add('others', ringEntriesOf(others));
   for (const attempt of others) {
     const name = attemptName(attempt);

@@ -2,10 +2,10 @@
 // by namespace, and commits all writes atomically. It also records gaps, the periods for which events were lost.
 import { withGaps, type RecordGap } from '#core/attempts/fold/record-gaps.ts';
 import type { EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
-import { decodeBatch, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
-import type { CostSurroundings, AggregatedCost } from '../cost/fold-cost.ts';
+import { decodeEventBatch, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
+import type { CostContext, AggregatedCost } from '../cost/fold-cost.ts';
 import { aggregateNamespace, type NamespaceAggregationContext } from './fold-namespace.ts';
-import type { AttemptEventReader, EventChunk, Write } from './record-turns.ts';
+import type { AttemptEventReader, EventChunk, RedisWrite } from './record-turns.ts';
 
 export interface AggregationPassContext {
   /** Returns undefined if the batch's namespace is unknown, or may not use this event list. */
@@ -14,7 +14,7 @@ export interface AggregationPassContext {
   /** The namespaces in which to check workers that wrote no events. Applies only if this pass empties the list. */
   readonly swept?: readonly string[];
   /** The pods whose idle time is to be charged, by namespace. Applies only if this pass empties the list. */
-  readonly idle?: ReadonlyMap<string, CostSurroundings['idle']>;
+  readonly idle?: ReadonlyMap<string, CostContext['idle']>;
   /** Gaps that the caller has detected, and that the list itself does not show. */
   readonly noticed?: readonly RecordGap[];
   readonly nowMs: number;
@@ -32,36 +32,36 @@ export interface AggregationPassResult {
 }
 
 /** Aggregates the oldest event batches into the statistics of their namespaces, all or nothing. */
-export async function runAggregationPass(reader: AttemptEventReader, surroundings: AggregationPassContext): Promise<AggregationPassResult> {
-  const { namespaceOf, nowMs, maxAgeMs } = surroundings;
+export async function runAggregationPass(reader: AttemptEventReader, context: AggregationPassContext): Promise<AggregationPassResult> {
+  const { namespaceOf, nowMs, maxAgeMs } = context;
   const chunk = await reader.take();
   const { hasMore } = chunk;
-  const batches = chunk.batches.map(decodeBatch);
+  const batches = chunk.batches.map(decodeEventBatch);
   const byNamespace = Map.groupBy(batches, (batch) => batch && namespaceOf(batch));
-  const notYet = hasMore || chunk.isRepeated ? { swept: [], idle: new Map() } : {};
-  const { writes, ended, costs } = await aggregateNamespaces(byNamespace, { ...surroundings, ...notYet });
+  const postponed = hasMore || chunk.isRepeated ? { swept: [], idle: new Map() } : {};
+  const { writes, ended, costs } = await aggregateNamespaces(byNamespace, { ...context, ...postponed });
   const span = spanOf(batches, nowMs);
-  const gaps = gapsOf(chunk, byNamespace, span, surroundings.noticed);
+  const gaps = gapsOf(chunk, byNamespace, span, context.noticed);
   const { sinceMs, gaps: known } = chunk.progress ?? { sinceMs: span.firstMs, gaps: [] };
   const progress = { sinceMs, readUntilMs: span.lastMs, gaps: withGaps(known, gaps, nowMs), maxAgeMs };
-  const isOwn = await reader.finish(chunk, progress, writes);
-  return isOwn ? { hasMore, ended, costs, gaps } : { hasMore, ended: new Map(), costs: new Map(), gaps: [] };
+  const isCommitted = await reader.finish(chunk, progress, writes);
+  return isCommitted ? { hasMore, ended, costs, gaps } : { hasMore, ended: new Map(), costs: new Map(), gaps: [] };
 }
 
 async function aggregateNamespaces(
   byNamespace: ReadonlyMap<string | undefined, readonly (AttemptEventBatch | undefined)[]>,
   { open, swept = [], idle = new Map(), nowMs, maxAgeMs = Infinity }: AggregationPassContext,
-): Promise<Pick<AggregationPassResult, 'ended' | 'costs'> & { readonly writes: readonly Write[] }> {
+): Promise<Pick<AggregationPassResult, 'ended' | 'costs'> & { readonly writes: readonly RedisWrite[] }> {
   const ended = new Map<string, ReadonlyMap<string, readonly EndedAttempt[]>>();
   const costs = new Map<string, AggregatedCost>();
-  let writes: readonly Write[] = [];
+  let writes: readonly RedisWrite[] = [];
   for (const name of new Set([...byNamespace.keys(), ...swept, ...idle.keys()])) {
     if (name === undefined) continue;
     const namespace = await open(name);
-    const own = (byNamespace.get(name) ?? []).filter((batch) => batch !== undefined);
+    const validBatches = (byNamespace.get(name) ?? []).filter((batch) => batch !== undefined);
     const judge = swept.includes(name) ? namespace.judge : undefined;
     const cost = namespace.cost && { ...namespace.cost, idle: idle.get(name) };
-    const aggregated = await aggregateNamespace({ ...namespace, judge, cost }, own, { nowMs, maxAgeMs });
+    const aggregated = await aggregateNamespace({ ...namespace, judge, cost }, validBatches, { nowMs, maxAgeMs });
     writes = writes.concat(aggregated.writes);
     ended.set(name, aggregated.byName);
     if (aggregated.cost !== undefined) costs.set(name, aggregated.cost);

@@ -3,15 +3,15 @@
 // writes them.
 import type { Redis } from 'ioredis';
 import type { FailureGroup } from '#core/attempts/fold/failure-groups.ts';
-import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
+import type { TrackedWorker } from '#core/attempts/fold/follow-worker.ts';
 import type { RingName } from '#core/attempts/fold/kept-limits.ts';
 import type { Tally } from '#core/attempts/fold/tally.ts';
 import type { TaskProfile } from '#core/attempts/fold/task-profile.ts';
-import type { RingEntry, TimeStep } from '#core/attempts/fold/time-steps.ts';
+import type { RingEntry, TimeBucket } from '#core/attempts/fold/time-steps.ts';
 import { chunksOf } from '#core/base/chunks.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
-import { answered } from '../brokers/redis/answered.ts';
-import { KeptCosts } from '../cost/kept-costs.ts';
+import { withBrokerErrors } from '../brokers/redis/answered.ts';
+import { CostStore } from '../cost/kept-costs.ts';
 
 export interface AttemptStatsLocation {
   readonly client: Redis;
@@ -26,59 +26,59 @@ export interface AttemptStatsLocation {
 
 /** The Redis hashes, and the type of their JSON values. `workers` is keyed by pod, the others by task name. */
 interface Hashes {
-  readonly workers: FollowedWorker;
+  readonly workers: TrackedWorker;
   readonly profiles: TaskProfile;
   readonly failures: readonly FailureGroup[];
 }
 
 /** A value that lacks this field is corrupt, and is treated as absent. */
-const neededField = { workers: 'running', profiles: 'releases', failures: 'length' } as const;
+const requiredField = { workers: 'running', profiles: 'releases', failures: 'length' } as const;
 
 /** How many ring buffer entries, and how many hash fields, one command fetches. */
 const [entryPageSize, fieldBatchSize] = [100, 50];
 
 /** The aggregated attempts of one namespace. Its methods throw `BrokerUnavailable`. */
-export class KeptAttempts {
-  readonly costs: KeptCosts;
+export class AttemptStatsStore {
+  readonly costs: CostStore;
   readonly #client: Redis;
-  readonly #start: string;
+  readonly #keyPrefix: string;
 
   constructor({ client, prefix, namespaceUid }: AttemptStatsLocation) {
-    this.costs = new KeptCosts({ client, prefix, namespaceUid });
+    this.costs = new CostStore({ client, prefix, namespaceUid });
     this.#client = client;
-    this.#start = `${prefix}arp:tasks:${namespaceUid}:`;
+    this.#keyPrefix = `${prefix}arp:tasks:${namespaceUid}:`;
   }
 
   /**
    * `names` is a sorted set of task names, scored by when each was last seen. `sizes` has the sizes of the ring
    * buffers.
    */
-  keyOf(part: keyof Hashes | RingName | 'names' | 'sizes' | TimeStep): string {
-    return this.#start + (typeof part === 'string' ? part : `${part.stepMs / 1_000}s:${part.startMs / 1_000}`);
+  keyOf(part: keyof Hashes | RingName | 'names' | 'sizes' | TimeBucket): string {
+    return this.#keyPrefix + (typeof part === 'string' ? part : `${part.stepMs / 1_000}s:${part.startMs / 1_000}`);
   }
 
   /** The key of the set of this pod's attempts that were declared lost. It outlives the worker's field in `workers`. */
   lostAttemptsKeyOf(pod: string): string {
-    return `${this.#start}given-up:${pod}`;
+    return `${this.#keyPrefix}given-up:${pod}`;
   }
 
   lostAttemptsIn(pod: string): Promise<readonly string[]> {
-    return answered(this.#client.smembers(this.lostAttemptsKeyOf(pod)));
+    return withBrokerErrors(this.#client.smembers(this.lostAttemptsKeyOf(pod)));
   }
 
   /** Reads the given fields of a hash, or all of them. */
   read<Name extends keyof Hashes>(name: Name, fields?: readonly string[]): Promise<Map<string, Hashes[Name]>> {
-    return this.#readHash(this.keyOf(name), neededField[name], fields);
+    return this.#readHash(this.keyOf(name), requiredField[name], fields);
   }
 
   /** Reads the counts of one time bucket, for the given task names or for all. */
-  tallies(step: TimeStep, names?: readonly string[]): Promise<Map<string, Tally>> {
+  tallies(step: TimeBucket, names?: readonly string[]): Promise<Map<string, Tally>> {
     return this.#readHash(this.keyOf(step), 'ran', names);
   }
 
   /** The task names, and when each was last seen. */
   async names(): Promise<ReadonlyMap<string, number>> {
-    const pairs = pairsOf(await answered(this.#client.zrange(this.keyOf('names'), '0', '-1', 'WITHSCORES')));
+    const pairs = pairsOf(await withBrokerErrors(this.#client.zrange(this.keyOf('names'), '0', '-1', 'WITHSCORES')));
     return new Map(pairs.map(({ text, atMs }) => [text, atMs]));
   }
 
@@ -87,28 +87,28 @@ export class KeptAttempts {
     const [key, minScore] = [this.keyOf(ring), Math.max(0, fromMs)];
     // Entries are added and removed while we read, so pages are addressed by time. `passed` entries with that time were
     // already read.
-    for (let [maxScore, passed] = [Math.min(untilMs, Number.MAX_SAFE_INTEGER), 0]; ;) {
+    for (let [maxScore, offset] = [Math.min(untilMs, Number.MAX_SAFE_INTEGER), 0]; ;) {
       const page = pairsOf(
-        await answered(this.#client.zrevrangebyscore(key, maxScore, minScore, 'WITHSCORES', 'LIMIT', passed, entryPageSize)),
+        await withBrokerErrors(this.#client.zrevrangebyscore(key, maxScore, minScore, 'WITHSCORES', 'LIMIT', offset, entryPageSize)),
       );
       yield* page;
       const lastMs = page[entryPageSize - 1]?.atMs;
       if (lastMs === undefined) return;
-      passed = (lastMs === maxScore ? passed : 0) + page.filter(({ atMs }) => atMs === lastMs).length;
+      offset = (lastMs === maxScore ? offset : 0) + page.filter(({ atMs }) => atMs === lastMs).length;
       maxScore = lastMs;
     }
   }
 
   /** The time up to which a ring buffer has dropped entries. Undefined if it has dropped none. */
-  async cutAtMs(ring: RingName): Promise<number | undefined> {
-    return Number(await answered(this.#client.hget(this.keyOf('sizes'), `${ring}:cut`))) || undefined;
+  async trimmedUntilMs(ring: RingName): Promise<number | undefined> {
+    return Number(await withBrokerErrors(this.#client.hget(this.keyOf('sizes'), `${ring}:cut`))) || undefined;
   }
 
   async #readHash<Value>(key: string, needed: string, wanted?: readonly string[]): Promise<Map<string, Value>> {
-    const fields = wanted ?? (await answered(this.#client.hkeys(key)));
+    const fields = wanted ?? (await withBrokerErrors(this.#client.hkeys(key)));
     const values = new Map<string, Value>();
     for (const part of chunksOf(fields, fieldBatchSize)) {
-      for (const [index, text] of (await answered(this.#client.hmget(key, ...part))).entries()) {
+      for (const [index, text] of (await withBrokerErrors(this.#client.hmget(key, ...part))).entries()) {
         const value = text === null ? null : jsonIn(text);
         if (typeof value === 'object' && value !== null && needed in value)
           values.set(part[index] ?? '', value as Value);

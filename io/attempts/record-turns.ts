@@ -2,23 +2,23 @@
 // script that stores its aggregates, so each batch is counted exactly once, even after a crash or with two readers.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
-import { keptLimits, ringBytes, type RingName } from '#core/attempts/fold/kept-limits.ts';
+import { attemptRetention, ringBytes, type RingName } from '#core/attempts/fold/kept-limits.ts';
 import type { RecordProgress } from '#core/attempts/fold/record-gaps.ts';
 import type { RingEntry } from '#core/attempts/fold/time-steps.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
-import { answered } from '../brokers/redis/answered.ts';
+import { withBrokerErrors } from '../brokers/redis/answered.ts';
 import { redisScript, type ScriptArgument } from '../redis/redis-script.ts';
-import { recordBytesKey, recordKey } from './attempt-record.ts';
+import { attemptEventListBytesKey, attemptEventListKey } from './attempt-record.ts';
 
 /**
  * An empty batch that the reader leaves as the oldest element of the list. Workers drop the oldest elements of a full
  * list, so nothing was dropped as long as the sentinel is there.
  */
-const seal = '[]';
+const sentinel = '[]';
 /** Size of a chunk. Aggregating it keeps the operator busy for a few milliseconds. */
 const chunkBytes = 256 * 1024;
 /** The memory that Redis needs for a sorted set entry in addition to its text. */
-const entryBytes = 100;
+const entryOverheadBytes = 100;
 
 /**
  * Moves the oldest batches to the list `taken`, unless an unfinished chunk is still there.
@@ -33,12 +33,12 @@ if redis.call('HEXISTS', reader, 'token') == 0 then
     local batch = redis.call('RPOP', record)
     if not batch then break end
     bytes = bytes + #batch
-    if batch == '${seal}' then isSealed = true else redis.call('RPUSH', taken, batch) end
+    if batch == '${sentinel}' then isSealed = true else redis.call('RPUSH', taken, batch) end
   end
-  local left = redis.call('RPUSH', record, '${seal}') - 1
-  if left == 0 then redis.call('SET', bytesKey, ${seal.length}) else redis.call('DECRBY', bytesKey, bytes - ${seal.length}) end
+  local left = redis.call('RPUSH', record, '${sentinel}') - 1
+  if left == 0 then redis.call('SET', bytesKey, ${sentinel.length}) else redis.call('DECRBY', bytesKey, bytes - ${sentinel.length}) end
   redis.call('HSET', reader, 'sealed', isSealed and 1 or 0, 'left', left)
-  for _, key in ipairs(KEYS) do redis.call('PEXPIRE', key, ${keptLimits.ageMs}) end
+  for _, key in ipairs(KEYS) do redis.call('PEXPIRE', key, ${attemptRetention.ageMs}) end
 end
 return {redis.call('HMGET', reader, 'token', 'sealed', 'left', 'progress'), redis.call('LRANGE', taken, 0, -1)}
 `);
@@ -56,13 +56,13 @@ redis.call('HDEL', reader, 'token')
 redis.call('DEL', taken)
 local function addToRing(ring, sizes, name, mostBytes, oldestMs, atMs, text)
   local bytes = redis.call('EXISTS', ring) * (redis.call('HGET', sizes, name) or 0)
-  if text then bytes = bytes + redis.call('ZADD', ring, atMs, text) * (#text + ${entryBytes}) end
+  if text then bytes = bytes + redis.call('ZADD', ring, atMs, text) * (#text + ${entryOverheadBytes}) end
   while true do
     local first = redis.call('ZRANGE', ring, 0, 0, 'WITHSCORES')
     if not first[1] or (bytes <= tonumber(mostBytes) and tonumber(first[2]) >= tonumber(oldestMs)) then break end
     redis.call('ZREMRANGEBYRANK', ring, 0, 0)
     redis.call('HSET', sizes, name .. ':cut', first[2])
-    bytes = bytes - #first[1] - ${entryBytes}
+    bytes = bytes - #first[1] - ${entryOverheadBytes}
   end
   redis.call('HSET', sizes, name, bytes)
 end
@@ -76,7 +76,7 @@ return 1
 `);
 
 /** A Redis command with its arguments. */
-export type Write = readonly ScriptArgument[];
+export type RedisWrite = readonly ScriptArgument[];
 
 /**
  * Builds the command that adds an optional entry to a ring buffer (a sorted set), and trims it to its maximum size and
@@ -86,7 +86,7 @@ export function ringWrite(
   { key, sizes, name }: { readonly key: string; readonly sizes: string; readonly name: RingName },
   entry: RingEntry | undefined,
   oldestMs: number,
-): Write {
+): RedisWrite {
   const added = entry === undefined ? [] : [entry.atMs, entry.text];
   return ['RING', key, sizes, name, ringBytes[name], oldestMs, ...added];
 }
@@ -119,13 +119,13 @@ export class AttemptEventReader {
   constructor(client: Redis, prefix: string, newToken: () => string = randomUUID) {
     this.#client = client;
     this.#newToken = newToken;
-    const record = prefix + recordKey;
-    this.#keys = [record, prefix + recordBytesKey, `${record}:taken`, `${record}:reader`];
+    const record = prefix + attemptEventListKey;
+    this.#keys = [record, prefix + attemptEventListBytesKey, `${record}:taken`, `${record}:reader`];
   }
 
   /** Whether any batches are waiting. Costs one command. */
   async hasBatches(): Promise<boolean> {
-    return ((await this.#client.lindex(this.#keys[0], 0)) ?? seal) !== seal;
+    return ((await this.#client.lindex(this.#keys[0], 0)) ?? sentinel) !== sentinel;
   }
 
   /** Whether any reader has taken a chunk from this list. */
@@ -134,31 +134,31 @@ export class AttemptEventReader {
   }
 
   async take(): Promise<EventChunk> {
-    const own = this.#newToken();
-    const answer = (await take.run(this.#client, this.#keys, [own])) as readonly [Texts, readonly string[]];
-    const [[token, sealed, left, progress], batches] = answer;
-    const facts = { isWhole: sealed === '1', hasMore: left !== '0', isRepeated: token !== own };
-    return { token: token ?? '', batches, ...facts, progress: progressIn(progress) };
+    const newToken = this.#newToken();
+    const reply = (await take.run(this.#client, this.#keys, [newToken])) as readonly [Texts, readonly string[]];
+    const [[token, sealed, left, progress], batches] = reply;
+    const facts = { isWhole: sealed === '1', hasMore: left !== '0', isRepeated: token !== newToken };
+    return { token: token ?? '', batches, ...facts, progress: parseProgress(progress) };
   }
 
   /** Commits the chunk with its writes. Resolves to false, and writes nothing, if another reader was first. */
-  async finish({ token }: EventChunk, progress: RecordProgress, writes: readonly Write[]): Promise<boolean> {
-    const words = writes.flatMap((write) => [write.length, ...write]);
-    return (await finish.run(this.#client, this.#keys.slice(2), [token, JSON.stringify(progress), ...words])) === 1;
+  async finish({ token }: EventChunk, progress: RecordProgress, writes: readonly RedisWrite[]): Promise<boolean> {
+    const args = writes.flatMap((write) => [write.length, ...write]);
+    return (await finish.run(this.#client, this.#keys.slice(2), [token, JSON.stringify(progress), ...args])) === 1;
   }
 
   /** Reads the progress without consuming anything. `unreadSinceMs` is when the oldest waiting batch was written. */
   async peek(): Promise<{ readonly progress: RecordProgress | undefined; readonly unreadSinceMs: number | undefined }> {
     const [record, , , reader] = this.#keys;
-    const [progress, oldest] = await answered(
+    const [progress, oldest] = await withBrokerErrors(
       Promise.all([this.#client.hget(reader, 'progress'), this.#client.lrange(record, -2, -1)]),
     );
-    const [, atMs] = /"(?:atMs|beganAtMs)":(\d{1,13})\b/.exec(oldest.findLast((batch) => batch !== seal) ?? '') ?? [];
-    return { progress: progressIn(progress), unreadSinceMs: atMs === undefined ? undefined : Number(atMs) };
+    const [, atMs] = /"(?:atMs|beganAtMs)":(\d{1,13})\b/.exec(oldest.findLast((batch) => batch !== sentinel) ?? '') ?? [];
+    return { progress: parseProgress(progress), unreadSinceMs: atMs === undefined ? undefined : Number(atMs) };
   }
 }
 
-function progressIn(text: string | null | undefined): RecordProgress | undefined {
+function parseProgress(text: string | null | undefined): RecordProgress | undefined {
   const progress = jsonIn(text) as RecordProgress | null | undefined;
   return Array.isArray(progress?.gaps) ? progress : undefined;
 }

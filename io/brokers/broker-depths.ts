@@ -5,7 +5,7 @@ import type { KeyQueuesReading } from './key-lines/key-lines.ts';
 import type { ScheduleReading } from './schedule.ts';
 
 /** Counts the messages of one queue that one worker process has claimed and not yet acknowledged. */
-export interface TakenMessages {
+export interface InFlightCount {
   readonly podUid: string;
   /** Which start of the worker process in this pod holds the messages. */
   readonly incarnation: number;
@@ -97,12 +97,12 @@ export interface BrokerDepths {
   /** Queues that refuse messages at present, because they are full. */
   readonly full?: ReadonlySet<string>;
   /** The in-flight messages. Absent when there are too many to read. */
-  readonly taken?: readonly TakenMessages[];
+  readonly taken?: readonly InFlightCount[];
   readonly leases: readonly WorkerLease[];
   /** The pods that were cordoned when `taken` was read, each with the milliseconds until its cordon expires. */
   readonly resting: ReadonlyMap<string, number>;
   /** Tasks that workers recently received but have not registered. */
-  readonly unknown: readonly AskedTask[];
+  readonly unknown: readonly UnknownTaskReport[];
   /** The traffic rules that workers enforce, by queue. */
   readonly rules: ReadonlyMap<string, StoredRules>;
 }
@@ -119,7 +119,7 @@ export interface StoredRules {
  * A worker's report of a task that it has not registered. `atMs` is the time of the latest report, by the server's
  * clock.
  */
-export interface AskedTask {
+export interface UnknownTaskReport {
   readonly queue: string;
   readonly task: string;
   readonly podUid: string;
@@ -127,7 +127,7 @@ export interface AskedTask {
 }
 
 /** The queues and pods that a reading must cover. */
-export interface DepthsWanted {
+export interface DepthsRequest {
   readonly queues: readonly string[];
   readonly podUids: readonly string[];
 }

@@ -25,12 +25,12 @@ export class BrokerKeys {
   }
 
   /** Messages that will never run, newest first, as JSON objects `{reason, message, at, text}`. */
-  dead(queue: string): string {
+  deadLetters(queue: string): string {
     return `${this.#prefix}arp:dead:${queue}`;
   }
 
   /** Counts the starts of a pod's worker process. Every process with a lower number is dead. */
-  counter(podUid: string): string {
+  incarnationCounter(podUid: string): string {
     return `${this.#prefix}arp:i:${podUid}`;
   }
 
@@ -38,7 +38,7 @@ export class BrokerKeys {
    * When the latest worker processes of a pod started, and why they died (`redis/death-causes.ts`). It lives as long as
    * the incarnation counter.
    */
-  lives(podUid: string): string {
+  workerStarts(podUid: string): string {
     return `${this.#prefix}arp:lives:${podUid}`;
   }
 
@@ -62,7 +62,7 @@ export class BrokerKeys {
   }
 
   /** A tag number. Claim requests of this worker are void if their first tag has a lower number. Has a TTL. */
-  void(incarnation: string): string {
+  voidedClaims(incarnation: string): string {
     return `${this.#prefix}arp:void:${incarnation}`;
   }
 
@@ -121,7 +121,7 @@ export class BrokerKeys {
    * Messages that the operator must publish to RabbitMQ: those that only dead workers had, and those that RabbitMQ did
    * not accept.
    */
-  get back(): string {
+  get toRepublish(): string {
     return `${this.#prefix}arp:back`;
   }
 
@@ -287,22 +287,22 @@ export const BELL_SECONDS = 86_400;
 export const ORPHANED_SECONDS = 90 * 86_400;
 
 /** Maximum number of dead letters in a queue. The newest are retained. */
-export const DEAD_LETTERS = limits.deadLetters;
+export const MAX_DEAD_LETTERS = limits.deadLetters;
 
 /** How long a pod's incarnation counter is retained after the pod is deleted. */
-export const RETIRED_SECONDS = 7 * 86_400;
+export const RETIRED_POD_TTL_SECONDS = 7 * 86_400;
 
 /** The number of a pod's latest worker processes whose start time and cause of death are retained. */
 export const KEPT_STARTS = 100;
 
 /** Maximum duration of the investigation of a worker's death. */
-export const DEATH_SECONDS = 86_400;
+export const DEATH_INVESTIGATION_SECONDS = 86_400;
 
 /** How long the mark of a withdrawn id is retained: longer than any message should wait. */
 export const MARKED_SECONDS = 7 * 86_400;
 
 /** Maximum number of messages that one call of the schedule script handles. */
-export const MESSAGES_A_CALL = 200;
+export const MESSAGE_BATCH_SIZE = 200;
 
 /** How long a revoke also applies to messages that are sent after it: Celery's `REVOKE_EXPIRES`. */
 export const REVOKED_MS = 3 * 3_600_000;

@@ -3,7 +3,7 @@
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
-import type { Census } from './census.ts';
+import type { TaskHolders } from './census.ts';
 import type { Delivery } from './delivery.ts';
 import type { RunningPrimaries, PrimaryEnd } from './key-lines/key-lines.ts';
 import type { WorkerSchedule } from './schedule.ts';
@@ -49,7 +49,7 @@ export interface Settlement {
   /**
    * Set if the task has ended but no result proves it: the task stores none, or it had to report to a chord afterwards.
    */
-  readonly endsUnproven?: boolean;
+  readonly endsWithoutProof?: boolean;
   /** The tag of the message to acknowledge. If undefined, the message stays in flight. */
   readonly tag: string | undefined;
 }
@@ -120,13 +120,13 @@ export interface Broker {
    * then `query_task`, `scheduled` and `stats` for tasks that no worker runs. Takes up to four seconds if a worker does
    * not reply.
    */
-  ask(ids: ReadonlySet<string>): Promise<Census>;
+  ask(ids: ReadonlySet<string>): Promise<TaskHolders>;
   /**
    * Requeues the messages of a pod's dead worker processes at the front of their queues, marked as redelivered. With
    * `Died`, the default, each message also counts one more death. A process is dead when its number is below the pod's
    * incarnation counter. Resolves to the number of requeued messages.
    */
-  restoreGone(podUid: string, end?: WorkerEnd): Promise<number>;
+  requeueFromDeadWorkers(podUid: string, end?: WorkerEnd): Promise<number>;
   /**
    * Records that the pod and all its worker processes have ended permanently, and requeues their messages. With `upTo`,
    * only processes up to that number have ended, and a later one may be alive.
@@ -136,7 +136,7 @@ export interface Broker {
    * Requeues the messages of a pod's workers that are unresponsive but may still be alive. A worker that reports again
    * learns that it has lost these messages, and continues with others.
    */
-  takeBack(podUid: string): Promise<number>;
+  requeueFromUnresponsive(podUid: string): Promise<number>;
   /**
    * Cordons these pods: their workers claim no more messages, for `forMs` or until they are uncordoned. Once this has
    * resolved, none of their claims returns anything. They finish the messages that they hold. Workers of version 0.1.0
@@ -153,7 +153,7 @@ export interface Broker {
 }
 
 /** Handles one request of Celery's remote control in a worker. Returns the reply as JSON, or undefined to send none. */
-export type ControlAnswer = (request: ControlRequest) => unknown;
+export type ControlHandler = (request: ControlRequest) => unknown;
 
 /**
  * The broker as one worker process uses it to consume from its queues. Every method throws `BrokerUnavailable` and
@@ -169,7 +169,7 @@ export interface Consumer {
    * Suspects, which may have killed a worker, come before all other messages. The worker claims one only if it runs few
    * enough other tasks. Otherwise the suspect waits until this worker is less busy, or another worker claims it.
    */
-  claim(maxMessages: number, atWork?: number): Promise<readonly Delivery[]>;
+  claim(maxMessages: number, runningTasks?: number): Promise<readonly Delivery[]>;
   /** Whether the latest claim returned nothing because this pod is cordoned and will be removed soon. */
   readonly isResting: boolean;
   /**
@@ -195,7 +195,7 @@ export interface Consumer {
   /** Absent if the broker does not deduplicate calls. */
   readonly survivors?: RunningPrimaries | undefined;
   /** Requeues messages whose tasks have not started at the front of their queues, unchanged and in order. */
-  handBack(deliveries: readonly Delivery[]): Promise<void>;
+  requeue(deliveries: readonly Delivery[]): Promise<void>;
   /**
    * Sets the queues to claim from, starting with the next claim. The list may be empty. Messages that are in flight
    * stay with this worker.
@@ -213,6 +213,6 @@ export interface Consumer {
    * until the consumer is closed. Requests are missed while the connection is down. Rejects if the account may not
    * subscribe.
    */
-  obey(nodename: string, answer: ControlAnswer): Promise<void>;
+  serveRemoteControl(nodename: string, handler: ControlHandler): Promise<void>;
   close(): void;
 }

@@ -1,7 +1,7 @@
 // The interface through which the operator reads the canvases that Celery clients send to a queue, and learns of their
 // revokes. It is implemented for Redis and for RabbitMQ.
 import type { DeadLetter } from './broker.ts';
-import type { DeclaredAnswer, PoolApps } from './declared-tasks.ts';
+import type { DeclaredTasksReply, PoolApps } from './declared-tasks.ts';
 
 /** A message that waits in a queue for canvases. It stays there until it is removed, so that a crash loses nothing. */
 export interface WaitingMessage {
@@ -16,7 +16,7 @@ export interface WaitingMessage {
   /** Removes the message, if it is still there. */
   remove(): Promise<void>;
   /** Moves the message to the queue's dead letters, because nobody can read it. */
-  bury(why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void>;
+  deadLetter(why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void>;
 }
 
 /** A message that a search has found. */
@@ -27,11 +27,11 @@ export interface FoundMessage {
   open(): Promise<WaitingMessage>;
 }
 
-export interface SearchOrder {
+export interface CanvasSearchOptions {
   /** If true, the search also returns the messages that it returned before. */
   readonly fromStart: boolean;
   /** If false, nothing more is fetched from the broker. */
-  readonly readsOn: boolean;
+  readonly fetchesMore: boolean;
 }
 
 export interface SearchPage {
@@ -43,11 +43,11 @@ export interface SearchPage {
    */
   readonly isAnew: boolean;
   /** True if the search has stopped because more redeliveries could make the broker drop messages. */
-  readonly isWorn?: boolean;
+  readonly isNearDeliveryLimit?: boolean;
 }
 
 /** The number of waiting messages that this process has fetched, and the memory that they use. */
-export interface HandedOut {
+export interface PrefetchedMessages {
   readonly count: number;
   readonly bytes: number;
 }
@@ -66,13 +66,13 @@ export interface CanvasBroker {
    * Returns the next page of waiting messages that no call has returned yet. It must not run concurrently with `oldest`
    * for the same queue.
    */
-  search?(queue: string, order: SearchOrder): Promise<SearchPage>;
+  search?(queue: string, order: CanvasSearchOptions): Promise<SearchPage>;
   /** What this process holds unacknowledged. Only for a broker that must deliver a message to show it. */
-  handedOut?(queue: string): HandedOut;
+  handedOut?(queue: string): PrefetchedMessages;
   /** Ends the search, and requeues the messages that were fetched for it. */
-  letGo?(queue: string): void;
+  endSearch?(queue: string): void;
   /** Calls `wake` once, when the queue may have a message. It is only a hint, and not every broker gives it. */
-  onMessage?(queue: string, ring: () => void): void;
+  onMessage?(queue: string, wake: () => void): void;
   /**
    * Removes the canvases with these ids from the queue, and returns the ids that it removed. Those that it misses have
    * `isRevoked` when they are read. `found` gets the text of each message before it is removed.
@@ -83,7 +83,7 @@ export interface CanvasBroker {
   /** Calls `revoked` with the ids that the workers already know to be revoked. Rejects if a worker does not reply. */
   revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void>;
   /** The options with which Celery clients send each task, as workers reported them at most `maxAgeMs` ago. */
-  declaredTasks(maxAgeMs: number, apps: PoolApps): Promise<DeclaredAnswer>;
+  declaredTasks(maxAgeMs: number, apps: PoolApps): Promise<DeclaredTasksReply>;
   close(): void;
 }
 

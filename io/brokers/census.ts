@@ -1,10 +1,10 @@
 // Finds out which workers hold given tasks, using Celery's `inspect` commands. The operator uses it to decide whether a
 // task's message is lost, so a task counts as not held only if every worker has replied.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { idsHeld, uptimeMsOf, type InspectMethod } from '#core/celery/inspection.ts';
+import { taskIdsInReply, uptimeMsOf, type InspectMethod } from '#core/celery/inspection.ts';
 
 /** What the workers of a broker replied about some tasks. */
-export interface Census {
+export interface TaskHolders {
   /** The nodename of the worker that runs a task or has reserved it, by task id. */
   readonly holders: ReadonlyMap<string, string>;
   /**
@@ -15,7 +15,7 @@ export interface Census {
 }
 
 /** One worker's reply to one `inspect` command. */
-export interface Answer {
+export interface InspectReply {
   readonly nodename: string;
   readonly answer: unknown;
 }
@@ -24,44 +24,44 @@ export interface Answer {
  * The replies to some commands. `heard` is the number of workers that received them, and so the number of replies that
  * each command needs.
  */
-export interface Answers {
+export interface InspectReplies {
   readonly heard: number;
-  readonly replies: ReadonlyMap<InspectMethod, readonly Answer[]>;
+  readonly replies: ReadonlyMap<InspectMethod, readonly InspectReply[]>;
 }
 
-export type Ask = (methods: readonly InspectMethod[], ids: ReadonlySet<string>) => Promise<Answers>;
+export type InspectWorkers = (methods: readonly InspectMethod[], ids: ReadonlySet<string>) => Promise<InspectReplies>;
 
 /** Queries which workers run these tasks, and then which have reserved the others. Throws what `inspect` throws. */
-export async function takeCensus(ids: ReadonlySet<string>, ask: Ask): Promise<Census> {
-  const running = answeredIn(await ask(['active'], ids));
+export async function findTaskHolders(ids: ReadonlySet<string>, inspect: InspectWorkers): Promise<TaskHolders> {
+  const running = validReplies(await inspect(['active'], ids));
   const held = holdersAmong(ids, running);
   const remaining = new Set([...ids].filter((id) => !held.has(id)));
   if (remaining.size === 0) return { holders: held, workers: ok(new Map()) };
-  const silence = silenceOf(running);
-  if (silence !== undefined) return { holders: held, workers: fail(silence) };
-  const others = answeredIn(await ask(['query_task', 'scheduled', 'stats'], remaining));
+  const activeProblem = whyInconclusive(running);
+  if (activeProblem !== undefined) return { holders: held, workers: fail(activeProblem) };
+  const others = validReplies(await inspect(['query_task', 'scheduled', 'stats'], remaining));
   const holders = new Map([...held, ...holdersAmong(remaining, others)]);
-  const nobody = silenceOf(others);
-  return { holders, workers: nobody === undefined ? ok(uptimesOf(others)) : fail(nobody) };
+  const othersProblem = whyInconclusive(others);
+  return { holders, workers: othersProblem === undefined ? ok(uptimesOf(others)) : fail(othersProblem) };
 }
 
 /** Leaves out the replies of workers that failed to execute the command. */
-function answeredIn({ heard, replies }: Answers): Answers {
-  const answered = [...replies].map(([method, own]) => {
-    return [method, own.filter(({ answer }) => idsHeld(method, answer) !== undefined)] as const;
+function validReplies({ heard, replies }: InspectReplies): InspectReplies {
+  const answered = [...replies].map(([method, methodReplies]) => {
+    return [method, methodReplies.filter(({ answer }) => taskIdsInReply(method, answer) !== undefined)] as const;
   });
   return { heard, replies: new Map(answered) };
 }
 
-function holdersAmong(ids: ReadonlySet<string>, { replies }: Answers): ReadonlyMap<string, string> {
-  const held = [...replies].flatMap(([method, own]) =>
-    own.flatMap(({ nodename, answer }) => (idsHeld(method, answer) ?? []).map((id) => [id, nodename] as const)),
+function holdersAmong(ids: ReadonlySet<string>, { replies }: InspectReplies): ReadonlyMap<string, string> {
+  const held = [...replies].flatMap(([method, methodReplies]) =>
+    methodReplies.flatMap(({ nodename, answer }) => (taskIdsInReply(method, answer) ?? []).map((id) => [id, nodename] as const)),
   );
   return new Map(held.filter(([id]) => ids.has(id)));
 }
 
 /** If two workers have the same name, the shorter uptime counts, because it proves less. */
-function uptimesOf({ replies }: Answers): ReadonlyMap<string, number> {
+function uptimesOf({ replies }: InspectReplies): ReadonlyMap<string, number> {
   const uptimes = new Map<string, number>();
   for (const { nodename, answer } of replies.get('stats') ?? []) {
     const uptimeMs = uptimeMsOf(answer);
@@ -74,9 +74,9 @@ function uptimesOf({ replies }: Answers): ReadonlyMap<string, number> {
  * Why nothing can be concluded about tasks without a holder. A worker that received a command and did not reply may
  * hold any task. So may workers that do not receive remote control.
  */
-function silenceOf({ heard, replies }: Answers): string | undefined {
+function whyInconclusive({ heard, replies }: InspectReplies): string | undefined {
   if (heard === 0) return 'no worker hears remote control at present';
-  const fewest = Math.min(...[...replies.values()].map((own) => own.length));
+  const fewest = Math.min(...[...replies.values()].map((methodReplies) => methodReplies.length));
   if (fewest >= heard) return undefined;
   return `${heard - fewest} of ${heard} workers do not answer: they are busy, stopped or cut off, or their accept_content lacks json`;
 }

@@ -1,13 +1,13 @@
 // Collects the options that Celery apps declare for their tasks, such as routes, by querying workers through remote
 // control. The operator needs them to send the tasks of a canvas as a Celery client would.
 import type { Redis } from 'ioredis';
-import { declaredNames, readDeclared, type DeclaredOptions } from '#core/from-celery/declared-options.ts';
+import { declaredAttributeNames, readDeclaredOptions, type DeclaredOptions } from '#core/from-celery/declared-options.ts';
 import { writeBounded } from '../redis/full-redis.ts';
 import type { BrokerKeys } from './broker-keys.ts';
-import { answered } from './redis/answered.ts';
-import type { AsksWorkers } from './worker-replies.ts';
+import { withBrokerErrors } from './redis/answered.ts';
+import type { WorkerInspector } from './worker-replies.ts';
 
-export interface DeclaredAnswer {
+export interface DeclaredTasksReply {
   /** The options of each task that a worker has ever reported. */
   readonly options: DeclaredOptions;
   /** How many workers received the query and have not replied. They may have tasks that `options` lacks. */
@@ -29,7 +29,7 @@ export interface PoolApps {
   ofWorkers(): ReadonlyMap<string, string>;
 }
 
-interface WorkerAnswer {
+interface WorkerOptions {
   readonly nodename: string;
   readonly options: DeclaredOptions;
 }
@@ -41,75 +41,75 @@ interface WorkerAnswer {
 export class DeclaredTasks {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
-  readonly #questions: AsksWorkers;
+  readonly #questions: WorkerInspector;
   /** `atMs` is when the workers replied, or infinite while the query is in progress. */
-  #known: { readonly answer: Promise<DeclaredAnswer>; readonly apps: string; atMs: number } | undefined;
+  #cached: { readonly answer: Promise<DeclaredTasksReply>; readonly apps: string; atMs: number } | undefined;
 
-  constructor(options: { readonly client: Redis; readonly keys: BrokerKeys; readonly questions: AsksWorkers }) {
+  constructor(options: { readonly client: Redis; readonly keys: BrokerKeys; readonly questions: WorkerInspector }) {
     this.#client = options.client;
     this.#keys = options.keys;
     this.#questions = options.questions;
   }
 
   /** Queries the workers, unless they replied less than `maxAgeMs` ago. Throws `BrokerUnavailable`. */
-  async read(maxAgeMs: number, apps: PoolApps): Promise<DeclaredAnswer> {
-    const known = this.#known;
+  async read(maxAgeMs: number, apps: PoolApps): Promise<DeclaredTasksReply> {
+    const known = this.#cached;
     if (known?.apps === apps.wanted.join() && performance.now() - known.atMs <= maxAgeMs) return known.answer;
-    const asked = { answer: this.#ask(apps), apps: apps.wanted.join(), atMs: Infinity };
-    this.#known = asked;
+    const query = { answer: this.#queryWorkers(apps), apps: apps.wanted.join(), atMs: Infinity };
+    this.#cached = query;
     try {
-      return await asked.answer;
+      return await query.answer;
     } catch (error) {
-      this.#known = undefined;
+      this.#cached = undefined;
       throw error;
     } finally {
-      asked.atMs = performance.now();
+      query.atMs = performance.now();
     }
   }
 
-  async #ask(apps: PoolApps): Promise<DeclaredAnswer> {
-    const before = await answered(this.#client.get(this.#keys.declared));
+  async #queryWorkers(apps: PoolApps): Promise<DeclaredTasksReply> {
+    const before = await withBrokerErrors(this.#client.get(this.#keys.declared));
     const { heard, replies } = await this.#questions.ask([
-      { method: 'registered', arguments: { taskinfoitems: declaredNames } },
+      { method: 'registered', arguments: { taskinfoitems: declaredAttributeNames } },
       { method: 'conf', arguments: { with_defaults: false } },
     ]);
     const [registered = [], confs = []] = replies;
     // Only workers that replied to both commands count. Otherwise a task would be listed without its route.
-    const whole = registered.flatMap(({ nodename, answer }) => {
+    const complete = registered.flatMap(({ nodename, answer }) => {
       const conf = confs.find((each) => each.nodename === nodename);
-      return conf === undefined ? [] : [{ nodename, options: readDeclared(answer, conf.answer) }];
+      return conf === undefined ? [] : [{ nodename, options: readDeclaredOptions(answer, conf.answer) }];
     });
-    const byApp = await this.#storeByApp(whole, apps);
-    const live = merged(whole.map((each) => each.options));
+    const byApp = await this.#storeByApp(complete, apps);
+    const live = merged(complete.map((each) => each.options));
     const ofApps = merged([...byApp.values()]);
     // The pools' apps have consulted their routers, so their replies take precedence over the settings of other
     // workers.
     const options = merged([JSON.parse(before ?? '{}') as DeclaredOptions, live, ofApps]);
     const text = JSON.stringify(options);
-    if (text !== (before ?? '{}')) await answered(writeBounded(this.#client, [['SET', this.#keys.declared, text]]));
-    const answer = { options, silent: Math.max(0, heard - whole.length) };
+    if (text !== (before ?? '{}')) await withBrokerErrors(writeBounded(this.#client, [['SET', this.#keys.declared, text]]));
+    const answer = { options, silent: Math.max(0, heard - complete.length) };
     const missing = apps.wanted.filter((app) => !byApp.has(app));
     if (missing.length === 0) return answer;
-    const undoubted = Object.keys(live).filter((task) => live[task]?.['doubt'] === undefined);
-    return { ...answer, unanswered: { apps: missing, certain: new Set([...Object.keys(ofApps), ...undoubted]) } };
+    const certainTasks = Object.keys(live).filter((task) => live[task]?.['doubt'] === undefined);
+    return { ...answer, unanswered: { apps: missing, certain: new Set([...Object.keys(ofApps), ...certainTasks]) } };
   }
 
   /** Resolves to the latest reply of each requested app that has one. Stored replies of other apps are deleted. */
-  async #storeByApp(answers: readonly WorkerAnswer[], apps: PoolApps): Promise<ReadonlyMap<string, DeclaredOptions>> {
+  async #storeByApp(answers: readonly WorkerOptions[], apps: PoolApps): Promise<ReadonlyMap<string, DeclaredOptions>> {
     const key = this.#keys.declaredByApps(apps.scope);
-    const stored = new Map(Object.entries(await answered(this.#client.hgetall(key))));
+    const stored = new Map(Object.entries(await withBrokerErrors(this.#client.hgetall(key))));
     const workers = apps.ofWorkers();
     for (const { nodename, options } of answers) {
       const app = workers.get(nodename);
       const text = JSON.stringify(options);
       if (app === undefined || stored.get(app) === text) continue;
       stored.set(app, text);
-      await answered(writeBounded(this.#client, [['HSET', key, app, text]]));
+      await withBrokerErrors(writeBounded(this.#client, [['HSET', key, app, text]]));
     }
     const unwanted = [...stored.keys()].filter((app) => !apps.wanted.includes(app));
-    if (unwanted.length > 0) await answered(this.#client.hdel(key, ...unwanted));
-    const kept = [...stored].filter(([app]) => apps.wanted.includes(app));
-    return new Map(kept.map(([app, text]) => [app, JSON.parse(text) as DeclaredOptions]));
+    if (unwanted.length > 0) await withBrokerErrors(this.#client.hdel(key, ...unwanted));
+    const retained = [...stored].filter(([app]) => apps.wanted.includes(app));
+    return new Map(retained.map(([app, text]) => [app, JSON.parse(text) as DeclaredOptions]));
   }
 }
 

@@ -15,12 +15,12 @@ export interface TagParts {
 }
 
 /** The prefix of a worker process' tags. The queue's name, `:` and a number follow. */
-export function tagHead(incarnation: string): string {
+export function workerTagPrefix(incarnation: string): string {
   return `arp:${incarnation}:`;
 }
 
 /** The prefix of the tags of all worker processes of a pod. */
-export function podHead(podUid: string): string {
+export function podTagPrefix(podUid: string): string {
   return `arp:${podUid}.`;
 }
 
@@ -35,7 +35,7 @@ export function parseTag(tag: string): TagParts | undefined {
 }
 
 /** Sorts tags by the time of the claim: a hash has no order, and the scores of an index are whole seconds. */
-export function byTaking(a: string, b: string): number {
+export function byClaimOrder(a: string, b: string): number {
   const [first, second] = [parseTag(a), parseTag(b)];
   return (first?.n ?? 0) - (second?.n ?? 0) || (first?.number ?? 0) - (second?.number ?? 0);
 }

@@ -2,7 +2,7 @@
 // background jobs and the worker use it. Calls never overlap, and a failed call is retried after a second.
 import type { Timers } from '#core/base/timers.ts';
 
-const TRY_AGAIN_MS = 1_000;
+const RETRY_DELAY_MS = 1_000;
 
 export interface DueTimerOptions {
   readonly timers: Pick<Timers, 'nowMs' | 'after'>;
@@ -29,7 +29,7 @@ export class DueTimer {
 
   /** Schedules the next call after at most `delayMs`, unless the last call has just failed. */
   within(delayMs: number): void {
-    const atMs = Math.max(this.#options.timers.nowMs() + delayMs, this.#failedAtMs + TRY_AGAIN_MS);
+    const atMs = Math.max(this.#options.timers.nowMs() + delayMs, this.#failedAtMs + RETRY_DELAY_MS);
     if (atMs >= this.#atMs) return;
     this.#atMs = atMs;
     this.#arm();
@@ -66,7 +66,7 @@ export class DueTimer {
     } catch (error) {
       onError(error);
       this.#failedAtMs = timers.nowMs();
-      this.#atMs = this.#failedAtMs + TRY_AGAIN_MS;
+      this.#atMs = this.#failedAtMs + RETRY_DELAY_MS;
     }
   }
 }

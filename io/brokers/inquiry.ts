@@ -2,14 +2,14 @@
 // result is reported as inconclusive, because workers may not have reconnected yet.
 import { fail } from '#core/base/result.ts';
 import { inspectArguments, type InspectMethod } from '#core/celery/inspection.ts';
-import { takeCensus, type Answers, type Census } from './census.ts';
-import type { AsksWorkers } from './worker-replies.ts';
+import { findTaskHolders, type InspectReplies, type TaskHolders } from './census.ts';
+import type { WorkerInspector } from './worker-replies.ts';
 
 /** A Celery worker that lost its broker tries to reconnect at least every 30 s. */
-const SETTLE_MS = 35_000;
+const RECONNECT_GRACE_MS = 35_000;
 
-export interface InquiryOptions {
-  readonly questions: AsksWorkers;
+export interface TaskHolderQueryOptions {
+  readonly questions: WorkerInspector;
   /**
    * The grace period after a (re)connect, in which no task counts as missing because workers may still be reconnecting.
    * Default 35,000.
@@ -20,11 +20,11 @@ export interface InquiryOptions {
 }
 
 /** Queries the workers of a broker for the tasks that they hold. */
-export class Inquiry {
-  readonly #options: InquiryOptions;
+export class TaskHolderQuery {
+  readonly #options: TaskHolderQueryOptions;
   #connectedAtMs = Date.now();
 
-  constructor(options: InquiryOptions) {
+  constructor(options: TaskHolderQueryOptions) {
     this.#options = options;
   }
 
@@ -33,13 +33,13 @@ export class Inquiry {
     this.#connectedAtMs = Date.now();
   }
 
-  async ask(ids: ReadonlySet<string>): Promise<Census> {
-    const { settleMs = SETTLE_MS, refusalIn } = this.#options;
-    const askedAtMs = Date.now();
+  async ask(ids: ReadonlySet<string>): Promise<TaskHolders> {
+    const { settleMs = RECONNECT_GRACE_MS, refusalIn } = this.#options;
+    const queriedAtMs = Date.now();
     try {
-      const { holders, workers } = await takeCensus(ids, (methods, about) => this.#answers(methods, about));
+      const { holders, workers } = await findTaskHolders(ids, (methods, about) => this.#inspect(methods, about));
       // Negative if the broker reconnected during the query.
-      const connectedMs = askedAtMs - this.#connectedAtMs;
+      const connectedMs = queriedAtMs - this.#connectedAtMs;
       if (!workers.ok || holders.size === ids.size || connectedMs >= settleMs) return { holders, workers };
       const since = `the broker is connected for less than ${settleMs / 1_000} s`;
       return { holders, workers: fail(`${since}, and workers may be on their way back`) };
@@ -50,7 +50,7 @@ export class Inquiry {
     }
   }
 
-  async #answers(methods: readonly InspectMethod[], ids: ReadonlySet<string>): Promise<Answers> {
+  async #inspect(methods: readonly InspectMethod[], ids: ReadonlySet<string>): Promise<InspectReplies> {
     const questions = methods.map((method) => ({ method, arguments: inspectArguments(method, ids) }));
     const { heard, replies } = await this.#options.questions.ask(questions);
     return { heard, replies: new Map(methods.map((method, at) => [method, replies[at] ?? []])) };

@@ -19,7 +19,7 @@ export function lossOf(end: WorkerEnd, incarnation: string, tasks: number): Loss
 /**
  * Whether the task of a claimed message had started when its worker last reported, that is, whether no eta delayed it.
  */
-export function wasBegun(text: string, lastReportMs: number): boolean {
+export function hadStarted(text: string, lastReportMs: number): boolean {
   const eta = decodeString(entries(entries(text)?.get('headers') ?? '')?.get('eta'));
   return eta === undefined || !(msOf(eta) > lastReportMs);
 }

@@ -1,7 +1,7 @@
 // Connects a worker process to its broker. It chooses the Redis or the RabbitMQ consumer from the settings.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { CeleryEvent } from '#core/celery/event.ts';
-import type { ReadAgain } from '../refused-account.ts';
+import type { ReloadCredentials } from '../refused-account.ts';
 import type { Consumer } from './broker.ts';
 import { openAmqp } from './rabbitmq/amqp-transport.ts';
 import { openRabbitConsumer } from './rabbitmq/rabbit-consumer.ts';
@@ -13,7 +13,7 @@ export interface ConsumerSettings extends Omit<RedisConsumerOptions, 'courier'> 
   /** The address of the RabbitMQ broker. Absent when Redis is the broker. */
   readonly amqp: AmqpAddress | undefined;
   readonly ca: string | undefined;
-  readonly readAgain?: ReadAgain<AmqpAddress>;
+  readonly readAgain?: ReloadCredentials<AmqpAddress>;
   /** The name of the connection, as administrators of the server see it. */
   readonly name: string;
   /** The key prefix of the results. */
@@ -42,7 +42,7 @@ export async function openConsumer(settings: ConsumerSettings): Promise<WorkerBr
   return {
     consumer,
     findLost: (tags) => Promise.resolve(tags),
-    publishEvents: (some) => events.publishAll(some),
+    publishEvents: (batch) => events.publishAll(batch),
     close: () => {
       consumer.close();
       return Promise.resolve();
@@ -59,7 +59,7 @@ async function openOnRabbit(settings: ConsumerSettings & { readonly amqp: AmqpAd
     return {
       consumer,
       findLost: (tags) => consumer.findLost(tags),
-      publishEvents: (some) => events.publishAll(some),
+      publishEvents: (batch) => events.publishAll(batch),
       close: async () => {
         await Promise.all([consumer.end(), events.close()]);
         await transport.close();

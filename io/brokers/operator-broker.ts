@@ -1,18 +1,18 @@
 // The interface through which the operator uses the broker of a connection: it declares queues, publishes, reads depths
 // and requeues the messages of dead workers. `open.ts` chooses the Redis or the RabbitMQ implementation.
 import type { ContainerEnd } from '#core/deaths/container-end.ts';
-import type { BeatReading } from '#core/resources/beat-status.ts';
+import type { StoredBeatState } from '#core/resources/beat-status.ts';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import type { ServerFailure } from '../server-failure.ts';
 import type { Broker } from './broker.ts';
-import type { BrokerDepths, DepthsWanted } from './broker-depths.ts';
+import type { BrokerDepths, DepthsRequest } from './broker-depths.ts';
 import type { CanvasBroker } from './canvas-broker.ts';
 import type { KeyQueuesReading } from './key-lines/key-lines.ts';
 import type { OutboxEntry } from './outbox-entry.ts';
 import type { OtherQueues, QueueContents } from './queue-contents.ts';
 import type { OperatorSchedule } from './schedule.ts';
-import type { AnswerWhereKnown } from './task-places.ts';
+import type { StoreTaskLocations } from './task-places.ts';
 import type { Drop } from './waiting-search.ts';
 
 export interface QueueDeclaration {
@@ -78,7 +78,7 @@ export interface OperatorBroker extends Pick<
   readonly schedule: OperatorSchedule;
   /** Publishes messages from the outbox of a run. */
   publish(entries: readonly OutboxEntry[]): Promise<void>;
-  readDepths(wanted: DepthsWanted): Promise<BrokerDepths>;
+  readDepths(request: DepthsRequest): Promise<BrokerDepths>;
   /**
    * Whether a message waits in one of these queues, or is in flight at a worker that the latest `readDepths` saw.
    * Absent if this is no cheaper than reading the depths.
@@ -104,14 +104,14 @@ export interface OperatorBroker extends Pick<
   /** Whether a worker, named `<pod UID>.<n>`, has renewed its lease recently. */
   hasLease(incarnation: string): Promise<boolean>;
   /** Records why workers of this pod died. A worker reads the cause when it fails a task for killing its workers. */
-  keepEnds(podUid: string, ends: readonly ContainerEnd[]): Promise<void>;
+  recordContainerEnds(podUid: string, ends: readonly ContainerEnd[]): Promise<void>;
   /** The ids of the tasks that workers of this pod have claimed, at most 1,000. */
   heldIds(podUid: string): Promise<readonly string[]>;
   /** The text of the message with this id, if a worker of this pod has claimed it. */
   heldMessage(podUid: string, id: string): Promise<string | undefined>;
   /** Reads the state of a pool's Celery beat. `app` is the pool's `celery.app`. */
-  readBeat(app: string): Promise<BeatReading>;
-  readonly answerWhereKnown: AnswerWhereKnown;
+  readBeat(app: string): Promise<StoredBeatState>;
+  readonly storeTaskLocations: StoreTaskLocations;
   /** Opens access to the canvases that Celery clients send. The caller must close it. */
   openCanvases(): CanvasBroker;
   /**
@@ -132,7 +132,7 @@ export interface OperatorBroker extends Pick<
   /**
    * Returns some unfinished drops (deletions of waiting tasks), of any queue, that started at least `forSeconds` ago.
    */
-  dropsLeft(forSeconds: number): Promise<readonly Drop[]>;
+  unfinishedDrops(forSeconds: number): Promise<readonly Drop[]>;
   /** Moves messages to the lists that the queue's Celery workers read. Resolves to their number. */
   readdress(queue: string): Promise<number>;
   /** The lists to which the run store pushes messages directly. It does so only if its Redis is also this broker. */

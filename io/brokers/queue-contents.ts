@@ -3,7 +3,7 @@
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import type { KeyCounts } from '#core/queue-contents/waiting/busiest-keys.ts';
 import type { KeyCycle } from '#core/resources/queue-contents/parked.ts';
-import type { SearchOrder, SearchPosition, WaitingSearch } from './waiting-search.ts';
+import type { WaitingSearchOptions, SearchPosition, WaitingSearch } from './waiting-search.ts';
 
 /** The messages of one queue. Methods throw `BrokerUnavailable` and nothing else. */
 export interface QueueContents {
@@ -16,7 +16,7 @@ export interface QueueContents {
 export interface QueueEntries {
   count(): Promise<number>;
   /** Skips the first `start` entries, and ends at position `last` at the latest. Default: all entries. */
-  read(range?: EntryRange): AsyncIterable<PlacedEntry>;
+  read(range?: EntryRange): AsyncIterable<PositionedEntry>;
   /** Finds an entry by its `mark`. */
   find(mark: string): Promise<RemovableEntry | undefined>;
 }
@@ -26,13 +26,13 @@ export interface EntryRange {
   readonly last?: number | undefined;
 }
 
-export interface PlacedEntry {
+export interface PositionedEntry {
   readonly entry: ListEntry;
   /** Counts from 1. */
   readonly position: number;
 }
 
-export interface RemovableEntry extends PlacedEntry {
+export interface RemovableEntry extends PositionedEntry {
   /** Resolves to whether the entry was still there. */
   readonly remove: () => Promise<boolean>;
 }
@@ -43,7 +43,7 @@ export interface RemovableEntry extends PlacedEntry {
  */
 export interface WaitingMessages {
   count(): Promise<number>;
-  search(order: SearchOrder, from?: SearchPosition): WaitingSearch;
+  search(order: WaitingSearchOptions, from?: SearchPosition): WaitingSearch;
   countScheduled(): Promise<number>;
   /** Returns the scheduled messages that are due first. */
   readScheduled(maxEntries: number): Promise<readonly ListEntry[]>;
@@ -76,10 +76,10 @@ export interface DeadLetterEntries extends QueueEntries {
    */
   sendAgain(mark: string, priority: number): Promise<boolean>;
   /** Deletes the dead letters that exceed the retention, and resolves to their number. */
-  dropOld(kept: KeptLetters): Promise<number>;
+  dropOld(retention: DeadLetterRetention): Promise<number>;
 }
 
-export interface KeptLetters {
+export interface DeadLetterRetention {
   readonly most: number;
   /** Dead letters from before this time are deleted. Undefined for no age limit. */
   readonly sinceMs: number | undefined;

@@ -42,11 +42,11 @@ export interface WorkerSchedule {
 }
 
 /** Wraps a schedule so that it calls `onStored` with the tags of the messages that the worker no longer holds. */
-export function afterStoring(schedule: WorkerSchedule, stored: (tags: readonly string[]) => void): WorkerSchedule {
+export function afterStoring(schedule: WorkerSchedule, onStored: (tags: readonly string[]) => void): WorkerSchedule {
   return {
     store: async (messages) => {
       const verdicts = await schedule.store(messages);
-      stored(messages.filter((_each, at) => verdicts[at] === 'Stored').map(({ delivery }) => delivery.tag));
+      onStored(messages.filter((_each, at) => verdicts[at] === 'Stored').map(({ delivery }) => delivery.tag));
       return verdicts;
     },
     release: (queues) => schedule.release(queues),

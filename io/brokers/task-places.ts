@@ -17,7 +17,7 @@ export interface TaskLocationStatus {
 }
 
 /** The operator's reply about a task of a queue. It considers all reports up to `atMs`. */
-export interface TaskAnswer {
+export interface TaskLocationReply {
   readonly queue: string;
   readonly task: string;
   readonly place: TaskAvailability;
@@ -25,7 +25,7 @@ export interface TaskAnswer {
 }
 
 /** Queries the operator, which knows all workers of a queue, for where else a task may be registered. */
-export type AskWhereKnown = (asked: Pick<UnknownTask, 'queue' | 'task'>) => Promise<TaskLocationStatus>;
+export type QueryTaskLocation = (report: Pick<UnknownTask, 'queue' | 'task'>) => Promise<TaskLocationStatus>;
 
 /** Stores the operator's replies to workers' reports of unknown tasks. */
-export type AnswerWhereKnown = (answers: readonly TaskAnswer[]) => Promise<void>;
+export type StoreTaskLocations = (replies: readonly TaskLocationReply[]) => Promise<void>;

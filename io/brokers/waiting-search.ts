@@ -4,7 +4,7 @@ import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import type { NameCount, NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import type { ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
 
-export interface SearchOrder {
+export interface WaitingSearchOptions {
   /**
    * `mark`, the message's fingerprint, is empty without `withMarks`. The name and the id are empty if the message lacks
    * them.

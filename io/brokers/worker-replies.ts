@@ -8,13 +8,13 @@ export interface WorkerReplies {
   readonly replies: readonly (readonly ControlReply[])[];
 }
 
-export type WorkerQuestion = Pick<ControlRequest, 'method' | 'arguments'>;
+export type WorkerCommand = Pick<ControlRequest, 'method' | 'arguments'>;
 
 /** Queries all workers of a broker. */
-export interface AsksWorkers {
+export interface WorkerInspector {
   /**
    * Waits until each worker that received the commands has replied to all, or for two seconds. Throws
    * `BrokerUnavailable`.
    */
-  ask(questions: readonly WorkerQuestion[]): Promise<WorkerReplies>;
+  ask(commands: readonly WorkerCommand[]): Promise<WorkerReplies>;
 }

@@ -2,7 +2,7 @@
 // serve as its keys. It is implemented in Redis and in memory.
 import { createHash } from 'node:crypto';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { CacheEntry, CacheOrigin, EntryFacts, NewEntry } from '#core/cache/cache-entry.ts';
+import type { CacheEntry, CacheOrigin, CacheEntryMetadata, NewEntry } from '#core/cache/cache-entry.ts';
 import { callKeyText, itemKeyText } from '#core/cache/call-key.ts';
 import type { Call } from '#core/workflow/publish/call.ts';
 
@@ -18,24 +18,24 @@ export function itemKeyOf(emptyKey: string, item: JsonText): string {
   return createHash('sha256').update(itemKeyText(emptyKey, item)).digest('hex');
 }
 
-export interface CacheQuestion {
+export interface CacheQuery {
   readonly key: string;
   /** An entry of this age or older is not returned. */
   readonly maxAgeMs: number;
 }
 
 /** Selects the entry of `key`, or without a key the newest entry of a task and version. */
-export interface Peek extends Pick<CacheOrigin, 'task' | 'version'> {
+export interface PeekQuery extends Pick<CacheOrigin, 'task' | 'version'> {
   readonly key?: string | undefined;
 }
 
 /** `Unknown`: there may be entries written by 0.3.0, which can only be found by key. */
-export type Peeked = EntryFacts | 'Unknown' | undefined;
+export type PeekResult = CacheEntryMetadata | 'Unknown' | undefined;
 
 /** A reply is cut off after the entry that takes it beyond this size, measured by `EntrySize.bytes`. */
-export const answerBytes = 1024 * 1024;
+export const maxCacheReplyBytes = 1024 * 1024;
 
-export interface Kept {
+export interface CacheWriteResult {
   /** Number of entries that exceed a limit on their own. Any earlier entry under their key is deleted. */
   readonly refused: number;
   /** Number of unexpired entries that were evicted to free space. */
@@ -48,13 +48,13 @@ export interface CacheStore {
    * Returns the entries in the order of the queries, with undefined for a miss. The reply may cover only the first
    * queries (`answerBytes`). A hit counts as used now, and its large value is retained as long as those of `run`.
    */
-  find(questions: readonly CacheQuestion[], run: string): Promise<readonly (CacheEntry | undefined)[]>;
+  find(queries: readonly CacheQuery[], run: string): Promise<readonly (CacheEntry | undefined)[]>;
 
   /** Reads entries without marking them as used. They may have expired. */
-  peek(questions: readonly Peek[]): Promise<readonly Peeked[]>;
+  peek(queries: readonly PeekQuery[]): Promise<readonly PeekResult[]>;
 
   /** Adds or replaces entries, and evicts others until the cache is within its limits. */
-  keep(entries: readonly NewEntry[]): Promise<Kept>;
+  put(entries: readonly NewEntry[]): Promise<CacheWriteResult>;
 
   /** Drops the entries whose large values are in these folders. */
   dropValues(folders: readonly string[]): Promise<void>;

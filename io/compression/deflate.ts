@@ -1,13 +1,13 @@
 // Produces raw DEFLATE data with little overhead for short texts, such as stored canvases and run details.
 import { deflateRawSync } from 'node:zlib';
 
-const shortText = 4_096;
+const shortTextLength = 4_096;
 /** With its default settings zlib first clears 256 KiB, which takes longer than compressing a short text. */
-const forShort = { windowBits: 12, memLevel: 3, chunkSize: 2_048 } as const;
+const shortTextOptions = { windowBits: 12, memLevel: 3, chunkSize: 2_048 } as const;
 
 /** Compresses for `inflateRawSync`. */
 export function deflate(text: string): Buffer {
-  return deflateRawSync(text, text.length <= shortText ? forShort : {});
+  return deflateRawSync(text, text.length <= shortTextLength ? shortTextOptions : {});
 }
 
 /** Wraps a text of less than 64 KiB so that `inflateRawSync` reads it, without compressing it (RFC 1951, 3.2.4). */

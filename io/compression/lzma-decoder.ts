@@ -1,6 +1,6 @@
 // The LZMA decoder behind `unxz.ts`, which reads messages that Celery compressed with lzma. It decodes literals and
 // matches from the bits that `range-decoder.ts` supplies.
-import { evenOdds, RangeDecoder, type Odds } from './range-decoder.ts';
+import { initialProbabilities, RangeDecoder, type Probabilities } from './range-decoder.ts';
 
 /**
  * The specification's lc, lp and pb: how many high bits of the previous byte, and low bits of the position, select the
@@ -12,45 +12,45 @@ export interface LzmaProperties {
   readonly place: number;
 }
 
-const shortest = 2;
+const minMatchLength = 2;
 /** Number of probabilities for literals in each context. */
-const literalOdds = 0x300;
+const literalCoderSize = 0x300;
 
 /** Decodes the length of a match. */
 class LengthDecoder {
-  readonly #choices = evenOdds(2);
-  readonly #low = evenOdds(16 << 3);
-  readonly #middle = evenOdds(16 << 3);
-  readonly #high = evenOdds(256);
+  readonly #choices = initialProbabilities(2);
+  readonly #low = initialProbabilities(16 << 3);
+  readonly #middle = initialProbabilities(16 << 3);
+  readonly #high = initialProbabilities(256);
 
   read(range: RangeDecoder, positionState: number): number {
-    if (range.bit(this.#choices, 0) === 0) return shortest + range.number(this.#low, 3, positionState << 3);
-    if (range.bit(this.#choices, 1) === 0) return shortest + 8 + range.number(this.#middle, 3, positionState << 3);
-    return shortest + 16 + range.number(this.#high, 8);
+    if (range.bit(this.#choices, 0) === 0) return minMatchLength + range.number(this.#low, 3, positionState << 3);
+    if (range.bit(this.#choices, 1) === 0) return minMatchLength + 8 + range.number(this.#middle, 3, positionState << 3);
+    return minMatchLength + 16 + range.number(this.#high, 8);
   }
 }
 
 /** The adaptive probabilities and state of the decoder. A state reset replaces them all. */
 class Model {
-  readonly isCopy = evenOdds(12 << 4);
-  readonly isRepeat = evenOdds(12);
-  readonly isOlder = evenOdds(12);
-  readonly isLong = evenOdds(12 << 4);
-  readonly isThird = evenOdds(12);
-  readonly isFourth = evenOdds(12);
-  readonly slots = [evenOdds(64), evenOdds(64), evenOdds(64), evenOdds(64)] as const;
-  readonly middleDistances = evenOdds(115);
-  readonly lowBits = evenOdds(16);
+  readonly isMatch = initialProbabilities(12 << 4);
+  readonly isRepeat = initialProbabilities(12);
+  readonly isOlder = initialProbabilities(12);
+  readonly isLong = initialProbabilities(12 << 4);
+  readonly isThird = initialProbabilities(12);
+  readonly isFourth = initialProbabilities(12);
+  readonly slots = [initialProbabilities(64), initialProbabilities(64), initialProbabilities(64), initialProbabilities(64)] as const;
+  readonly middleDistances = initialProbabilities(115);
+  readonly lowBits = initialProbabilities(16);
   readonly lengths = new LengthDecoder();
   readonly repeatedLengths = new LengthDecoder();
-  readonly literals: Odds;
+  readonly literals: Probabilities;
   /** Encodes the kinds of the last few symbols, from 0 to 11. Below 7, the last one was a literal. */
   state = 0;
   /** The last four match distances, newest first. 0 means the previous byte. */
   distances: readonly [number, number, number, number] = [0, 0, 0, 0];
 
   constructor({ literalContext, literalPlace }: LzmaProperties) {
-    this.literals = evenOdds(literalOdds << (literalContext + literalPlace));
+    this.literals = initialProbabilities(literalCoderSize << (literalContext + literalPlace));
   }
 }
 
@@ -60,7 +60,7 @@ export class LzmaDecoder {
   readonly #output: Uint8Array;
   #properties: LzmaProperties | undefined;
   #model: Model | undefined;
-  #at = 0;
+  #position = 0;
   #dictionaryStart = 0;
 
   constructor(input: Uint8Array, output: Uint8Array) {
@@ -69,7 +69,7 @@ export class LzmaDecoder {
   }
 
   resetDictionary(): void {
-    this.#dictionaryStart = this.#at;
+    this.#dictionaryStart = this.#position;
   }
 
   /** Resets the probabilities and the state. Without `properties`, the previous ones stay. */
@@ -81,8 +81,8 @@ export class LzmaDecoder {
 
   /** Appends uncompressed bytes to the output. */
   store(bytes: Uint8Array): void {
-    this.#output.set(bytes, this.#at);
-    this.#at += bytes.length;
+    this.#output.set(bytes, this.#position);
+    this.#position += bytes.length;
   }
 
   /** Decompresses `size` bytes, whose compressed form begins at `from`. */
@@ -90,37 +90,37 @@ export class LzmaDecoder {
     const [model, properties] = [this.#model, this.#properties];
     if (model === undefined || properties === undefined)
       throw new RangeError('the compressed data begins in the middle');
-    const end = this.#at + size;
+    const end = this.#position + size;
     const mask = (1 << properties.place) - 1;
     this.#range.begin(from);
-    while (this.#at < end) {
-      const positionState = (this.#at - this.#dictionaryStart) & mask;
-      if (this.#range.bit(model.isCopy, (model.state << 4) + positionState) === 0) this.#literal(model, properties);
-      else this.#copy(model, this.#lengthOf(model, positionState), end);
+    while (this.#position < end) {
+      const positionState = (this.#position - this.#dictionaryStart) & mask;
+      if (this.#range.bit(model.isMatch, (model.state << 4) + positionState) === 0) this.#literal(model, properties);
+      else this.#copyMatch(model, this.#lengthOf(model, positionState), end);
     }
   }
 
   #literal(model: Model, { literalContext, literalPlace }: LzmaProperties): void {
-    const positionState = (this.#at - this.#dictionaryStart) & ((1 << literalPlace) - 1);
-    const before = this.#at === this.#dictionaryStart ? 0 : (this.#output[this.#at - 1] as number);
-    const from = literalOdds * ((positionState << literalContext) + (before >> (8 - literalContext)));
-    const byte = model.state < 7 ? this.#range.number(model.literals, 8, from) : this.#unlike(model, from);
-    this.#output[this.#at] = byte;
-    this.#at += 1;
+    const positionState = (this.#position - this.#dictionaryStart) & ((1 << literalPlace) - 1);
+    const before = this.#position === this.#dictionaryStart ? 0 : (this.#output[this.#position - 1] as number);
+    const from = literalCoderSize * ((positionState << literalContext) + (before >> (8 - literalContext)));
+    const byte = model.state < 7 ? this.#range.number(model.literals, 8, from) : this.#matchedLiteral(model, from);
+    this.#output[this.#position] = byte;
+    this.#position += 1;
     model.state = model.state < 4 ? 0 : model.state - (model.state < 10 ? 3 : 6);
   }
 
   /** Decodes a literal that follows a match. It differs from the byte with which the match would have continued. */
-  #unlike({ literals, distances }: Model, from: number): number {
-    let expected = this.#output[this.#at - distances[0] - 1] as number;
-    let still = 0x100;
+  #matchedLiteral({ literals, distances }: Model, from: number): number {
+    let expected = this.#output[this.#position - distances[0] - 1] as number;
+    let matchMask = 0x100;
     let node = 1;
     while (node < 0x100) {
       expected <<= 1;
-      const expectedBit = expected & still;
-      const bit = this.#range.bit(literals, from + still + expectedBit + node);
+      const expectedBit = expected & matchMask;
+      const bit = this.#range.bit(literals, from + matchMask + expectedBit + node);
       node = (node << 1) | bit;
-      still &= bit === 1 ? expectedBit : ~expectedBit;
+      matchMask &= bit === 1 ? expectedBit : ~expectedBit;
     }
     return node - 0x100;
   }
@@ -141,13 +141,13 @@ export class LzmaDecoder {
         model.state = wasLiteral ? 9 : 11;
         return 1;
       }
-    } else model.distances = this.#older(model);
+    } else model.distances = this.#reuseOlderDistance(model);
     model.state = wasLiteral ? 8 : 11;
     return model.repeatedLengths.read(range, positionState);
   }
 
   /** Moves one of the older distances to the front. */
-  #older({ distances, isThird, isFourth, state }: Model): Model['distances'] {
+  #reuseOlderDistance({ distances, isThird, isFourth, state }: Model): Model['distances'] {
     const [first, second, third, fourth] = distances;
     if (this.#range.bit(isThird, state) === 0) return [second, first, third, fourth];
     if (this.#range.bit(isFourth, state) === 0) return [third, first, second, fourth];
@@ -156,20 +156,20 @@ export class LzmaDecoder {
 
   #distanceOf({ slots, middleDistances, lowBits }: Model, length: number): number {
     const range = this.#range;
-    const slot = range.number(slots[Math.min(length - shortest, 3)] as Odds, 6);
+    const slot = range.number(slots[Math.min(length - minMatchLength, 3)] as Probabilities, 6);
     if (slot < 4) return slot;
     const bits = (slot >> 1) - 1;
     const high = (2 | (slot & 1)) * 2 ** bits;
     if (slot < 14) return high + range.reversedNumber(middleDistances, bits, high - slot);
-    return high + range.evenBits(bits - 4) * 16 + range.reversedNumber(lowBits, 4);
+    return high + range.directBits(bits - 4) * 16 + range.reversedNumber(lowBits, 4);
   }
 
-  #copy({ distances }: Model, length: number, end: number): void {
-    const from = this.#at - distances[0] - 1;
-    if (from < this.#dictionaryStart || this.#at + length > end) throw new RangeError('the compressed data is broken');
+  #copyMatch({ distances }: Model, length: number, end: number): void {
+    const from = this.#position - distances[0] - 1;
+    if (from < this.#dictionaryStart || this.#position + length > end) throw new RangeError('the compressed data is broken');
     // Byte by byte, because a match may overlap its own output.
     for (let index = 0; index < length; index += 1)
-      this.#output[this.#at + index] = this.#output[from + index] as number;
-    this.#at += length;
+      this.#output[this.#position + index] = this.#output[from + index] as number;
+    this.#position += length;
   }
 }

@@ -9,11 +9,11 @@ import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Canvas } from '#core/canvas/element.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-text.ts';
-import { canvasShownBy } from '#core/from-celery/canvas-of-spec.ts';
+import { decodeCanvasMatchingSpec } from '#core/from-celery/canvas-of-spec.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { deflate } from './deflate.ts';
 
-const apartPrefix = 'sha256:';
+const referencePrefix = 'sha256:';
 /** Separates a reference from its outline, and a packed canvas from its salt. It does not occur in base64. */
 const separator = ' ';
 
@@ -33,7 +33,7 @@ export function packCanvas(canvas: Canvas): { readonly packed: string; readonly 
  * its hidden arguments.
  */
 export function referenceTo(packed: string, outline?: string): string {
-  const reference = apartPrefix + createHash('sha256').update(packed).digest('hex');
+  const reference = referencePrefix + createHash('sha256').update(packed).digest('hex');
   return outline === undefined ? reference : reference + separator + outline;
 }
 
@@ -55,28 +55,28 @@ export function outlinedSpec(spec: unknown): unknown {
 }
 
 export function isReference(celeryCanvas: unknown): boolean {
-  return typeof celeryCanvas === 'string' && celeryCanvas.startsWith(apartPrefix);
+  return typeof celeryCanvas === 'string' && celeryCanvas.startsWith(referencePrefix);
 }
 
 /**
  * Returns the canvas that a Workflow runs: the one that its client sent, or else its spec. The error is about
  * `spec.celeryCanvas`.
  */
-export function canvasOfSpec(spec: WorkflowSpec, apart?: string): Result<Canvas, string> {
+export function canvasOfSpec(spec: WorkflowSpec, offloaded?: string): Result<Canvas, string> {
   const { celeryCanvas } = spec;
   if (celeryCanvas === undefined) return ok(normalise(spec));
-  const packed = isReference(celeryCanvas) ? apart : celeryCanvas;
-  if (packed === undefined || (packed === apart && !celeryCanvas.startsWith(referenceTo(packed))))
+  const packed = isReference(celeryCanvas) ? offloaded : celeryCanvas;
+  if (packed === undefined || (packed === offloaded && !celeryCanvas.startsWith(referenceTo(packed))))
     return fail(
       'names a canvas that was too large for a Workflow or hides arguments, and is not in Redis for this one; send the canvas again',
     );
-  const found = canvasShownBy(spec, unpacked(packed));
+  const found = decodeCanvasMatchingSpec(spec, unpacked(packed));
   if (found.ok) return found;
   return fail(`${found.error}; remove this field to run what the spec shows, without the headers that the client sent`);
 }
 
 /** Unpacks a canvas that the operator has stored itself. Throws if the text is corrupt. */
-export function sentCanvasIn(packed: string): Canvas {
+export function unpackSentCanvas(packed: string): Canvas {
   const decoded = decodeSentCanvas(unpacked(packed));
   if (!decoded.ok) throw new Error(`the canvas ${decoded.error}`);
   return decoded.value;

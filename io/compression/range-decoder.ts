@@ -1,19 +1,19 @@
 // The range decoder (arithmetic decoding) with which `lzma-decoder.ts` reads bits from LZMA data.
 
 /** Adaptive bit probabilities. Each is updated by every bit that is decoded with it. */
-export type Odds = Uint16Array;
+export type Probabilities = Uint16Array;
 
 /** A probability has 11 bits. Initially, 0 and 1 are equally likely. */
-const even = 1_024;
+const halfProbability = 1_024;
 
-export function evenOdds(count: number): Odds {
-  return new Uint16Array(count).fill(even);
+export function initialProbabilities(count: number): Probabilities {
+  return new Uint16Array(count).fill(halfProbability);
 }
 
 /** Reads bits that LZMA's range coder packed. */
 export class RangeDecoder {
   readonly #bytes: Uint8Array;
-  #at = 0;
+  #position = 0;
   #range = 0;
   #code = 0;
 
@@ -23,29 +23,29 @@ export class RangeDecoder {
 
   /** Starts reading at this offset. The first byte is always 0. */
   begin(at: number): void {
-    this.#at = at + 1;
+    this.#position = at + 1;
     this.#range = 0xffffffff;
     this.#code = 0;
     for (let byte = 0; byte < 4; byte += 1) this.#code = ((this.#code << 8) | this.#next()) >>> 0;
   }
 
-  bit(odds: Odds, index: number): 0 | 1 {
+  bit(probabilities: Probabilities, index: number): 0 | 1 {
     this.#refill();
-    const odd = odds[index] as number;
-    const bound = (this.#range >>> 11) * odd;
+    const probability = probabilities[index] as number;
+    const bound = (this.#range >>> 11) * probability;
     if (this.#code < bound) {
       this.#range = bound;
-      odds[index] = odd + ((2_048 - odd) >>> 5);
+      probabilities[index] = probability + ((2_048 - probability) >>> 5);
       return 0;
     }
     this.#range -= bound;
     this.#code -= bound;
-    odds[index] = odd - (odd >>> 5);
+    probabilities[index] = probability - (probability >>> 5);
     return 1;
   }
 
   /** Reads bits that have a fixed probability of one half. */
-  evenBits(count: number): number {
+  directBits(count: number): number {
     let value = 0;
     for (let left = count; left > 0; left -= 1) {
       this.#refill();
@@ -58,18 +58,18 @@ export class RangeDecoder {
   }
 
   /** Reads a number of `bits` bits, most significant first. `from` is the offset of its probabilities. */
-  number(odds: Odds, bits: number, from = 0): number {
+  number(probabilities: Probabilities, bits: number, from = 0): number {
     let node = 1;
-    for (let left = bits; left > 0; left -= 1) node = (node << 1) | this.bit(odds, from + node);
+    for (let left = bits; left > 0; left -= 1) node = (node << 1) | this.bit(probabilities, from + node);
     return node - (1 << bits);
   }
 
   /** Like `number`, but least significant bit first. */
-  reversedNumber(odds: Odds, bits: number, from = 0): number {
+  reversedNumber(probabilities: Probabilities, bits: number, from = 0): number {
     let node = 1;
     let value = 0;
     for (let bitIndex = 0; bitIndex < bits; bitIndex += 1) {
-      const bit = this.bit(odds, from + node);
+      const bit = this.bit(probabilities, from + node);
       node = (node << 1) | bit;
       value |= bit << bitIndex;
     }
@@ -83,9 +83,9 @@ export class RangeDecoder {
   }
 
   #next(): number {
-    const byte = this.#bytes[this.#at];
+    const byte = this.#bytes[this.#position];
     if (byte === undefined) throw new RangeError('the compressed data ends too early');
-    this.#at += 1;
+    this.#position += 1;
     return byte;
   }
 }

@@ -1,12 +1,12 @@
 import bunzip from 'seek-bzip';
 
-const firstBytes = 16 * 1024;
+const initialBufferBytes = 16 * 1024;
 
 /** Decompresses bzip2, one of the compressions that Celery offers. Throws if the output exceeds `maxOutputLength`. */
 export function unbzip2(bytes: Buffer, { maxOutputLength }: { readonly maxOutputLength: number }): Buffer {
   let read = 0;
   let written = 0;
-  let output = Buffer.alloc(firstBytes);
+  let output = Buffer.alloc(initialBufferBytes);
   const readByte = (): number => {
     const byte = bytes[read];
     if (byte === undefined) throw new RangeError('the compressed data ends too early');

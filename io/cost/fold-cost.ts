@@ -1,19 +1,19 @@
 // Cost accounting within one pass of the attempt aggregator: charges the slot and GPU time of pods to runs and pools,
 // and returns the Redis commands that update the totals. The pass commits them together with its other writes.
-import { keptLimits } from '#core/attempts/fold/kept-limits.ts';
-import { chargeIdleTime, withSight, type IdleChargeContext } from '#core/cost/book-idle.ts';
+import { attemptRetention } from '#core/attempts/fold/kept-limits.ts';
+import { chargeIdleTime, withLastSeen, type IdleChargeContext } from '#core/cost/book-idle.ts';
 import { chargeWork, type WorkChargeContext, type PodWork } from '#core/cost/book-work.ts';
-import { addPoolUse, Charges, emptyPoolUse } from '#core/cost/charges.ts';
+import { addPoolUsage, Charges, emptyPoolUsage } from '#core/cost/charges.ts';
 import { costLimits, dayMs, dayOf } from '#core/cost/cost-limits.ts';
 import { openAccount, type PodAccount } from '#core/cost/pod-account.ts';
 import { packRunCost, withCharges, type RunCost } from '#core/cost/run-cost.ts';
-import type { Write } from '../attempts/record-turns.ts';
+import type { RedisWrite } from '../attempts/record-turns.ts';
 import type { ScriptArgument } from '../redis/redis-script.ts';
-import type { KeptCosts } from './kept-costs.ts';
+import type { CostStore } from './kept-costs.ts';
 
 /** What the operator knows about the pods and runs of one namespace. */
-export interface CostSurroundings extends Omit<IdleChargeContext & WorkChargeContext, 'charges' | 'nowMs'> {
-  readonly kept: KeptCosts;
+export interface CostContext extends Omit<IdleChargeContext & WorkChargeContext, 'charges' | 'nowMs'> {
+  readonly kept: CostStore;
   /** The pods whose idle time is to be charged. With `isAll`, that of every pod with an account is charged too. */
   readonly idle?: { readonly pods: readonly string[]; readonly isAll: boolean } | undefined;
   /** The operator's last known cost of a run. It is used if Redis no longer has the run. */
@@ -28,7 +28,7 @@ export interface AggregatedCost {
   readonly runs: ReadonlyMap<string, RunCost>;
   /** The pod accounts that have changed. Undefined marks one that is deleted. */
   readonly accounts: ReadonlyMap<string, PodAccount | undefined>;
-  readonly idle: CostSurroundings['idle'];
+  readonly idle: CostContext['idle'];
 }
 
 const unknownPod = { pool: '', slots: 0, gpus: 0, gpusPerTask: 0 };
@@ -38,26 +38,26 @@ const minRetainedRuns = 1_000;
 
 /** Charges the work of one pass, given by pod name. Appends to `writes`, and writes nothing itself. */
 export async function aggregateCost(
-  around: CostSurroundings,
+  context: CostContext,
   works: ReadonlyMap<string, PodWork>,
   { nowMs, maxAgeMs, writes }: Omit<PassState, 'charges'>,
 ): Promise<AggregatedCost> {
   const charges = new Charges();
-  const accounts = await chargePods({ ...around, charges, nowMs }, works);
-  const key = around.kept.keyOf('pods');
-  const [kept, dropped] = [[] as string[], [] as string[]];
+  const accounts = await chargePods({ ...context, charges, nowMs }, works);
+  const key = context.kept.keyOf('pods');
+  const [updated, dropped] = [[] as string[], [] as string[]];
   for (const [pod, account] of accounts) {
     if (account === undefined) dropped.push(pod);
-    else kept.push(pod, JSON.stringify(account));
+    else updated.push(pod, JSON.stringify(account));
   }
-  writes.push(...inParts('HSET', key, kept), ...inParts('HDEL', key, dropped), ['PEXPIRE', key, keptLimits.ageMs]);
+  writes.push(...splitCommand('HSET', key, updated), ...splitCommand('HDEL', key, dropped), ['PEXPIRE', key, attemptRetention.ageMs]);
   const pass = { charges, nowMs, maxAgeMs, writes };
-  const [runs] = await Promise.all([addToRuns(around, pass), addToPools(around, pass)]);
-  return { charges, runs, accounts, idle: around.idle };
+  const [runs] = await Promise.all([addToRuns(context, pass), addToPools(context, pass)]);
+  return { charges, runs, accounts, idle: context.idle };
 }
 
 async function chargePods(
-  context: CostSurroundings & IdleChargeContext & WorkChargeContext,
+  context: CostContext & IdleChargeContext & WorkChargeContext,
   works: ReadonlyMap<string, PodWork>,
 ): Promise<ReadonlyMap<string, PodAccount | undefined>> {
   const { kept, idle: { pods, isAll } = { pods: [], isAll: false } } = context;
@@ -67,7 +67,7 @@ async function chargePods(
     const pod = context.podNamed(name);
     return changed.get(name) ?? stored.get(name) ?? openAccount(pod ?? unknownPod, pod?.sinceMs ?? 0);
   };
-  for (const [name, work] of works) changed.set(name, withSight(name, chargeWork(accountOf(name), work, context), context));
+  for (const [name, work] of works) changed.set(name, withLastSeen(name, chargeWork(accountOf(name), work, context), context));
   const idleCandidates = isAll ? [...stored.keys(), ...pods] : pods;
   for (const [name, account] of chargeIdleTime(new Map(idleCandidates.map((name) => [name, accountOf(name)])), context))
     changed.set(name, account);
@@ -78,12 +78,12 @@ interface PassState {
   readonly charges: Charges;
   readonly nowMs: number;
   readonly maxAgeMs: number;
-  readonly writes: Write[];
+  readonly writes: RedisWrite[];
 }
 
-async function addToRuns(around: CostSurroundings, pass: PassState): Promise<Map<string, RunCost>> {
+async function addToRuns(context: CostContext, pass: PassState): Promise<Map<string, RunCost>> {
   const { charges, nowMs, maxAgeMs, writes } = pass;
-  const { kept, history, rememberedOf, isLive } = around;
+  const { kept, history, rememberedOf, isLive } = context;
   const runs = new Map<string, RunCost>();
   if (charges.runs.size === 0) return runs;
   // Twice as many as the history keeps, because it lacks the runs that were deleted before they ended.
@@ -104,27 +104,27 @@ async function addToRuns(around: CostSurroundings, pass: PassState): Promise<Map
     else if (!runs.has(run)) dropped.push(run);
   }
   const [hash, order] = [kept.keyOf('runs'), kept.keyOf('order')];
-  writes.push(...inParts('HSET', hash, texts), ...inParts('ZADD', order, times));
-  writes.push(...inParts('HDEL', hash, dropped), ...inParts('ZREM', order, dropped));
+  writes.push(...splitCommand('HSET', hash, texts), ...splitCommand('ZADD', order, times));
+  writes.push(...splitCommand('HDEL', hash, dropped), ...splitCommand('ZREM', order, dropped));
   for (const key of [hash, order])
-    writes.push(['PEXPIRE', key, Math.ceil(Math.max(keptLimits.ageMs, history.maxAgeMs))]);
+    writes.push(['PEXPIRE', key, Math.ceil(Math.max(attemptRetention.ageMs, history.maxAgeMs))]);
   return runs;
 }
 
-async function addToPools({ kept }: CostSurroundings, { charges, nowMs, writes }: PassState): Promise<void> {
+async function addToPools({ kept }: CostContext, { charges, nowMs, writes }: PassState): Promise<void> {
   if (charges.pools.size === 0) return;
   const day = dayOf(nowMs);
   const before = await kept.pools(day, [...charges.pools.keys()]);
   const fields = [...charges.pools].flatMap(([pool, use]) => [
     pool,
-    JSON.stringify(addPoolUse(before.get(pool) ?? emptyPoolUse(), use)),
+    JSON.stringify(addPoolUsage(before.get(pool) ?? emptyPoolUsage(), use)),
   ]);
-  writes.push(...inParts('HSET', kept.keyOf(day), fields), ['PEXPIRE', kept.keyOf(day), costLimits.days * dayMs]);
+  writes.push(...splitCommand('HSET', kept.keyOf(day), fields), ['PEXPIRE', kept.keyOf(day), costLimits.days * dayMs]);
 }
 
-function inParts(command: string, key: string, words: readonly ScriptArgument[]): readonly Write[] {
-  const parts: Write[] = [];
-  for (let at = 0; at < words.length; at += maxArgsPerCommand)
-    parts.push([command, key, ...words.slice(at, at + maxArgsPerCommand)]);
+function splitCommand(command: string, key: string, args: readonly ScriptArgument[]): readonly RedisWrite[] {
+  const parts: RedisWrite[] = [];
+  for (let at = 0; at < args.length; at += maxArgsPerCommand)
+    parts.push([command, key, ...args.slice(at, at + maxArgsPerCommand)]);
   return parts;
 }

@@ -2,10 +2,10 @@
 // keys. Only `foldCost` writes them.
 import type { Redis } from 'ioredis';
 import { jsonIn } from '#core/base/json-fields.ts';
-import { addPoolUse, emptyPoolUse, type PoolUse } from '#core/cost/charges.ts';
-import { isAccount, type PodAccount } from '#core/cost/pod-account.ts';
+import { addPoolUsage, emptyPoolUsage, type PoolUsage } from '#core/cost/charges.ts';
+import { isPodAccount, type PodAccount } from '#core/cost/pod-account.ts';
 import { unpackRunCost, type RunCost } from '#core/cost/run-cost.ts';
-import { answered } from '../brokers/redis/answered.ts';
+import { withBrokerErrors } from '../brokers/redis/answered.ts';
 
 interface CostStoreLocation {
   readonly client: Redis;
@@ -18,13 +18,13 @@ interface CostStoreLocation {
 const fieldBatchSize = 500;
 
 /** The costs of one namespace. Its methods throw `BrokerUnavailable`. */
-export class KeptCosts {
+export class CostStore {
   readonly #client: Redis;
-  readonly #start: string;
+  readonly #keyPrefix: string;
 
   constructor({ client, prefix, namespaceUid }: CostStoreLocation) {
     this.#client = client;
-    this.#start = `${prefix}arp:cost:${namespaceUid}:`;
+    this.#keyPrefix = `${prefix}arp:cost:${namespaceUid}:`;
   }
 
   /**
@@ -32,14 +32,14 @@ export class KeptCosts {
    * charge. A number is a day, whose hash has the usage of each pool.
    */
   keyOf(part: 'pods' | 'runs' | 'order' | number): string {
-    return this.#start + (typeof part === 'string' ? part : `day:${part}`);
+    return this.#keyPrefix + (typeof part === 'string' ? part : `day:${part}`);
   }
 
   /** Reads the accounts of the given pods, or of all. */
   accounts(pods?: readonly string[]): Promise<Map<string, PodAccount>> {
     return this.#read(this.keyOf('pods'), pods, (text) => {
       const value = jsonIn(text) ?? {};
-      return isAccount(value) ? value : undefined;
+      return isPodAccount(value) ? value : undefined;
     });
   }
 
@@ -49,12 +49,12 @@ export class KeptCosts {
 
   /** The costs of the most recently charged runs. */
   async latestRuns(limit: number): Promise<Map<string, RunCost>> {
-    return this.runs(await answered(this.#client.zrange(this.keyOf('order'), String(-limit), '-1')));
+    return this.runs(await withBrokerErrors(this.#client.zrange(this.keyOf('order'), String(-limit), '-1')));
   }
 
   /** Reads one day's usage of the given pools, or of all. */
-  pools(day: number, pools?: readonly string[]): Promise<Map<string, PoolUse>> {
-    return this.#read(this.keyOf(day), pools, (text) => addPoolUse(emptyPoolUse(), jsonIn(text) ?? undefined));
+  pools(day: number, pools?: readonly string[]): Promise<Map<string, PoolUsage>> {
+    return this.#read(this.keyOf(day), pools, (text) => addPoolUsage(emptyPoolUsage(), jsonIn(text) ?? undefined));
   }
 
   /**
@@ -63,9 +63,9 @@ export class KeptCosts {
    */
   async surplusRuns(limit: number, oldestMs: number): Promise<readonly string[]> {
     const key = this.keyOf('order');
-    const surplus = (await answered(this.#client.zcard(key))) - limit;
-    if (surplus > limit / 10) return answered(this.#client.zrange(key, '0', String(surplus - 1)));
-    return oldestMs > 0 ? answered(this.#client.zrangebyscore(key, 0, oldestMs)) : [];
+    const surplus = (await withBrokerErrors(this.#client.zcard(key))) - limit;
+    if (surplus > limit / 10) return withBrokerErrors(this.#client.zrange(key, '0', String(surplus - 1)));
+    return oldestMs > 0 ? withBrokerErrors(this.#client.zrangebyscore(key, 0, oldestMs)) : [];
   }
 
   async #read<Value>(
@@ -73,10 +73,10 @@ export class KeptCosts {
     wanted: readonly string[] | undefined,
     decode: (text: string) => Value | undefined,
   ): Promise<Map<string, Value>> {
-    const fields = wanted ?? (await answered(this.#client.hkeys(key)));
+    const fields = wanted ?? (await withBrokerErrors(this.#client.hkeys(key)));
     const values = new Map<string, Value>();
     for (let from = 0; from < fields.length; from += fieldBatchSize) {
-      const texts = await answered(this.#client.hmget(key, ...fields.slice(from, from + fieldBatchSize)));
+      const texts = await withBrokerErrors(this.#client.hmget(key, ...fields.slice(from, from + fieldBatchSize)));
       texts.forEach((text, at) => {
         const value = text === null ? undefined : decode(text);
         if (value !== undefined) values.set(fields[from + at] ?? '', value);

@@ -6,13 +6,13 @@ import { NamespaceFairQueue } from '#core/base/namespace-turns.ts';
  * Concurrent calls per namespace, enough for several hundred writes a second. More would only queue up in a busy API
  * server, ahead of the calls of all other namespaces.
  */
-export const callsOfOneNamespace = 8;
+export const maxCallsPerNamespace = 8;
 
 export class CallLimiter {
   readonly #queue: NamespaceFairQueue<() => void>;
 
   constructor(concurrency: number) {
-    this.#queue = new NamespaceFairQueue(concurrency, callsOfOneNamespace);
+    this.#queue = new NamespaceFairQueue(concurrency, maxCallsPerNamespace);
   }
 
   /** Makes the call once it gets a permit. Paths without a namespace count as one namespace. */

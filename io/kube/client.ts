@@ -3,13 +3,13 @@
 import { TextDecoder } from 'node:util';
 import { type Dispatcher, request as send } from 'undici';
 import { errorText } from '#core/base/error-text.ts';
-import { warningsIn } from '#core/base/http-warnings.ts';
+import { parseWarningHeader } from '#core/base/http-warnings.ts';
 import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
 import { CallLimiter } from './call-turns.ts';
 import type { Credentials, CredentialSource, Route } from './credentials.ts';
-import { errorOfAnswer, isKubeError, KubeError } from './kube-error.ts';
+import { errorOfResponse, isKubeError, KubeError } from './kube-error.ts';
 import { KubeconfigError } from './kubeconfig/kubeconfig-error.ts';
-import { type Lane, Lanes, sameRoute, sharedCalls } from './lanes.ts';
+import { type PoolName, ConnectionPools, sameRoute, sharedCallLimit } from './lanes.ts';
 
 export interface KubeRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
@@ -22,7 +22,7 @@ export interface KubeRequest {
   /** The accepted type of the response. Default: `application/json`, the whole object. */
   readonly accept?: string;
   readonly signal?: AbortSignal;
-  readonly lane?: Lane;
+  readonly lane?: PoolName;
 }
 
 /**
@@ -33,8 +33,8 @@ export class KubeClient {
   readonly #credentials: CredentialSource;
   readonly #telemetry: Telemetry;
   readonly #warn: (text: string) => void;
-  readonly #limiter = new CallLimiter(sharedCalls);
-  #lanes: Lanes | undefined;
+  readonly #limiter = new CallLimiter(sharedCallLimit);
+  #pools: ConnectionPools | undefined;
   #isClosed = false;
 
   /** `warn` receives the `Warning` headers of the API server's responses. */
@@ -63,12 +63,12 @@ export class KubeClient {
   /** Opens a watch and yields its lines until the server ends it. Throws `KubeError` when the watch breaks. */
   async *watch(request: Omit<KubeRequest, 'method' | 'lane'>): AsyncGenerator<string, void, undefined> {
     const call: KubeRequest = { ...request, method: 'GET', lane: 'watches' };
-    const answer = await this.#sendFresh(call);
+    const response = await this.#sendAuthenticated(call);
     const decoder = new TextDecoder();
     // The line of a large object arrives in many chunks. They are joined only once, when the line is complete.
     let parts: string[] = [];
     try {
-      for await (const chunk of answer.body as AsyncIterable<Uint8Array>) {
+      for await (const chunk of response.body as AsyncIterable<Uint8Array>) {
         const [end = '', ...lines] = decoder.decode(chunk, { stream: true }).split('\n');
         parts.push(end);
         const partialLine = lines.pop();
@@ -85,37 +85,37 @@ export class KubeClient {
   /** Aborts every watch and call. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    await this.#lanes?.destroy();
+    await this.#pools?.destroy();
   }
 
   async #callOnce(request: KubeRequest): Promise<string> {
-    const answer = await this.#sendFresh(request);
+    const response = await this.#sendAuthenticated(request);
     try {
-      return await answer.body.text();
+      return await response.body.text();
     } catch (error) {
       throw asKubeError(request, error);
     }
   }
 
   /** Resolves once the server has responded with success. The caller must still read the body. */
-  async #sendFresh(request: KubeRequest): Promise<Dispatcher.ResponseData> {
-    let answer: Dispatcher.ResponseData;
+  async #sendAuthenticated(request: KubeRequest): Promise<Dispatcher.ResponseData> {
+    let response: Dispatcher.ResponseData;
     try {
       const credentials = await this.#credentials.read();
-      answer = await this.#send(request, credentials);
-      if (answer.statusCode === 401) this.#credentials.refused(credentials);
+      response = await this.#send(request, credentials);
+      if (response.statusCode === 401) this.#credentials.refused(credentials);
     } catch (error) {
-      if (request.signal?.aborted !== true) this.#telemetry.apiAnswered(request.method, undefined);
+      if (request.signal?.aborted !== true) this.#telemetry.apiResponded(request.method, undefined);
       throw asKubeError(request, error);
     }
-    this.#telemetry.apiAnswered(request.method, answer.statusCode);
-    for (const text of warningsIn(answer.headers['warning'])) this.#warn(text);
-    if (answer.statusCode < 300) return answer;
-    const body = await answer.body.text().catch(() => '');
-    const retryAfter = answer.headers['retry-after'];
-    throw errorOfAnswer(
+    this.#telemetry.apiResponded(request.method, response.statusCode);
+    for (const text of parseWarningHeader(response.headers['warning'])) this.#warn(text);
+    if (response.statusCode < 300) return response;
+    const body = await response.body.text().catch(() => '');
+    const retryAfter = response.headers['retry-after'];
+    throw errorOfResponse(
       describe(request),
-      answer.statusCode,
+      response.statusCode,
       body,
       Array.isArray(retryAfter) ? retryAfter[0] : retryAfter,
     );
@@ -125,7 +125,7 @@ export class KubeClient {
     const { method, path, query, body, signal } = request;
     return send(`${server}${path}${queryText(query)}`, {
       method,
-      dispatcher: this.#lanesFor(route).agent(request.lane ?? 'calls'),
+      dispatcher: this.#poolsFor(route).agent(request.lane ?? 'calls'),
       headers: {
         accept: request.accept ?? 'application/json',
         'user-agent': 'arpeggio-operator',
@@ -137,14 +137,14 @@ export class KubeClient {
     });
   }
 
-  #lanesFor(route: Route): Lanes {
+  #poolsFor(route: Route): ConnectionPools {
     if (this.#isClosed) throw new Error('the client is closed');
-    if (this.#lanes !== undefined && sameRoute(this.#lanes.route, route)) return this.#lanes;
-    const replaced = this.#lanes;
-    this.#lanes = new Lanes(route);
+    if (this.#pools !== undefined && sameRoute(this.#pools.route, route)) return this.#pools;
+    const replaced = this.#pools;
+    this.#pools = new ConnectionPools(route);
     // Watches on the replaced connections end by themselves within minutes. Nothing waits for them.
     void replaced?.close().catch(() => undefined);
-    return this.#lanes;
+    return this.#pools;
   }
 }
 
@@ -173,6 +173,6 @@ function asKubeError(request: KubeRequest, error: unknown): unknown {
     return new KubeError('Unreachable', `${describe(request)}: ${error.message}`, { cause: error });
   const code = (error as { code?: unknown } | undefined)?.code;
   const kind = typeof code === 'string' && timeoutCodes.has(code) ? 'TimedOut' : 'Unreachable';
-  const said = errorText(error);
-  return new KubeError(kind, `${describe(request)}: the API server did not answer: ${said}`, { cause: error });
+  const reason = errorText(error);
+  return new KubeError(kind, `${describe(request)}: the API server did not answer: ${reason}`, { cause: error });
 }

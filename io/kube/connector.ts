@@ -7,11 +7,11 @@ import { Agent, buildConnector, type Dispatcher, Pool, ProxyAgent } from 'undici
 import { errorText } from '#core/base/error-text.ts';
 import type { Route, TlsSettings } from './credentials.ts';
 
-const connectMs = 5_000;
+const connectTimeoutMs = 5_000;
 
 /** Returns a dispatcher that uses the route's TLS settings and proxy. */
 export function dispatcherFor({ tls, proxy }: Route, options: Agent.Options): Dispatcher {
-  const connect = { ...tlsOptions(tls), timeout: connectMs, keepAlive: true, keepAliveInitialDelay: 15_000 };
+  const connect = { ...tlsOptions(tls), timeout: connectTimeoutMs, keepAlive: true, keepAliveInitialDelay: 15_000 };
   if (proxy === undefined) return new Agent({ ...options, connect });
   const url = new URL(proxy);
   const secure = buildConnector({ ...connect, allowH2: false });
@@ -47,7 +47,7 @@ function throughSocks(url: URL, secure: buildConnector.connector): buildConnecto
   return (target, done) => {
     const isTls = target.protocol === 'https:';
     const destination = { host: withoutBrackets(target.hostname), port: Number(target.port || (isTls ? 443 : 80)) };
-    SocksClient.createConnection({ command: 'connect', proxy, destination, timeout: connectMs })
+    SocksClient.createConnection({ command: 'connect', proxy, destination, timeout: connectTimeoutMs })
       .then(({ socket }) => (isTls ? secure({ ...target, httpSocket: socket }, done) : done(null, socket)))
       .catch((error: unknown) => done(new Error(`the proxy ${url.host} failed: ${errorText(error)}`), null));
   };

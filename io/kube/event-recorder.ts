@@ -30,7 +30,7 @@ interface Series {
 }
 
 /** Within this time, a repeated event only increases the count of the first one. */
-const seriesMs = 10 * 60_000;
+const seriesWindowMs = 10 * 60_000;
 /** The shortest time between two updates of a count. */
 const countUpdateIntervalMs = 30_000;
 /** The token bucket of each object holds this many events, and refills at one a minute. */
@@ -38,7 +38,7 @@ const burst = 20;
 const maxSeries = 1_000;
 /** Beyond this many simultaneous writes, events are dropped, except the first few of each namespace. */
 const maxWrites = 64;
-const writesOfEachNamespace = 4;
+const guaranteedWritesPerNamespace = 4;
 /** The API server accepts up to 1,024 bytes in an Event's `note`. This limit stays below that. */
 const maxNoteBytes = 1_000;
 
@@ -60,9 +60,9 @@ export interface EventRecorderOptions {
 export class EventRecorder {
   readonly #options: EventRecorderOptions;
   readonly #series = new Map<string, Series>();
-  readonly #budgets = new Map<string, { left: number; atMs: number }>();
+  readonly #tokenBuckets = new Map<string, { left: number; atMs: number }>();
   readonly #writes = new Set<Promise<void>>();
-  readonly #writesIn = new Map<string, number>();
+  readonly #writesByNamespace = new Map<string, number>();
 
   constructor(options: EventRecorderOptions) {
     this.#options = options;
@@ -73,12 +73,12 @@ export class EventRecorder {
     const nowMs = clock();
     const key = [event.regarding.metadata.uid, event.type, event.reason, event.message].join('\n');
     const series = this.#series.get(key);
-    if (series !== undefined && nowMs - series.sentAtMs < seriesMs) {
+    if (series !== undefined && nowMs - series.sentAtMs < seriesWindowMs) {
       series.count += 1;
       if (nowMs - series.sentAtMs >= countUpdateIntervalMs) this.#writeCount(event, series, nowMs);
       return;
     }
-    if (this.#isBusy(namespaceOf(event)) || !this.#spend(event.regarding.metadata.uid ?? '', nowMs)) return;
+    if (this.#isBusy(namespaceOf(event)) || !this.#takeToken(event.regarding.metadata.uid ?? '', nowMs)) return;
     const name = `${event.regarding.metadata.name.slice(0, 200)}.${newId().slice(0, 13)}`;
     remember(this.#series, key, { name, count: 1, sentAtMs: nowMs });
     this.#write(event, {
@@ -122,7 +122,7 @@ export class EventRecorder {
         uid: metadata.uid,
         resourceVersion: metadata.resourceVersion,
       },
-      note: shortened(plainLine(event.message)),
+      note: truncateMessage(plainLine(event.message)),
       type: event.type,
     };
   }
@@ -142,25 +142,25 @@ export class EventRecorder {
   }
 
   #isBusy(namespace: string): boolean {
-    return this.#writes.size >= maxWrites && (this.#writesIn.get(namespace) ?? 0) >= writesOfEachNamespace;
+    return this.#writes.size >= maxWrites && (this.#writesByNamespace.get(namespace) ?? 0) >= guaranteedWritesPerNamespace;
   }
 
   #count(namespace: string, by: number): void {
-    const writes = (this.#writesIn.get(namespace) ?? 0) + by;
-    if (writes > 0) this.#writesIn.set(namespace, writes);
-    else this.#writesIn.delete(namespace);
+    const writes = (this.#writesByNamespace.get(namespace) ?? 0) + by;
+    if (writes > 0) this.#writesByNamespace.set(namespace, writes);
+    else this.#writesByNamespace.delete(namespace);
   }
 
-  #spend(uid: string, nowMs: number): boolean {
-    const known = this.#budgets.get(uid) ?? { left: burst, atMs: nowMs };
+  #takeToken(uid: string, nowMs: number): boolean {
+    const known = this.#tokenBuckets.get(uid) ?? { left: burst, atMs: nowMs };
     const left = Math.min(burst, known.left + (nowMs - known.atMs) / 60_000);
-    remember(this.#budgets, uid, { left: Math.max(left - 1, 0), atMs: nowMs });
+    remember(this.#tokenBuckets, uid, { left: Math.max(left - 1, 0), atMs: nowMs });
     return left >= 1;
   }
 }
 
 /** Cuts the text to `maxNoteBytes` without splitting a character. */
-function shortened(text: string): string {
+function truncateMessage(text: string): string {
   const bytes = Buffer.from(text);
   if (bytes.length <= maxNoteBytes) return text;
   // In UTF-8, every byte of a character after the first has the form 10xxxxxx.

@@ -10,9 +10,9 @@ import type { ObjectStore } from './object-store.ts';
 export class ExpectedObjects<T extends KubeObject> {
   readonly #store: Pick<ObjectStore<T>, 'get'>;
   /** The latest resourceVersion that the cache has reached, by namespace. The key undefined means all namespaces. */
-  readonly #reached = new Map<string | undefined, string | undefined>();
+  readonly #observedVersions = new Map<string | undefined, string | undefined>();
   readonly #objects = new Set<T>();
-  readonly #listeners = new Set<(gone: T) => void>();
+  readonly #listeners = new Set<(deleted: T) => void>();
 
   constructor(store: Pick<ObjectStore<T>, 'get'>) {
     this.#store = store;
@@ -35,20 +35,20 @@ export class ExpectedObjects<T extends KubeObject> {
    * Subscribes to expected objects that turn out to be deleted, for which a relist reports no change. Returns a
    * function that unsubscribes.
    */
-  subscribe(listener: (gone: T) => void): () => void {
+  subscribe(listener: (deleted: T) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
   /** Records that the watch or list of one namespace, or of all, has reached this resourceVersion. */
   reached(namespace: string | undefined, version: string | undefined): void {
-    this.#reached.set(namespace, version);
+    this.#observedVersions.set(namespace, version);
     for (const object of this.#objects) this.#settle(object);
   }
 
   #settle(object: T): void {
     const { namespace, resourceVersion } = object.metadata;
-    if (isLaterVersion(resourceVersion, this.#reached.get(namespace) ?? this.#reached.get(undefined))) return;
+    if (isLaterVersion(resourceVersion, this.#observedVersions.get(namespace) ?? this.#observedVersions.get(undefined))) return;
     this.#objects.delete(object);
     if (!this.#isStored(object)) for (const listener of this.#listeners) listener(object);
   }

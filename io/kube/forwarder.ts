@@ -4,7 +4,7 @@ import { type Dispatcher, request as send } from 'undici';
 import { errorText } from '#core/base/error-text.ts';
 import type { CredentialSource, Route } from './credentials.ts';
 import { KubeError } from './kube-error.ts';
-import { Lanes, sameRoute } from './lanes.ts';
+import { ConnectionPools, sameRoute } from './lanes.ts';
 
 /** A user's request, to be made with that user's token. */
 export interface ForwardedRequest {
@@ -23,7 +23,7 @@ export interface ForwardedRequest {
 /** Never sends this program's own client certificate or token, so nobody can borrow its rights. */
 export class Forwarder {
   readonly #credentials: CredentialSource;
-  #lanes: Lanes | undefined;
+  #pools: ConnectionPools | undefined;
 
   constructor(credentials: CredentialSource) {
     this.#credentials = credentials;
@@ -36,7 +36,7 @@ export class Forwarder {
       const { server, tls, proxy } = await this.#credentials.read();
       return await send(`${server}${path}`, {
         method,
-        dispatcher: this.#lanesFor({ tls, proxy }).agent(request.isLong ? 'watches' : 'calls'),
+        dispatcher: this.#poolsFor({ tls, proxy }).agent(request.isLong ? 'watches' : 'calls'),
         headers: {
           accept,
           authorization: `Bearer ${token}`,
@@ -55,14 +55,14 @@ export class Forwarder {
   }
 
   async close(): Promise<void> {
-    await this.#lanes?.destroy();
+    await this.#pools?.destroy();
   }
 
-  #lanesFor({ tls: { cert: _cert, key: _key, ...tls }, proxy }: Route): Lanes {
+  #poolsFor({ tls: { cert: _cert, key: _key, ...tls }, proxy }: Route): ConnectionPools {
     const route = { tls, proxy };
-    if (this.#lanes !== undefined && sameRoute(this.#lanes.route, route)) return this.#lanes;
-    void this.#lanes?.close().catch(() => undefined);
-    this.#lanes = new Lanes(route);
-    return this.#lanes;
+    if (this.#pools !== undefined && sameRoute(this.#pools.route, route)) return this.#pools;
+    void this.#pools?.close().catch(() => undefined);
+    this.#pools = new ConnectionPools(route);
+    return this.#pools;
   }
 }

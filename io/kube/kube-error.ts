@@ -84,15 +84,15 @@ interface StatusBody {
 }
 
 /** Converts a failed response to an error, using the `Status` object in its body if there is one. */
-export function errorOfAnswer(call: string, status: number, body: string, retryAfter?: string): KubeError {
-  const said: StatusBody = fieldsOf(jsonIn(body));
-  const message = `${call}: ${String(status)} ${said.message ?? body.slice(0, 200)}`.trim();
-  const seconds = said.details?.retryAfterSeconds ?? Number(retryAfter);
-  const causes = (said.details?.causes ?? []).flatMap((cause) => (cause.reason === undefined ? [] : [cause.reason]));
-  return new KubeError(codeOf(status, said), message, {
+export function errorOfResponse(call: string, status: number, body: string, retryAfter?: string): KubeError {
+  const statusBody: StatusBody = fieldsOf(jsonIn(body));
+  const message = `${call}: ${String(status)} ${statusBody.message ?? body.slice(0, 200)}`.trim();
+  const seconds = statusBody.details?.retryAfterSeconds ?? Number(retryAfter);
+  const causes = (statusBody.details?.causes ?? []).flatMap((cause) => (cause.reason === undefined ? [] : [cause.reason]));
+  return new KubeError(codeOf(status, statusBody), message, {
     status,
     causes,
-    ...(said.reason === undefined ? {} : { reason: said.reason }),
+    ...(statusBody.reason === undefined ? {} : { reason: statusBody.reason }),
     ...(Number.isFinite(seconds) && seconds > 0 ? { retryAfterMs: seconds * 1000 } : {}),
   });
 }

@@ -9,7 +9,7 @@ import type { Route } from './credentials.ts';
  * Selects a connection pool. Watches stay open for minutes, thousands of calls may queue, and a Lease must be renewed
  * within a second whatever else happens.
  */
-export type Lane = 'calls' | 'watches' | 'lease';
+export type PoolName = 'calls' | 'watches' | 'lease';
 
 /**
  * Maximum number of concurrent calls; further ones queue. The API server gives one client a fair share of about this
@@ -18,27 +18,27 @@ export type Lane = 'calls' | 'watches' | 'lease';
 const callConnections = 32;
 
 /** The remaining connections are reserved for namespaces that have no call in progress. */
-export const sharedCalls = callConnections - sparePermits;
+export const sharedCallLimit = callConnections - sparePermits;
 
 /** The kept-alive connections of one client. Each opens when it is first needed, with one TLS handshake. */
-export class Lanes {
+export class ConnectionPools {
   readonly route: Route;
-  readonly #agents: Readonly<Record<Lane, Dispatcher>>;
+  readonly #agents: Readonly<Record<PoolName, Dispatcher>>;
 
   constructor(route: Route) {
     this.route = route;
     // HTTP/1.1, because on a shared HTTP/2 connection one slow or stuck stream can delay all others.
-    const kept = (limits: Agent.Options): Dispatcher =>
+    const keepAlivePool = (limits: Agent.Options): Dispatcher =>
       dispatcherFor(route, { allowH2: false, keepAliveTimeout: 45_000, ...limits });
     this.#agents = {
-      calls: kept({ connections: callConnections, headersTimeout: 30_000, bodyTimeout: 30_000 }),
-      watches: kept({ headersTimeout: 30_000, bodyTimeout: 0 }),
+      calls: keepAlivePool({ connections: callConnections, headersTimeout: 30_000, bodyTimeout: 30_000 }),
+      watches: keepAlivePool({ headersTimeout: 30_000, bodyTimeout: 0 }),
       // Two for renewals, and one for reading and changing the partitions.
-      lease: kept({ connections: 3, headersTimeout: 3_000, bodyTimeout: 3_000 }),
+      lease: keepAlivePool({ connections: 3, headersTimeout: 3_000, bodyTimeout: 3_000 }),
     };
   }
 
-  agent(lane: Lane): Dispatcher {
+  agent(lane: PoolName): Dispatcher {
     return this.#agents[lane];
   }
 

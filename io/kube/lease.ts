@@ -28,7 +28,7 @@ export interface LeaseOptions extends LeaseLocation {
 export class Lease {
   readonly #options: LeaseOptions;
   readonly #timers: Timers;
-  #known: LeaseObject | undefined;
+  #latest: LeaseObject | undefined;
   #polledAtMs = -Infinity;
   /** How long we have not seen the holder renew. */
   #silentMs = 0;
@@ -45,9 +45,9 @@ export class Lease {
   async tryAcquire(): Promise<boolean> {
     await this.#read();
     if (!this.#isFree()) return false;
-    const transitions = this.#known?.spec?.leaseTransitions ?? -1;
-    const now = this.#timeText();
-    return this.#write({ ...this.#held(now), acquireTime: now, leaseTransitions: transitions + 1 });
+    const transitions = this.#latest?.spec?.leaseTransitions ?? -1;
+    const now = this.#timestamp();
+    return this.#write({ ...this.#specAsHolder(now), acquireTime: now, leaseTransitions: transitions + 1 });
   }
 
   /**
@@ -55,9 +55,9 @@ export class Lease {
    * Throws `KubeError` when the result is unknown.
    */
   async renew(): Promise<boolean> {
-    const { acquireTime, leaseTransitions } = this.#known?.spec ?? {};
+    const { acquireTime, leaseTransitions } = this.#latest?.spec ?? {};
     const renewed = {
-      ...this.#held(this.#timeText()),
+      ...this.#specAsHolder(this.#timestamp()),
       ...(acquireTime === undefined ? {} : { acquireTime }),
       ...(leaseTransitions === undefined ? {} : { leaseTransitions }),
     };
@@ -65,57 +65,57 @@ export class Lease {
     // Somebody changed the Lease in between. That need not be a new holder: perhaps a label changed, or another call of
     // ours renewed it.
     await this.#read();
-    if (this.#known?.spec?.holderIdentity !== this.#options.identity) return false;
+    if (this.#latest?.spec?.holderIdentity !== this.#options.identity) return false;
     await this.#write(renewed);
     return true;
   }
 
   /** Releases the Lease, so that the next holder does not have to wait. */
   async release(): Promise<void> {
-    if (this.#known?.spec?.holderIdentity !== this.#options.identity) return;
+    if (this.#latest?.spec?.holderIdentity !== this.#options.identity) return;
     await this.#write({
-      ...this.#known.spec,
+      ...this.#latest.spec,
       holderIdentity: '',
       leaseDurationSeconds: 1,
-      renewTime: this.#timeText(),
+      renewTime: this.#timestamp(),
     });
   }
 
-  #held(now: string): LeaseSpec {
+  #specAsHolder(now: string): LeaseSpec {
     const { identity, durationSeconds } = this.#options;
     return { holderIdentity: identity, leaseDurationSeconds: durationSeconds, renewTime: now };
   }
 
-  #timeText(): string {
+  #timestamp(): string {
     const { nowMs = Date.now } = this.#options;
     return microTime(nowMs());
   }
 
   #isFree(): boolean {
-    const holder = this.#known?.spec?.holderIdentity ?? '';
+    const holder = this.#latest?.spec?.holderIdentity ?? '';
     if (holder === '' || podOf(holder) === podOf(this.#options.identity)) return true;
-    const believedMs = (this.#known?.spec?.leaseDurationSeconds ?? this.#options.durationSeconds) * 1000;
-    return this.#silentMs > believedMs;
+    const leaseDurationMs = (this.#latest?.spec?.leaseDurationSeconds ?? this.#options.durationSeconds) * 1000;
+    return this.#silentMs > leaseDurationMs;
   }
 
   async #read(): Promise<void> {
     const lease = await readLease(this.#options);
-    if (lease === undefined) this.#known = undefined;
-    else this.#see(lease);
+    if (lease === undefined) this.#latest = undefined;
+    else this.#observe(lease);
   }
 
-  #see(lease: LeaseObject): void {
+  #observe(lease: LeaseObject): void {
     const nowMs = this.#timers.nowMs();
-    const isRenewed = lease.metadata.resourceVersion !== this.#known?.metadata.resourceVersion;
+    const isRenewed = lease.metadata.resourceVersion !== this.#latest?.metadata.resourceVersion;
     this.#silentMs = isRenewed ? 0 : this.#silentMs + Math.min(nowMs - this.#polledAtMs, MAX_SILENCE_PER_POLL_MS);
     this.#polledAtMs = nowMs;
-    this.#known = lease;
+    this.#latest = lease;
   }
 
   /** Writes the Lease. Resolves to false on a conflict, which means that somebody else wrote first. */
   async #write(spec: LeaseSpec): Promise<boolean> {
-    const written = await writeLease(this.#options, { metadata: this.#known?.metadata ?? this.#options.name, spec });
-    if (written !== undefined) this.#see(written);
+    const written = await writeLease(this.#options, { metadata: this.#latest?.metadata ?? this.#options.name, spec });
+    if (written !== undefined) this.#observe(written);
     return written !== undefined;
   }
 }

@@ -48,7 +48,7 @@ export class ObjectStore<T extends KubeObject> {
     const key = keyOf(object);
     const known = this.#objects.get(key);
     if (known !== undefined && isSame(known, object) && !isLater(object, known)) return [];
-    if (known !== undefined) this.#forget(key, known);
+    if (known !== undefined) this.#delete(key, known);
     this.#objects.set(key, object);
     for (const indexKey of this.#indexKeysOf(object)) this.#groupOf(indexKey).set(key, object);
     if (known === undefined) return [{ key, object }];
@@ -72,21 +72,21 @@ export class ObjectStore<T extends KubeObject> {
     const key = keyOf(object);
     const known = this.#objects.get(key);
     if (known === undefined || !isSame(known, object)) return [];
-    this.#forget(key, known);
+    this.#delete(key, known);
     return [{ key, previous: known }];
   }
 
   /** Stores a complete list of one namespace, or of all. Removes known objects that are not in the list. */
   replace(objects: readonly T[], namespace?: string): Change<T>[] {
     const listed = new Set(objects.map(keyOf));
-    const gone = this.list().filter((known) => {
+    const missing = this.list().filter((known) => {
       const isInScope = namespace === undefined || known.metadata.namespace === namespace;
       return isInScope && !listed.has(keyOf(known));
     });
-    return [...gone.flatMap((object) => this.remove(object)), ...objects.flatMap((object) => this.put(object))];
+    return [...missing.flatMap((object) => this.remove(object)), ...objects.flatMap((object) => this.put(object))];
   }
 
-  #forget(key: string, known: T): void {
+  #delete(key: string, known: T): void {
     this.#objects.delete(key);
     for (const indexKey of this.#indexKeysOf(known)) {
       const group = this.#index.get(indexKey);

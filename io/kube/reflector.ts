@@ -13,7 +13,7 @@ import { keyOf, nameOf, type KubeObject } from './object.ts';
 import { type Change, ObjectStore } from './object-store.ts';
 import type { Resource } from './resource.ts';
 import { WatchLag } from './watch-lag.ts';
-import { watchSilence } from './watch-silence.ts';
+import { startWatchdog } from './watch-silence.ts';
 import { watchObjects, type WatchEvent } from './watch.ts';
 
 export interface ReflectorOptions<T extends KubeObject> {
@@ -41,7 +41,7 @@ export interface ReflectorOptions<T extends KubeObject> {
 }
 
 const backoff = { baseMs: 100, capMs: 5_000 };
-const unavailableAgainMs = 5_000;
+const unavailableRetryMs = 5_000;
 
 /**
  * Keeps a local copy of all objects of a resource. It reads a paged list, then watches for changes from there, and
@@ -57,7 +57,7 @@ export class Reflector<T extends KubeObject> {
   readonly #store: ObjectStore<T>;
   readonly #lag: WatchLag;
   readonly #listeners = new Set<(change: Change<T>) => void>();
-  readonly #listenersToAll = new Set<(change: Change<T>) => void>();
+  readonly #unfilteredListeners = new Set<(change: Change<T>) => void>();
   #namespaceFilter: ((namespace: string) => boolean) | undefined;
   readonly #unsynced = new Set<string | undefined>();
   readonly #unavailable = new Map<string | undefined, string>();
@@ -96,7 +96,7 @@ export class Reflector<T extends KubeObject> {
    * Lists all objects, or those of some namespaces, directly from the API server, for decisions that must not depend on
    * a stale cache. Throws `KubeError`.
    */
-  async listAfresh(namespaces = this.#options.namespaces): Promise<readonly T[]> {
+  async listUncached(namespaces = this.#options.namespaces): Promise<readonly T[]> {
     const { client } = this.#options;
     const lists = scopesOf(namespaces).map((namespace) => this.#read(client, namespace));
     return (await Promise.all(lists)).flatMap(({ objects }) => objects);
@@ -137,12 +137,12 @@ export class Reflector<T extends KubeObject> {
 
   /** Like `subscribe`, but ignores the namespace filter, and cannot be unsubscribed. */
   subscribeToAll(listener: (change: Change<T>) => void): void {
-    this.#listenersToAll.add(listener);
+    this.#unfilteredListeners.add(listener);
     this.#notify(this.list().map(asNew), listener);
   }
 
   /** Reports the objects of these namespaces to the listeners as new, for use after the filter has been widened. */
-  retell(namespaces: ReadonlySet<string>): void {
+  replay(namespaces: ReadonlySet<string>): void {
     const objects = this.list().filter(({ metadata }) => namespaces.has(metadata.namespace ?? ''));
     for (const listener of this.#listeners) this.#notify(objects.map(asNew), listener);
   }
@@ -156,10 +156,10 @@ export class Reflector<T extends KubeObject> {
 
   /** Runs until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    await Promise.all(scopesOf(this.#options.namespaces).map((namespace) => this.#follow(namespace, signal)));
+    await Promise.all(scopesOf(this.#options.namespaces).map((namespace) => this.#listAndWatch(namespace, signal)));
   }
 
-  async #follow(namespace: string | undefined, signal: AbortSignal): Promise<void> {
+  async #listAndWatch(namespace: string | undefined, signal: AbortSignal): Promise<void> {
     const position: Position = { version: undefined, failures: 0 };
     while (true) {
       try {
@@ -169,7 +169,7 @@ export class Reflector<T extends KubeObject> {
         if (signal.aborted) return;
         const why = this.isOptional ? whyUnavailable(this.#options.scope.resource, error) : undefined;
         if (why === undefined) await this.#backOff(position, error, signal);
-        else await this.#doWithout(namespace, { position, why }, signal);
+        else await this.#markUnavailable(namespace, { position, why }, signal);
       }
     }
   }
@@ -188,7 +188,7 @@ export class Reflector<T extends KubeObject> {
     if (this.isSynced) this.#synced.resolve(undefined);
   }
 
-  async #doWithout(
+  async #markUnavailable(
     namespace: string | undefined,
     { position, why }: { readonly position: Position; readonly why: string },
     signal: AbortSignal,
@@ -200,7 +200,7 @@ export class Reflector<T extends KubeObject> {
     position.version = undefined;
     this.#notifyAll(this.#store.replace([], namespace));
     this.#markSynced(namespace);
-    await abortableSleep(this.#timers, unavailableAgainMs, signal).catch(() => undefined);
+    await abortableSleep(this.#timers, unavailableRetryMs, signal).catch(() => undefined);
   }
 
   /**
@@ -209,22 +209,22 @@ export class Reflector<T extends KubeObject> {
    */
   async #watch(namespace: string | undefined, position: Position, signal: AbortSignal): Promise<void> {
     const { client, inactivityMs = 90_000 } = this.#options;
-    const silence = watchSilence(this.#timers, inactivityMs);
+    const watchdog = startWatchdog(this.#timers, inactivityMs);
     const openedAtMs = this.#timers.nowMs();
     try {
       const events = watchObjects<T>(client, this.#scope(namespace), {
         resourceVersion: position.version ?? '',
         // A random timeout, so that not all watches reconnect to a restarted API server at the same moment.
         timeoutSeconds: 290 + Math.floor(this.#timers.chance() * 290),
-        signal: AbortSignal.any([signal, silence.signal]),
+        signal: AbortSignal.any([signal, watchdog.signal]),
       });
       for await (const event of events) {
-        silence.reset();
-        this.#take(event, position);
+        watchdog.reset();
+        this.#applyEvent(event, position);
         this.#reached(namespace, position.version);
       }
     } finally {
-      silence.stop();
+      watchdog.stop();
     }
     // Avoids a busy loop when the server closes every watch immediately.
     if (this.#timers.nowMs() - openedAtMs < 1_000) await abortableSleep(this.#timers, 200 + this.#timers.chance() * 300, signal);
@@ -235,7 +235,7 @@ export class Reflector<T extends KubeObject> {
     this.expected.reached(namespace, version);
   }
 
-  #take(event: WatchEvent<T>, position: Position): void {
+  #applyEvent(event: WatchEvent<T>, position: Position): void {
     position.failures = 0;
     switch (event.type) {
       case 'Bookmark':
@@ -258,10 +258,10 @@ export class Reflector<T extends KubeObject> {
     // A new list is needed when the server no longer has our version, or when a line was unreadable. After any other
     // error the next watch continues from the same version. If that keeps failing, the version itself may be the
     // problem, so a new list is read as well.
-    const isLost = isKubeError(error, 'Expired') || error instanceof SyntaxError || position.failures > 5;
-    if (isLost) position.version = undefined;
-    const asked = isKubeError(error) ? (error.retryAfterMs ?? 0) : 0;
-    const waitMs = Math.max(asked, backoffMs(backoff, position.failures, this.#timers.chance()));
+    const needsRelist = isKubeError(error, 'Expired') || error instanceof SyntaxError || position.failures > 5;
+    if (needsRelist) position.version = undefined;
+    const retryAfterMs = isKubeError(error) ? (error.retryAfterMs ?? 0) : 0;
+    const waitMs = Math.max(retryAfterMs, backoffMs(backoff, position.failures, this.#timers.chance()));
     const fields = { resource: scope.resource.plural, failures: position.failures, waitMs, err: error };
     if (position.failures > 2) log.warn(fields, 'cannot follow a resource; trying again');
     else log.debug(fields, 'a watch ended; opening the next');
@@ -281,7 +281,7 @@ export class Reflector<T extends KubeObject> {
   }
 
   #notifyAll(changes: readonly Change<T>[]): void {
-    for (const listener of this.#listenersToAll) this.#notify(changes, listener);
+    for (const listener of this.#unfilteredListeners) this.#notify(changes, listener);
     const filtered = this.#filtered(changes);
     for (const listener of this.#listeners) this.#notify(filtered, listener);
   }

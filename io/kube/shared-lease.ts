@@ -1,7 +1,7 @@
 // Lets several operators hold one Kubernetes Lease together and partition the namespaces among themselves. Annotations
 // of the Lease hold the assignment, and a heartbeat counter for each operator.
 import type { Timers } from '#core/base/timers.ts';
-import { withoutOperators, type Demand } from '#core/shares/divide.ts';
+import { withoutOperators, type NamespaceDemand } from '#core/shares/divide.ts';
 import { parsePartitions, encodePartitions } from '#core/shares/shares-text.ts';
 import { noPartitions, withOperator, type Partitions } from '#core/shares/shares.ts';
 import { processTimers } from '../process-timers.ts';
@@ -22,7 +22,7 @@ export interface SharedLeaseOptions extends Omit<LeaseOptions, 'identity'> {
   readonly pod: string;
   /** Unique to each process. Letters and digits only. */
   readonly unique: string;
-  readonly demand: () => Demand;
+  readonly demand: () => NamespaceDemand;
 }
 
 /**
@@ -40,12 +40,12 @@ export class SharedLease {
   readonly identity: string;
   readonly #options: SharedLeaseOptions;
   readonly #timers: Timers;
-  #known: LeaseObject | undefined;
+  #latest: LeaseObject | undefined;
   #parsed = { text: '', shares: noPartitions };
   #renewals = 0;
   #polledAtMs = -Infinity;
   /** Each holder's last heartbeat, and how long we have not seen it change. */
-  #silences = new Map<string, { readonly sign: string | undefined; readonly ms: number }>();
+  #heartbeats = new Map<string, { readonly sign: string | undefined; readonly ms: number }>();
 
   constructor(options: SharedLeaseOptions) {
     this.identity = `${options.pod}_shared_${options.unique}`;
@@ -55,27 +55,27 @@ export class SharedLease {
 
   /** The assignment as of the API server's latest response. Empty while nobody shares the Lease. */
   get partitions(): Partitions {
-    return this.#partitionsIn(this.#known);
+    return this.#partitionsIn(this.#latest);
   }
 
   /** The holders that have not renewed for the duration of the Lease, or whose pod now runs this process. */
-  get gone(): string[] {
+  get deadHolders(): string[] {
     const { pod, durationSeconds } = this.#options;
-    const believedMs = (this.#known?.spec?.leaseDurationSeconds ?? durationSeconds) * 1_000;
-    const isGone = (holder: string, silentMs: number): boolean =>
+    const leaseDurationMs = (this.#latest?.spec?.leaseDurationSeconds ?? durationSeconds) * 1_000;
+    const isDead = (holder: string, silentMs: number): boolean =>
       holder === this.identity
         ? // Our own identity counts as dead only if somebody has removed the partitions annotation.
-          silentMs > believedMs && this.partitions.operators.length === 0
-        : silentMs > believedMs || holder.split('_')[0] === pod;
-    return [...this.#silences].flatMap(([holder, { ms }]) => (isGone(holder, ms) ? [holder] : []));
+          silentMs > leaseDurationMs && this.partitions.operators.length === 0
+        : silentMs > leaseDurationMs || holder.split('_')[0] === pod;
+    return [...this.#heartbeats].flatMap(([holder, { ms }]) => (isDead(holder, ms) ? [holder] : []));
   }
 
   /** Joins the holders. False while an operator that does not share holds the Lease. Throws `KubeError`. */
   async tryAcquire(): Promise<boolean> {
     for (let tries = 0; tries < MAX_ATTEMPTS; tries += 1) {
       await this.refresh();
-      const { partitions: shares, gone } = this;
-      if (shares.operators.length === 0 && this.#silences.size > gone.length) return false;
+      const { partitions: shares, deadHolders: gone } = this;
+      if (shares.operators.length === 0 && this.#heartbeats.size > gone.length) return false;
       const joined = withoutOperators(withOperator(shares, this.identity), gone, this.#options.demand());
       if (await this.change(joined)) return true;
     }
@@ -87,10 +87,10 @@ export class SharedLease {
    * cannot be crowded out by faster ones. Throws `KubeError` when the result is unknown.
    */
   async renew(): Promise<boolean> {
-    const before = this.#known;
-    const patch = { metadata: { annotations: this.#renewal() }, spec: { renewTime: this.#timeText() } };
+    const before = this.#latest;
+    const patch = { metadata: { annotations: this.#renewal() }, spec: { renewTime: this.#timestamp() } };
     const renewed = await patchLease(this.#options, patch);
-    this.#see(renewed, before);
+    this.#observe(renewed, before);
     return this.#partitionsIn(renewed).operators.includes(this.identity);
   }
 
@@ -104,8 +104,8 @@ export class SharedLease {
 
   /** Reads the Lease. Throws `KubeError`. */
   async refresh(): Promise<void> {
-    const before = this.#known;
-    this.#see(await readLease(this.#options), before);
+    const before = this.#latest;
+    this.#observe(await readLease(this.#options), before);
   }
 
   /**
@@ -113,24 +113,24 @@ export class SharedLease {
    * wrote first. Throws `KubeError`.
    */
   async change(next: Partitions): Promise<boolean> {
-    const before = this.#known;
+    const before = this.#latest;
     const metadata = { ...(before?.metadata ?? this.#options.name), annotations: this.#annotationsFor(next) };
     const written = await writeLease(this.#options, { metadata, spec: this.#specFor(next) });
-    if (written !== undefined) this.#see(written, before);
+    if (written !== undefined) this.#observe(written, before);
     return written !== undefined;
   }
 
   #annotationsFor(next: Partitions): Readonly<Record<string, string>> {
     const renewals = new Set(next.operators.map(renewalKeyOf));
-    const all = { ...this.#known?.metadata.annotations, ...this.#renewal(), [partitionsAnnotation]: encodePartitions(next) };
+    const all = { ...this.#latest?.metadata.annotations, ...this.#renewal(), [partitionsAnnotation]: encodePartitions(next) };
     const isKept = ([key, text]: [string, string]): boolean =>
       key.startsWith(renewalPrefix) ? renewals.has(key) : key !== partitionsAnnotation || text !== '';
     return Object.fromEntries(Object.entries(all).filter(isKept));
   }
 
   #specFor({ operators: [holderIdentity = ''] }: Partitions): LeaseSpec {
-    const known = this.#known?.spec ?? {};
-    const renewTime = this.#timeText();
+    const known = this.#latest?.spec ?? {};
+    const renewTime = this.#timestamp();
     const isNew = holderIdentity !== '' && holderIdentity !== known.holderIdentity;
     return {
       ...{ ...known, holderIdentity, renewTime, leaseDurationSeconds: this.#options.durationSeconds },
@@ -143,7 +143,7 @@ export class SharedLease {
     return { [renewalKeyOf(this.identity)]: String(this.#renewals) };
   }
 
-  #timeText(): string {
+  #timestamp(): string {
     const { nowMs = Date.now } = this.#options;
     return microTime(nowMs());
   }
@@ -159,22 +159,22 @@ export class SharedLease {
    * `before`: the Lease as known when the request was sent. Calls overlap, so a response may be older than the previous
    * one.
    */
-  #see(lease: LeaseObject | undefined, before: LeaseObject | undefined): void {
-    const versions = [lease?.metadata.resourceVersion, this.#known?.metadata.resourceVersion] as const;
-    if (this.#known !== before && !isLaterVersion(...versions)) return;
+  #observe(lease: LeaseObject | undefined, before: LeaseObject | undefined): void {
+    const versions = [lease?.metadata.resourceVersion, this.#latest?.metadata.resourceVersion] as const;
+    if (this.#latest !== before && !isLaterVersion(...versions)) return;
     const nowMs = this.#timers.nowMs();
     const passedMs = Math.min(nowMs - this.#polledAtMs, MAX_SILENCE_PER_POLL_MS);
-    this.#known = lease;
+    this.#latest = lease;
     this.#polledAtMs = nowMs;
-    const silences = this.#signsOfLife().map(([holder, sign]) => {
-      const last = this.#silences.get(holder);
+    const heartbeats = this.#currentHeartbeats().map(([holder, sign]) => {
+      const last = this.#heartbeats.get(holder);
       return [holder, { sign, ms: last !== undefined && last.sign === sign ? last.ms + passedMs : 0 }] as const;
     });
-    this.#silences = new Map(silences);
+    this.#heartbeats = new Map(heartbeats);
   }
 
-  #signsOfLife(): (readonly [holder: string, sign: string | undefined])[] {
-    const { metadata, spec: { holderIdentity = '' } = {} } = this.#known ?? {};
+  #currentHeartbeats(): (readonly [holder: string, sign: string | undefined])[] {
+    const { metadata, spec: { holderIdentity = '' } = {} } = this.#latest ?? {};
     const { operators } = this.partitions;
     if (operators.length > 0) return operators.map((each) => [each, metadata?.annotations?.[renewalKeyOf(each)]]);
     return holderIdentity === '' ? [] : [[holderIdentity, metadata?.resourceVersion]];

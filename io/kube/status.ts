@@ -7,7 +7,7 @@ import { objectPath, type Resource } from './resource.ts';
 import { withoutManagedFields } from './verbs.ts';
 
 /** Requests only the metadata in the response. The caller already has the rest of the object, which may be large. */
-const metadataAlone = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
+const acceptMetadataOnly = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
 
 /**
  * Replaces the fields of the object's status that `patch` contains, each as a whole. `null` removes a field; all others
@@ -26,7 +26,7 @@ export async function patchStatus<T extends KubeObject & { readonly status?: obj
     method: 'PATCH',
     path: objectPath(resource, { namespace, name }, 'status'),
     query: { fieldManager },
-    accept: metadataAlone,
+    accept: acceptMetadataOnly,
     contentType: 'application/json-patch+json',
     body: stringifyJson([
       { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },

@@ -8,7 +8,7 @@ import { isLaterVersion, type KubeObject } from './object.ts';
 export class WatchLag {
   readonly #nowMs: () => number;
   readonly #report: (seconds: number) => void;
-  #awaited: { readonly written: KubeObject['metadata']; readonly atMs: number } | undefined;
+  #pendingWrite: { readonly written: KubeObject['metadata']; readonly atMs: number } | undefined;
 
   constructor(nowMs: () => number, report: (seconds: number) => void) {
     this.#nowMs = nowMs;
@@ -17,18 +17,18 @@ export class WatchLag {
 
   /** Starts a measurement. `isNew` is false if the watch was faster than the response. */
   wrote({ metadata }: KubeObject, isNew: boolean): void {
-    if (this.#awaited !== undefined) return;
-    if (isNew) this.#awaited = { written: metadata, atMs: this.#nowMs() };
+    if (this.#pendingWrite !== undefined) return;
+    if (isNew) this.#pendingWrite = { written: metadata, atMs: this.#nowMs() };
     else this.#report(0);
   }
 
   /** Records that the watch or list of one namespace, or of all, has reached this resourceVersion. */
   reached(namespace: string | undefined, version: string | undefined): void {
-    if (this.#awaited === undefined) return;
-    const { written, atMs } = this.#awaited;
+    if (this.#pendingWrite === undefined) return;
+    const { written, atMs } = this.#pendingWrite;
     if (namespace !== undefined && namespace !== written.namespace) return;
     if (isLaterVersion(written.resourceVersion, version)) return;
-    this.#awaited = undefined;
+    this.#pendingWrite = undefined;
     this.#report(Math.max(0, this.#nowMs() - atMs) / 1_000);
   }
 }

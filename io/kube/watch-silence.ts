@@ -2,19 +2,19 @@
 // error.
 import type { Timers } from '#core/base/timers.ts';
 
-export interface WatchSilence {
+export interface Watchdog {
   readonly signal: AbortSignal;
   readonly reset: () => void;
   readonly stop: () => void;
 }
 
 /** Starts a watchdog, whose signal aborts when it was not reset for `inactivityMs`. */
-export function watchSilence(timers: Timers, inactivityMs: number): WatchSilence {
+export function startWatchdog(timers: Timers, inactivityMs: number): Watchdog {
   const controller = new AbortController();
   let resetAtMs = timers.nowMs();
   const check = (): void => {
-    const leftMs = resetAtMs + inactivityMs - timers.nowMs();
-    if (leftMs > 0) stop = timers.after(leftMs, check);
+    const remainingMs = resetAtMs + inactivityMs - timers.nowMs();
+    if (remainingMs > 0) stop = timers.after(remainingMs, check);
     else controller.abort(new Error(`the watch was silent for ${String(inactivityMs)} ms`));
   };
   let stop = timers.after(inactivityMs, check);

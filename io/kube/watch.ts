@@ -1,7 +1,7 @@
 // Opens one watch on a Kubernetes resource and parses its stream into events. `reflector.ts` handles reconnecting and
 // relisting.
 import type { KubeClient } from './client.ts';
-import { errorOfAnswer } from './kube-error.ts';
+import { errorOfResponse } from './kube-error.ts';
 import type { ListScope } from './list.ts';
 import type { KubeObject } from './object.ts';
 import { collectionPath } from './resource.ts';
@@ -43,10 +43,10 @@ export async function* watchObjects<T extends KubeObject>(
   }
 }
 
-const shape = /^\{"type":"([A-Z]+)","object":(.*)\}\s*$/s;
+const eventPattern = /^\{"type":"([A-Z]+)","object":(.*)\}\s*$/s;
 
 function eventOfLine<T extends KubeObject>(scope: ListScope, line: string): WatchEvent<T> {
-  const [, type = '', text = ''] = shape.exec(line) ?? [];
+  const [, type = '', text = ''] = eventPattern.exec(line) ?? [];
   switch (type) {
     case 'ADDED':
     case 'MODIFIED':
@@ -56,7 +56,7 @@ function eventOfLine<T extends KubeObject>(scope: ListScope, line: string): Watc
     case 'BOOKMARK':
       return { type: 'Bookmark', resourceVersion: (JSON.parse(text) as T).metadata.resourceVersion ?? '' };
     case 'ERROR':
-      throw errorOfAnswer(`watch ${scope.resource.plural}`, statusCodeOf(text), text);
+      throw errorOfResponse(`watch ${scope.resource.plural}`, statusCodeOf(text), text);
     default:
       throw new SyntaxError(`watch ${scope.resource.plural}: not a watch event: ${line.slice(0, 100)}`);
   }

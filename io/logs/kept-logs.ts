@@ -1,10 +1,10 @@
 // Stores the logs of task attempts in Redis, so that users can read them after the pod is gone. Workers write them, and
 // the data API reads them by task id. `write-logs.lua` enforces the limits of size and age.
 import type { Redis } from 'ioredis';
-import { decodeKeptLog, type KeptLog } from '#core/logs/kept-log.ts';
+import { decodeStoredLog, type StoredLog } from '#core/logs/kept-log.ts';
 import type { IdRange } from '#core/logs/id-ranges.ts';
 import { trimLogsLua, writeLogsLua } from '../brokers/lua-scripts.ts';
-import { answered } from '../brokers/redis/answered.ts';
+import { withBrokerErrors } from '../brokers/redis/answered.ts';
 import { isNotPermitted } from '../redis/not-permitted.ts';
 import { redisScript } from '../redis/redis-script.ts';
 
@@ -15,7 +15,7 @@ const writeLogs = redisScript(writeLogsLua);
 const trimLogs = redisScript(trimLogsLua);
 
 /** The stored logs of one namespace, in the results Redis. Its methods throw `BrokerUnavailable`. */
-export class KeptLogs {
+export class TaskLogStore {
   readonly #client: Redis;
   readonly #keys: readonly string[];
 
@@ -29,13 +29,13 @@ export class KeptLogs {
    * Stores logs. One without text deletes what was saved while its attempt ran. Resolves to false if Redis is too full
    * for logs.
    */
-  async write(logs: readonly KeptLog[]): Promise<boolean> {
+  async write(logs: readonly StoredLog[]): Promise<boolean> {
     const args = logs.flatMap((log) => [log.id, log.task, log.beganAtMs, log.state, log.text && JSON.stringify(log)]);
-    return (await answered(writeLogs.run(this.#client, this.#keys, [...(await this.#readMemory()), ...args]))) === 1;
+    return (await withBrokerErrors(writeLogs.run(this.#client, this.#keys, [...(await this.#readMemory()), ...args]))) === 1;
   }
 
   async deleteOlderThan(ageMs: number): Promise<void> {
-    while ((await answered(trimLogs.run(this.#client, this.#keys, [ageMs]))) !== 0);
+    while ((await withBrokerErrors(trimLogs.run(this.#client, this.#keys, [ageMs]))) !== 0);
   }
 
   /** Reads `maxmemory` and `used_memory`. Each is empty if the server does not reveal it to this account. */
@@ -46,18 +46,18 @@ export class KeptLogs {
       if (isNotPermitted(error) || /unknown command/i.test((error as Error).message)) return '';
       throw error;
     });
-    const info = await answered(reading);
+    const info = await withBrokerErrors(reading);
     return [/^maxmemory:(\d+)/m, /^used_memory:(\d+)/m].map((field) => field.exec(info)?.[1] ?? '');
   }
 
   /** Returns up to `most` of the latest logs of the tasks with these ids, or of all tasks. */
-  async read(ranges: readonly IdRange[] | undefined, limit: number): Promise<readonly KeptLog[]> {
+  async read(ranges: readonly IdRange[] | undefined, limit: number): Promise<readonly StoredLog[]> {
     const [texts = '', , , ages = ''] = this.#keys;
     const entries = await (ranges
       ? this.#entriesIn(ranges, limit)
-      : answered(this.#client.zrevrange(ages, 0, limit - 1)));
+      : withBrokerErrors(this.#client.zrevrange(ages, 0, limit - 1)));
     if (entries.length === 0) return [];
-    return (await answered(this.#client.hmget(texts, ...entries))).flatMap((text) => decodeKeptLog(text) ?? []);
+    return (await withBrokerErrors(this.#client.hmget(texts, ...entries))).flatMap((text) => decodeStoredLog(text) ?? []);
   }
 
   async #entriesIn(ranges: readonly IdRange[], limit: number): Promise<readonly string[]> {
@@ -65,7 +65,7 @@ export class KeptLogs {
     const plain = (id: string): string => id.replaceAll('\n', ' ');
     const found = await Promise.all(
       ranges.map(([first, last]) =>
-        answered(this.#client.zrevrangebylex(index, `(i${plain(last)}\v`, `[i${plain(first)}\n`, 'LIMIT', 0, limit)),
+        withBrokerErrors(this.#client.zrevrangebylex(index, `(i${plain(last)}\v`, `[i${plain(first)}\n`, 'LIMIT', 0, limit)),
       ),
     );
     return [...new Set(found.flat())]

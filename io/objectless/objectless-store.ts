@@ -4,13 +4,13 @@
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { RecordStore } from '../sent-canvases/record-store.ts';
 import type { CanvasRunRequest, RunListQuery } from './run-queries.ts';
-import type { ReleasedSmallStore } from './released-small-runs.ts';
+import type { LegacyRunStore } from './released-small-runs.ts';
 
 /** `Failed` holds every outcome other than success. */
-export const shelves = ['Live', 'Succeeded', 'Failed'] as const;
-export type CanvasRunList = (typeof shelves)[number];
+export const canvasRunLists = ['Live', 'Succeeded', 'Failed'] as const;
+export type CanvasRunList = (typeof canvasRunLists)[number];
 
-export interface Asked {
+export interface PendingRunRequest {
   readonly name: string;
   readonly request: CanvasRunRequest;
 }
@@ -57,7 +57,7 @@ export type CanvasRunWrite =
   | { readonly is: 'End'; readonly run: StoredCanvasRun; readonly expiresAtMs: number }
   /** Deletes a run, and frees its name immediately. */
   | { readonly is: 'Remove'; readonly name: string }
-  | ({ readonly is: 'Answer' } & Asked);
+  | ({ readonly is: 'Answer' } & PendingRunRequest);
 
 export interface CanvasRunTransaction {
   /** The revision that the store must have. It is empty for a store that was never written. */
@@ -72,8 +72,8 @@ export interface CanvasRunTransaction {
  * A canvas message stays in its queue until its run is stored, so it may be read again after the run has ended and was
  * deleted. Recent names are remembered so that it does not run twice.
  */
-export const rememberedNames = 10_000;
-export const rememberedMs = 24 * 3_600_000;
+export const maxRecentNames = 10_000;
+export const recentNameTtlMs = 24 * 3_600_000;
 
 export interface CanvasRunRetention {
   readonly nowMs: number;
@@ -95,7 +95,7 @@ export interface CanvasRunPoll {
   readonly hasRecords: boolean;
   readonly hasReleased: boolean;
   /** Some of the pending requests. */
-  readonly asked: readonly Asked[];
+  readonly asked: readonly PendingRunRequest[];
   /** The names of the oldest ended runs that still wait for their promised Workflow. */
   readonly owed: readonly string[];
 }
@@ -107,7 +107,7 @@ export interface CanvasRunPoll {
 export interface CanvasRunStore extends CanvasRunReader {
   readonly records: RecordStore;
   /** The legacy small runs of 0.4.0. Absent in a store that no released version has written. */
-  readonly released?: ReleasedSmallStore;
+  readonly released?: LegacyRunStore;
   /** Distinguishes the stores of two namespaces that have had the same name. */
   readonly namespaceUid?: string;
   /** Loads the engine's live runs, oldest first. If the store changes meanwhile, the returned revision is outdated. */
@@ -118,12 +118,12 @@ export interface CanvasRunStore extends CanvasRunReader {
   /**
    * Deletes expired runs and the oldest ended runs beyond the limits, with the state of their tasks. Returns how many.
    */
-  trim(bounds: CanvasRunRetention): Promise<number>;
+  trim(retention: CanvasRunRetention): Promise<number>;
   /** The UIDs of all runs, live or ended. */
   uids(): Promise<readonly string[]>;
   /** The UIDs of the runs whose canvas is offloaded. */
-  apartUids(): Promise<readonly string[]>;
-  removeApart(uid: string): Promise<void>;
+  offloadedUids(): Promise<readonly string[]>;
+  removeOffloadedCanvas(uid: string): Promise<void>;
 }
 
 export function endListOf({ status }: StoredCanvasRun): CanvasRunList {

@@ -8,11 +8,11 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** The head has everything that can change, and everything that lists show. */
 export function headText(run: StoredCanvasRun): string {
-  return stringifyJson(abridged(run));
+  return stringifyJson(withMutableSpecOnly(run));
 }
 
 /** Returns the run with only the mutable keys of its spec. */
-export function abridged(run: StoredCanvasRun): StoredCanvasRun {
+export function withMutableSpecOnly(run: StoredCanvasRun): StoredCanvasRun {
   const spec: Record<string, unknown> = {};
   for (const key of mutableSpecKeys) if (key in (run.spec as Fields)) spec[key] = (run.spec as Fields)[key];
   return { ...run, spec };
@@ -23,7 +23,7 @@ export function specText({ spec }: StoredCanvasRun): string {
 }
 
 /** Returns undefined for anything that `headText` did not produce, since the owner of the Redis can write anything. */
-export function parseRun(head: string | null | undefined, spec?: string): StoredCanvasRun | undefined {
+export function parseCanvasRun(head: string | null | undefined, spec?: string): StoredCanvasRun | undefined {
   try {
     const run = parseJson(head ?? '') as StoredCanvasRun;
     const { name, namespace, uid } = run.metadata;

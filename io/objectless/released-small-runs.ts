@@ -8,13 +8,13 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { firstRoundOf, statusOfStored, type RunDetails } from '#core/sent-canvases/stored-status.ts';
 import type { AttemptReport } from '#core/workflow/decide/observation.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { outlinedSpec, sentCanvasIn } from '../compression/packed-canvas.ts';
-import { parseRun } from './objectless-text.ts';
+import { outlinedSpec, unpackSentCanvas } from '../compression/packed-canvas.ts';
+import { parseCanvasRun } from './objectless-text.ts';
 
 /** The prefix of such a run's stored head. */
-export const smallMark = 'small ';
+export const legacyHeadPrefix = 'small ';
 
-export interface SmallRecord {
+export interface LegacyRunRecord {
   readonly name: string;
   readonly uid: string;
   /** As `headText` and `specText` write them, without a status. */
@@ -27,10 +27,10 @@ export interface SmallRecord {
 }
 
 /** Methods throw `BrokerUnavailable`. */
-export interface ReleasedSmallStore {
+export interface LegacyRunStore {
   /** The records of up to `count` runs, oldest first, after skipping `offset`. */
-  scanSmall(offset: number, count: number): Promise<readonly SmallRecord[]>;
-  readSmall(name: string): Promise<SmallRecord | undefined>;
+  scanSmall(offset: number, count: number): Promise<readonly LegacyRunRecord[]>;
+  readSmall(name: string): Promise<LegacyRunRecord | undefined>;
   /** Deletes their backlog counts, for which pools would otherwise stay scaled up forever. */
   clearSmallLedger(): Promise<void>;
 }
@@ -53,7 +53,7 @@ interface StoredState {
   };
 }
 
-export interface SmallState extends RunDetails {
+export interface LegacyRunState extends RunDetails {
   readonly stored: StoredRun;
   /** Redis had lost the run, including what was in flight. The engine has to begin a new round. */
   readonly isLost: boolean;
@@ -62,7 +62,7 @@ export interface SmallState extends RunDetails {
 }
 
 /** Returns undefined for corrupt text, and for a run with another plan version. */
-export function parseSmallState({ uid, state }: Pick<SmallRecord, 'uid' | 'state'>): SmallState | undefined {
+export function parseLegacyRunState({ uid, state }: Pick<LegacyRunRecord, 'uid' | 'state'>): LegacyRunState | undefined {
   try {
     const { rev, plan, at, slots, kept, outbox = [], waits, ...more } = JSON.parse(state) as StoredState;
     if (plan !== planVersion || !Number.isFinite(rev + at)) return undefined;
@@ -84,12 +84,12 @@ export function parseSmallState({ uid, state }: Pick<SmallRecord, 'uid' | 'state
 /**
  * Converts a legacy record into the CanvasRun that readers see. Undefined for a record that no operator has written.
  */
-export function shownSmallRun(record: SmallRecord, nowMs: number): StoredCanvasRun | undefined {
-  const [run, state] = [parseRun(record.head, record.spec), parseSmallState(record)];
+export function legacyRunAsCanvasRun(record: LegacyRunRecord, nowMs: number): StoredCanvasRun | undefined {
+  const [run, state] = [parseCanvasRun(record.head, record.spec), parseLegacyRunState(record)];
   if (run === undefined || state === undefined) return undefined;
   const { metadata, objectless } = run;
   try {
-    const plan = planOf(sentCanvasIn((outlinedSpec(run.spec) as WorkflowSpec).celeryCanvas ?? ''));
+    const plan = planOf(unpackSentCanvas((outlinedSpec(run.spec) as WorkflowSpec).celeryCanvas ?? ''));
     const status = statusOfStored({ ...state, plan }, { nowMs, showResult: state.reports.size > 0 });
     return {
       ...run,

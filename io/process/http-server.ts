@@ -8,8 +8,8 @@ export interface RunningServer {
 }
 
 /** Listens on all addresses of the pod. Port 0 picks a free one. */
-export async function openHttpServer(port: number, answer: RequestListener): Promise<RunningServer> {
-  const server = createServer(answer);
+export async function openHttpServer(port: number, listener: RequestListener): Promise<RunningServer> {
+  const server = createServer(listener);
   await listen(server, port);
   return {
     port: (server.address() as AddressInfo).port,

@@ -4,7 +4,7 @@ import type { Log } from '#core/base/log.ts';
 import { ConfigError } from './environment.ts';
 
 /** The process exits if stopping takes longer than this. Otherwise the kubelet would kill it. */
-const stopWithinMs = 20_000;
+const shutdownTimeoutMs = 20_000;
 
 /** Parses the configuration from the environment. If it is invalid, prints the reason and exits with code 2. */
 export function configOrExit<T>(parse: (environment: NodeJS.ProcessEnv) => T): T {
@@ -18,7 +18,7 @@ export function configOrExit<T>(parse: (environment: NodeJS.ProcessEnv) => T): T
 }
 
 /** Logs unhandled rejections and uncaught exceptions, and exits after the latter. */
-export function logFailures(log: Log): void {
+export function logUnhandledErrors(log: Log): void {
   process.on('unhandledRejection', (error) => {
     // A single unhandled promise does not damage the state of other work, so the process goes on.
     log.error({ err: error }, 'a failure that nobody handled');
@@ -34,7 +34,7 @@ export function stopOnSignal(log: Log, stop: () => Promise<void>): void {
   for (const name of ['SIGTERM', 'SIGINT'] as const) {
     process.once(name, () => {
       log.info({ signal: name }, 'stopping');
-      setTimeout(() => process.exit(1), stopWithinMs).unref();
+      setTimeout(() => process.exit(1), shutdownTimeoutMs).unref();
       void stop().then(() => process.exit(0));
     });
   }

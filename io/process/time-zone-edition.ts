@@ -6,21 +6,21 @@ import { spawnSync } from 'node:child_process';
  * The tzdata version in use, such as `2026c`: that of the file in `ICU_TIMEZONE_FILES_DIR`, or else Node's own. Empty
  * if the file is corrupt.
  */
-export const timeZoneEdition: string = process.versions['tz'] ?? '';
+export const timeZoneDataVersion: string = process.versions['tz'] ?? '';
 
 /**
  * Node uses the mounted data even if its own is newer, and knows no zone at all if the file is corrupt. It has loaded
  * the data before our first line runs, so in those cases the program re-executes itself without it.
  */
-export function keepNewestTimeZones(warn: (text: string) => void): void {
+export function useNewestTimeZoneData(warn: (text: string) => void): void {
   const { ICU_TIMEZONE_FILES_DIR: folder = '', ...env } = process.env;
   if (folder === '') return;
-  const asked = spawnSync(process.execPath, ['-p', 'process.versions.tz'], { env: {}, encoding: 'utf8' });
-  const own = asked.status === 0 ? asked.stdout.trim() : '';
-  if (timeZoneEdition > own) return;
-  const what = timeZoneEdition === '' ? 'cannot be read' : `is absent or no newer (${timeZoneEdition})`;
+  const probe = spawnSync(process.execPath, ['-p', 'process.versions.tz'], { env: {}, encoding: 'utf8' });
+  const builtIn = probe.status === 0 ? probe.stdout.trim() : '';
+  if (timeZoneDataVersion > builtIn) return;
+  const what = timeZoneDataVersion === '' ? 'cannot be read' : `is absent or no newer (${timeZoneDataVersion})`;
   warn(
-    `the operator uses its own time zones (${own}), because ${folder}/zoneinfo64.res ${what}: supply a newer one, or remove timeZones.configMap from the chart's values`,
+    `the operator uses its own time zones (${builtIn}), because ${folder}/zoneinfo64.res ${what}: supply a newer one, or remove timeZones.configMap from the chart's values`,
   );
   process.execve?.(process.execPath, [process.execPath, ...process.execArgv, ...process.argv.slice(1)], env);
 }

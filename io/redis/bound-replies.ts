@@ -11,24 +11,24 @@ export class ReplyTooLong extends Error {
  * Closes a client's connection when one reply or pub/sub message exceeds `mostBytes`. The parser would otherwise buffer
  * any amount of data until the reply is complete.
  */
-export function boundReplies(client: Redis, maxBytes: number): void {
+export function limitReplySize(client: Redis, maxBytes: number): void {
   let bytes = 0;
-  let asked: unknown;
-  const begin = (): void => {
+  let oldestCommand: unknown;
+  const resetCount = (): void => {
     bytes = 0;
   };
   // A listener for `message` would make the client turn every message into text.
-  for (const event of ['messageBuffer', 'pmessageBuffer']) client.on(event, begin);
+  for (const event of ['messageBuffer', 'pmessageBuffer']) client.on(event, resetCount);
   client.on('connect', () => {
-    begin();
+    resetCount();
     const { stream } = client;
     // One of these listeners runs before the client's parser, the other after it. If the oldest pending command differs
     // between them, it got its reply.
     stream.prependListener('data', () => {
-      asked = client.commandQueue.peekFront();
+      oldestCommand = client.commandQueue.peekFront();
     });
     stream.on('data', (part: Buffer) => {
-      if (client.commandQueue.peekFront() !== asked) begin();
+      if (client.commandQueue.peekFront() !== oldestCommand) resetCount();
       bytes += part.length;
       if (bytes <= maxBytes) return;
       stream.destroy(new ReplyTooLong(`answers one question with more than ${maxBytes} bytes`));

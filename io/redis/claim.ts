@@ -37,7 +37,7 @@ export interface Claimant {
  * Records a heartbeat. Claims the location again if the claim is missing: Redis lost it, or a namespace that shared the
  * location was deleted. KEYS: the claim, the heartbeat. ARGV: namespace, UID.
  */
-const report = redisScript(
+const heartbeatScript = redisScript(
   withBoundedWrites(`
 local holder = redis.call('GET', KEYS[1])
 if not holder then redis.call('SET', KEYS[1], ARGV[1]) end
@@ -53,7 +53,7 @@ local uid, at = unpack(redis.call('HMGET', KEYS[1], 'uid', 'at'))
 return at and redis.call('TIME')[1] - at > tonumber(ARGV[1]) and uid
 `);
 
-const end = redisScript(`
+const releaseScript = redisScript(`
 if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1], KEYS[2]) end
 return 1
 `);
@@ -70,8 +70,8 @@ export async function claimDatabase(redis: Redis, prefix: string, namespace: str
   return String(holder);
 }
 
-export async function reportClaim({ redis, prefix }: ClaimedLocation, { namespace, uid }: Claimant): Promise<void> {
-  await report.run(redis, [claimKey(prefix), claimUseKey(prefix)], [namespace, uid]);
+export async function renewClaim({ redis, prefix }: ClaimedLocation, { namespace, uid }: Claimant): Promise<void> {
+  await heartbeatScript.run(redis, [claimKey(prefix), claimUseKey(prefix)], [namespace, uid]);
 }
 
 /** The UID of the namespace whose claim seems abandoned. Undefined if the location is in use. */
@@ -81,6 +81,6 @@ export async function abandonedBy({ redis, prefix }: ClaimedLocation): Promise<s
 }
 
 /** Releases the claim of a namespace, if it still holds it. */
-export async function endClaim({ redis, prefix }: ClaimedLocation, namespace: string): Promise<void> {
-  await end.run(redis, [claimKey(prefix), claimUseKey(prefix)], [namespace]);
+export async function releaseClaim({ redis, prefix }: ClaimedLocation, namespace: string): Promise<void> {
+  await releaseScript.run(redis, [claimKey(prefix), claimUseKey(prefix)], [namespace]);
 }

@@ -2,9 +2,9 @@
 // opens the kind that reconnects.
 import { Redis, type RedisOptions } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
-import { settingsFor } from './address-settings.ts';
-import { boundReplies } from './bound-replies.ts';
-import type { Guard } from './guarded-connector.ts';
+import { redisOptionsFor } from './address-settings.ts';
+import { limitReplySize } from './bound-replies.ts';
+import type { AddressGuard } from './guarded-connector.ts';
 
 export interface ConnectRedisOptions {
   readonly address: RedisAddress;
@@ -17,7 +17,7 @@ export interface ConnectRedisOptions {
   /** A larger reply closes the connection. Default: no limit. */
   readonly maxReplyBytes?: number;
   /** How to check the addresses to which a guarded host name resolves. */
-  readonly guard?: Guard;
+  readonly guard?: AddressGuard;
 }
 
 const connectTimeoutMs = 5_000;
@@ -29,7 +29,7 @@ const connectTimeoutMs = 5_000;
  */
 export async function connectRedis(options: ConnectRedisOptions): Promise<Redis> {
   const redis = new Redis(settingsOf(options));
-  if (options.maxReplyBytes !== undefined) boundReplies(redis, options.maxReplyBytes);
+  if (options.maxReplyBytes !== undefined) limitReplySize(redis, options.maxReplyBytes);
   let cause: unknown;
   // Without a listener, an error of the connection would end the process. Commands report it as well.
   redis.on('error', (error: unknown) => {
@@ -46,7 +46,7 @@ export async function connectRedis(options: ConnectRedisOptions): Promise<Redis>
 
 function settingsOf({ address, ca, name, commandTimeoutMs, guard }: ConnectRedisOptions) {
   return {
-    ...settingsFor(address, ca, guard),
+    ...redisOptionsFor(address, ca, guard),
     connectionName: name,
     connectTimeout: connectTimeoutMs,
     commandTimeout: commandTimeoutMs,

@@ -10,8 +10,8 @@ export interface Eviction {
 }
 
 /** How long evictions are reported after the last one. */
-const rememberedMs = 3_600_000;
-const wayOut = 'set maxmemory-policy to noeviction, and keep caches on another server';
+const reportForMs = 3_600_000;
+const advice = 'set maxmemory-policy to noeviction, and keep caches on another server';
 
 /** Uses `INFO`, because managed services forbid `CONFIG`. */
 export class EvictionWatch {
@@ -31,20 +31,20 @@ export class EvictionWatch {
     const policy = this.#info.get('maxmemory_policy');
     const mayEvict = policy !== undefined && policy !== 'noeviction' && this.#info.get('maxmemory') !== '0';
     if (this.#evictedAtMs !== undefined) {
-      const way = mayEvict ? `; its policy is ${policy}: ${wayOut}` : '';
-      const says = `has evicted keys within the last hour (evicted_keys grew), so results and past runs may be gone${way}`;
+      const adviceSuffix = mayEvict ? `; its policy is ${policy}: ${advice}` : '';
+      const says = `has evicted keys within the last hour (evicted_keys grew), so results and past runs may be gone${adviceSuffix}`;
       return { reason: 'KeysEvicted', says };
     }
     if (!mayEvict) return undefined;
     const lost = policy.startsWith('volatile') ? 'results and past runs' : 'waiting tasks, runs and results';
-    const says = `has maxmemory-policy ${policy}, so it deletes ${lost} when its memory is full: ${wayOut}`;
+    const says = `has maxmemory-policy ${policy}, so it deletes ${lost} when its memory is full: ${advice}`;
     return { reason: 'RedisMayEvict', says };
   }
 
   async poll(nowMs: number): Promise<void> {
     const info = parseInfo(await this.#redis.info());
     if (Number(info.get('evicted_keys')) > Number(this.#info.get('evicted_keys'))) this.#evictedAtMs = nowMs;
-    else if (nowMs - (this.#evictedAtMs ?? nowMs) >= rememberedMs) this.#evictedAtMs = undefined;
+    else if (nowMs - (this.#evictedAtMs ?? nowMs) >= reportForMs) this.#evictedAtMs = undefined;
     this.#info = info;
   }
 }

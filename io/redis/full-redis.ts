@@ -38,6 +38,6 @@ export function writeWithReserve(client: Redis, commands: readonly RedisCommand[
 }
 
 function run(mode: string, client: Redis, commands: readonly RedisCommand[], key = commands[0]?.[1] ?? '') {
-  const words = commands.flatMap((command) => [command.length, ...command]);
-  return runCommands.run(client, [], [mode, key, ...words]) as Promise<unknown[]>;
+  const args = commands.flatMap((command) => [command.length, ...command]);
+  return runCommands.run(client, [], [mode, key, ...args]) as Promise<unknown[]>;
 }

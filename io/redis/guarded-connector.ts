@@ -12,7 +12,7 @@ export class AddressNotAllowed extends Error {
   readonly code = 'EADDRNOTALLOWED';
 }
 
-export interface Guard {
+export interface AddressGuard {
   /** Resolves host names. Default: the system's resolver. */
   readonly resolve?: (
     name: string,
@@ -27,7 +27,7 @@ export interface Guard {
  * Returns a DNS lookup for sockets that filters out refused addresses. The socket connects to exactly the addresses
  * that were checked, which defeats DNS rebinding.
  */
-export function guardedLookup({ resolve: find = resolve, isRefused = isSpecialAddress }: Guard = {}): LookupFunction {
+export function guardedLookup({ resolve: find = resolve, isRefused = isSpecialAddress }: AddressGuard = {}): LookupFunction {
   return (name, options, done) => {
     find(name, { ...options, all: true }, (error, addresses) => {
       const allowed = error === null ? addresses.filter(({ address }) => !isRefused(address)) : [];
@@ -46,7 +46,7 @@ function refusal(name: string, addresses: readonly LookupAddress[]): AddressNotA
 }
 
 /** Returns an ioredis connector that refuses to connect to special addresses. */
-export function guardedConnector(guard: Guard = {}): NonNullable<RedisOptions['Connector']> {
+export function guardedConnector(guard: AddressGuard = {}): NonNullable<RedisOptions['Connector']> {
   const { isRefused = isSpecialAddress } = guard;
   const lookup = guardedLookup(guard);
   return class GuardedConnector extends AbstractConnector {
@@ -63,8 +63,8 @@ export function guardedConnector(guard: Guard = {}): NonNullable<RedisOptions['C
       const { host = '', port = 6379 } = this.#options;
       const { tls } = this.#options as { readonly tls?: ConnectionOptions };
       if (isIP(host) !== 0 && isRefused(host)) return Promise.reject(refusal(host, [{ address: host, family: 0 }]));
-      const where = { host, port, lookup };
-      this.stream = tls === undefined ? connect(where) : connectTls({ ...where, ...tls });
+      const target = { host, port, lookup };
+      this.stream = tls === undefined ? connect(target) : connectTls({ ...target, ...tls });
       this.stream.once('error', (error: Error) => {
         this.firstError = error;
       });

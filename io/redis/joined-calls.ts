@@ -5,19 +5,19 @@
 const maxBatchItems = 500;
 const maxCharacters = 1024 * 1024;
 
-interface Batch<Answer, Item> {
+interface Batch<Reply, Item> {
   readonly items: Item[];
   characters: number;
-  readonly answer: PromiseWithResolvers<Answer>;
+  readonly answer: PromiseWithResolvers<Reply>;
 }
 
 /**
  * Collects items and passes them to one call. The batch is sent before the event loop continues, so a lone item does
  * not wait.
  */
-export class JoinedCalls<Answer, Item extends string | readonly string[] = string> {
+export class CallBatcher<Answer, Item extends string | readonly string[] = string> {
   readonly #call: (items: readonly Item[]) => Promise<Answer>;
-  #open: Batch<Answer, Item> | undefined;
+  #pending: Batch<Answer, Item> | undefined;
 
   /** `call` must reject on failure, and never throw synchronously. */
   constructor(call: (items: readonly Item[]) => Promise<Answer>) {
@@ -27,17 +27,17 @@ export class JoinedCalls<Answer, Item extends string | readonly string[] = strin
   /** Adds an item. Returns the reply for the whole batch, and the item's index in it. */
   add(item: Item): { readonly answer: Promise<Answer>; readonly at: number } {
     const length = typeof item === 'string' ? item.length : item.reduce((sum, text) => sum + text.length, 0);
-    if (this.#open?.items.length === maxBatchItems || (this.#open?.characters ?? 0) + length > maxCharacters) this.flush();
-    if (this.#open === undefined) process.nextTick(this.flush);
-    const batch = (this.#open ??= { items: [], characters: 0, answer: Promise.withResolvers() });
+    if (this.#pending?.items.length === maxBatchItems || (this.#pending?.characters ?? 0) + length > maxCharacters) this.flush();
+    if (this.#pending === undefined) process.nextTick(this.flush);
+    const batch = (this.#pending ??= { items: [], characters: 0, answer: Promise.withResolvers() });
     batch.characters += length;
     return { answer: batch.answer.promise, at: batch.items.push(item) - 1 };
   }
 
   /** Sends the pending batch now, so that no later command overtakes it. */
   readonly flush = (): void => {
-    const batch = this.#open;
-    this.#open = undefined;
+    const batch = this.#pending;
+    this.#pending = undefined;
     batch?.answer.resolve(this.#call(batch.items));
   };
 }

@@ -2,15 +2,15 @@
 // `connect-redis.ts` opens the kind that does not reconnect.
 import { Redis } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
-import { isAccountRefused, type ReadAgain } from '../refused-account.ts';
-import { demoted, settingsFor } from './address-settings.ts';
-import { boundReplies } from './bound-replies.ts';
+import { isCredentialError, type ReloadCredentials } from '../refused-account.ts';
+import { demotedMasterError, redisOptionsFor } from './address-settings.ts';
+import { limitReplySize } from './bound-replies.ts';
 import { serverSettings } from './server-settings.ts';
 
 const MAX_RETRY_DELAY_MS = 1_000;
 const CONNECT_TIMEOUT_MS = 5_000;
 /** A server that does not reply to a pending command for this long counts as dead. */
-const ANSWER_WITHIN_MS = 15_000;
+const REPLY_TIMEOUT_MS = 15_000;
 
 export interface RedisClientOptions {
   readonly address: RedisAddress;
@@ -26,7 +26,7 @@ export interface RedisClientOptions {
    * Reloads the credentials. Called only after they were rejected, so that the server and the Secret may change in
    * either order.
    */
-  readonly readAgain?: ReadAgain<RedisAddress>;
+  readonly readAgain?: ReloadCredentials<RedisAddress>;
 }
 
 /**
@@ -39,11 +39,11 @@ export interface RedisClientOptions {
 export function openRedis({ address, ca, name, maxReplyBytes, onError, readAgain }: RedisClientOptions): Redis {
   let current = { address, ca };
   const client = new Redis({
-    ...settingsFor(address, ca, undefined, () => current),
-    reconnectOnError: ({ message }) => demoted.test(message),
+    ...redisOptionsFor(address, ca, undefined, () => current),
+    reconnectOnError: ({ message }) => demotedMasterError.test(message),
     connectionName: name.replaceAll(/[^!-~]/g, '_'),
     connectTimeout: CONNECT_TIMEOUT_MS,
-    socketTimeout: ANSWER_WITHIN_MS,
+    socketTimeout: REPLY_TIMEOUT_MS,
     keepAlive: 10_000,
     noDelay: true,
     maxRetriesPerRequest: 0,
@@ -51,11 +51,11 @@ export function openRedis({ address, ca, name, maxReplyBytes, onError, readAgain
     autoResendUnfulfilledCommands: false,
     retryStrategy: (attempt) => Math.min(MAX_RETRY_DELAY_MS, 50 * 2 ** Math.min(attempt, 6)),
   });
-  if (maxReplyBytes !== undefined) boundReplies(client, maxReplyBytes);
+  if (maxReplyBytes !== undefined) limitReplySize(client, maxReplyBytes);
   // Without a listener, one refused connection would end the process.
   client.on('error', (error: Error) => {
     onError?.(messageOf(error));
-    const latest = isAccountRefused(error) ? readAgain?.() : undefined;
+    const latest = isCredentialError(error) ? readAgain?.() : undefined;
     if (latest === undefined) return;
     current = latest;
     const { username, password, tls } = serverSettings(latest.address, latest.ca);

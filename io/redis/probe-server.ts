@@ -2,9 +2,9 @@
 // and able to run scripts across keys. It also reads the server's identity.
 import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
-import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
+import { formatRedisServer, type RedisAddress } from '#core/connection/redis-address.ts';
 import { isNotPermitted } from './not-permitted.ts';
-import { clusterText, ReplicaError, replicaText, UnsupportedServerError } from './redis-failure.ts';
+import { clusterModeMessage, ReplicaError, replicaMessage, UnsupportedServerError } from './redis-failure.ts';
 import { redisScript } from './redis-script.ts';
 import { parseInfo, type ServerInfo } from './server-info.ts';
 
@@ -19,12 +19,12 @@ export interface RedisServer {
 }
 
 /** Arpeggio needs `BLMOVE` and script options of version 6.2. */
-const lowestVersion = [6, 2] as const;
+const minVersion = [6, 2] as const;
 
 /** Tests whether scripts work, since a proxy may support only plain commands. */
-const anyScript = redisScript('return 1');
+const trivialScript = redisScript('return 1');
 /** Uses keys as Arpeggio's scripts do: in several hash slots, and one of them undeclared. */
-const spreadScript = redisScript(
+const crossSlotScript = redisScript(
   "return redis.call('EXISTS', KEYS[1]) + redis.call('EXISTS', KEYS[2]) + redis.call('EXISTS', ARGV[1])",
 );
 
@@ -39,25 +39,25 @@ export async function probeServer(
   const version = info.get('redis_version') ?? '0.0';
   // Valkey calls it `server_mode`.
   const mode = info.get('redis_mode') ?? info.get('server_mode');
-  if (mode === 'sentinel') throw new UnsupportedServerError(await sentinelText(redis));
-  if (mode === 'cluster' || info.get('cluster_enabled') === '1') throw new UnsupportedServerError(clusterText);
-  if (info.get('role') === 'slave') throw new ReplicaError(replicaText);
-  if (isLower(version)) {
-    throw new UnsupportedServerError(`is version ${version}; ${lowestVersion.join('.')} or later is needed`);
+  if (mode === 'sentinel') throw new UnsupportedServerError(await describeSentinelError(redis));
+  if (mode === 'cluster' || info.get('cluster_enabled') === '1') throw new UnsupportedServerError(clusterModeMessage);
+  if (info.get('role') === 'slave') throw new ReplicaError(replicaMessage);
+  if (isTooOld(version)) {
+    throw new UnsupportedServerError(`is version ${version}; ${minVersion.join('.')} or later is needed`);
   }
   // Reports a missing database. On connecting, the client would silently stay in database 0.
   await redis.select(address.db);
-  await anyScript.run(redis, [], []);
+  await trivialScript.run(redis, [], []);
   await probeKeys(redis, prefix);
   const runId = info.get('run_id') ?? '';
-  return { runId: runId === '' ? createHash('sha1').update(serverText(address)).digest('hex') : runId, version, info };
+  return { runId: runId === '' ? createHash('sha1').update(formatRedisServer(address)).digest('hex') : runId, version, info };
 }
 
 /** A proxy in front of shards may call itself standalone, so the only way to know is to try. */
 async function probeKeys(redis: Redis, prefix: string): Promise<void> {
   const key = (tag: string): string => `${prefix}arp:probe:{${tag}}`;
   try {
-    await spreadScript.run(redis, [key('a'), key('b')], [key('c')]);
+    await crossSlotScript.run(redis, [key('a'), key('b')], [key('c')]);
   } catch (error) {
     // An ACL error is ignored here: the first key that is really needed gives a clearer one.
     if (!isNotPermitted(error)) throw error;
@@ -65,13 +65,13 @@ async function probeKeys(redis: Redis, prefix: string): Promise<void> {
 }
 
 /** The error message for an address that is a Sentinel. It names the masters that the Sentinel monitors. */
-async function sentinelText(redis: Redis): Promise<string> {
+async function describeSentinelError(redis: Redis): Promise<string> {
   const masters = (await redis.call('SENTINEL', 'MASTERS').catch(() => [])) as readonly (readonly string[])[];
   const names = masters.map((fields) => fields[fields.indexOf('name') + 1]).join(' or ');
   return `is a Sentinel and holds no data: write sentinel:// instead of redis://, and add the key masterName${names === '' ? '' : ` with ${names}`}`;
 }
 
-function isLower(version: string): boolean {
+function isTooOld(version: string): boolean {
   const [major = 0, minor = 0] = version.split('.').map(Number);
-  return major < lowestVersion[0] || (major === lowestVersion[0] && minor < lowestVersion[1]);
+  return major < minVersion[0] || (major === minVersion[0] && minor < minVersion[1]);
 }

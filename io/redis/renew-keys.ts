@@ -50,11 +50,11 @@ export async function renewKeys(owner: KeyOwner): Promise<readonly OrphanedLette
   const fences = Array.from({ length: 256 }, (_, shard) => runKeys.fence(shard));
   const ofOlderWorkers = ['attempts', 'done'].map((name) => `${broker.prefix}arp:${name}`);
   const ofBroker = [keys.declared, keys.declaredByApps(scope), keys.nodes, keys.parkedQueues, ...ofOlderWorkers];
-  const ofPods = podUids.flatMap((uid) => [keys.counter(uid), keys.lives(uid)]);
+  const ofPods = podUids.flatMap((uid) => [keys.incarnationCounter(uid), keys.workerStarts(uid)]);
   const byQueue = [keys.seenQueues, `${keys.schedule}off`, keys.taken, keys.queueDeclarations];
   const [brokerEvicts, resultsEvict] = await Promise.all([mayEvict(broker), mayEvict(results)]);
   const [orphans] = await Promise.all([
-    expireQueues.run(broker.client, byQueue, [keys.dead(''), keys.wakeList(''), brokerEvicts ? '1' : '0', ...queues]),
+    expireQueues.run(broker.client, byQueue, [keys.deadLetters(''), keys.wakeList(''), brokerEvicts ? '1' : '0', ...queues]),
     (brokerEvicts ? persist : renew).run(
       broker.client,
       [],

@@ -3,10 +3,10 @@
 import { connect, Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { AbstractConnector, type RedisOptions } from 'ioredis';
-import { isAllowedHost, isNamedHost } from '#core/connection/allowed-hosts.ts';
+import { isAllowedHost, isExplicitlyListedHost } from '#core/connection/allowed-hosts.ts';
 import type { Sentinels } from '#core/connection/sentinels.ts';
 import { findMaster, type MasterAddress } from './find-master.ts';
-import { guardedLookup, type Guard } from './guarded-connector.ts';
+import { guardedLookup, type AddressGuard } from './guarded-connector.ts';
 import { NoMaster } from './redis-failure.ts';
 import { tlsSettings } from './tls-settings.ts';
 
@@ -15,7 +15,7 @@ export interface SentinelConnectorOptions {
   readonly tls: boolean;
   readonly sentinels: Sentinels;
   readonly ca: string | undefined;
-  readonly guard?: Guard | undefined;
+  readonly guard?: AddressGuard | undefined;
 }
 
 interface OpenSocket {
@@ -31,16 +31,16 @@ const openSockets = new Set<OpenSocket>();
  * Registers a socket, and closes those to earlier masters. A client that only subscribes would not notice by itself
  * that its server hangs or was cut off.
  */
-function keepLatest(socket: Socket, { epoch }: MasterAddress, { hosts, master }: Sentinels): void {
+function closeStaleSockets(socket: Socket, { epoch }: MasterAddress, { hosts, master }: Sentinels): void {
   const sentinels = JSON.stringify([master, hosts]);
   for (const each of openSockets) {
     if (each.sentinels === sentinels && each.epoch < epoch) {
       each.socket.destroy(new Error(`the Sentinels name another master ${master}`));
     }
   }
-  const own = { socket, sentinels, epoch };
-  openSockets.add(own);
-  socket.once('close', () => openSockets.delete(own));
+  const entry = { socket, sentinels, epoch };
+  openSockets.add(entry);
+  socket.once('close', () => openSockets.delete(entry));
 }
 
 type Emit = (event: string, error: Error) => void;
@@ -49,7 +49,7 @@ type Emit = (event: string, error: Error) => void;
  * Replaces the Sentinel support of ioredis, which checks no addresses, waits for each unresponsive Sentinel in turn,
  * and gives up permanently when none replies.
  */
-export function sentinelConnector(optionsNow: () => SentinelConnectorOptions): NonNullable<RedisOptions['Connector']> {
+export function sentinelConnector(currentOptions: () => SentinelConnectorOptions): NonNullable<RedisOptions['Connector']> {
   return class SentinelConnector extends AbstractConnector {
     #emit: Emit | undefined;
 
@@ -69,12 +69,12 @@ export function sentinelConnector(optionsNow: () => SentinelConnectorOptions): N
     }
 
     async #open(): Promise<Socket> {
-      const options = optionsNow();
+      const options = currentOptions();
       const master = await findMaster(options.sentinels, options);
       // The client may have been closed in the meantime.
       if (!this.connecting) return new Socket().destroy();
-      const stream = open(master, options);
-      keepLatest(stream, master, options.sentinels);
+      const stream = connectToMaster(master, options);
+      closeStaleSockets(stream, master, options.sentinels);
       stream.once('error', (error: Error) => {
         this.firstError = error;
       });
@@ -84,7 +84,7 @@ export function sentinelConnector(optionsNow: () => SentinelConnectorOptions): N
     /** ioredis calls this with the `INFO` of a new connection's server. A replica is rejected. */
     override check({ role }: { readonly role?: string }): boolean {
       if (role !== 'slave') return true;
-      const { master } = optionsNow().sentinels;
+      const { master } = currentOptions().sentinels;
       const message = `the server that the Sentinels name as master ${master} is a replica: they are choosing another`;
       this.#emit?.('error', new NoMaster('WritesRefused', message));
       return false;
@@ -92,14 +92,14 @@ export function sentinelConnector(optionsNow: () => SentinelConnectorOptions): N
   };
 }
 
-function open({ host, port }: MasterAddress, { tls, sentinels, ca, guard }: SentinelConnectorOptions): Socket {
+function connectToMaster({ host, port }: MasterAddress, { tls, sentinels, ca, guard }: SentinelConnectorOptions): Socket {
   const { allowedHosts } = sentinels;
   const master = { host, port };
   if (allowedHosts !== undefined && !isAllowedHost(master, allowedHosts)) {
     const message = `the Sentinels name ${master.host} as master ${sentinels.master}, which this operator may not reach: an administrator may add it to connections.allowedHosts of the Helm chart`;
     throw new NoMaster('HostNotAllowed', message);
   }
-  const isGuarded = allowedHosts !== undefined && !isNamedHost(master, allowedHosts);
-  const where = isGuarded ? { ...master, lookup: guardedLookup(guard) } : master;
-  return tls ? connectTls({ ...where, ...tlsSettings(master, ca) }) : connect(where);
+  const isGuarded = allowedHosts !== undefined && !isExplicitlyListedHost(master, allowedHosts);
+  const target = isGuarded ? { ...master, lookup: guardedLookup(guard) } : master;
+  return tls ? connectTls({ ...target, ...tlsSettings(master, ca) }) : connect(target);
 }

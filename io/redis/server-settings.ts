@@ -2,7 +2,7 @@
 // address.
 import type { RedisOptions } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
-import { guardedConnector, type Guard } from './guarded-connector.ts';
+import { guardedConnector, type AddressGuard } from './guarded-connector.ts';
 import { tlsSettings } from './tls-settings.ts';
 
 /** A server that is addressed directly, without Sentinel. */
@@ -12,7 +12,7 @@ export type ServerAddress = Omit<RedisAddress, 'sentinels'>;
 export type ServerSettings = Pick<RedisOptions, 'host' | 'port' | 'db' | 'username' | 'password' | 'tls' | 'Connector'>;
 
 /** `ca`: PEM of a CA to trust in addition to the public ones. */
-export function serverSettings(address: ServerAddress, ca: string | undefined, guard?: Guard): ServerSettings {
+export function serverSettings(address: ServerAddress, ca: string | undefined, guard?: AddressGuard): ServerSettings {
   const { host, port, db, username, password, tls, isGuarded } = address;
   return {
     host,

@@ -14,7 +14,7 @@ export interface ChordCounter {
    */
   report(
     part: { groupId: string; taskId: string; index: number | null; entry: string },
-    how?: { takesOver: boolean },
+    options?: { takesOver: boolean },
   ): Promise<string | undefined>;
   /** The reports of all members, in order. Needs the token from `report`. */
   entries(groupId: string, token: string): Promise<readonly string[]>;

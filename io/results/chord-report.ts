@@ -6,14 +6,14 @@ import { parsePythonJson } from '#core/base/python-json.ts';
 import { celeryException, exceptionRepr } from '#core/celery/exception.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { Raised } from '#core/execution/outcome.ts';
-import { nothing, type ChordPart, type Leavings } from '#core/execution/settle.ts';
+import type { RaisedError } from '#core/execution/outcome.ts';
+import { noEffects, type ChordPart, type TaskEffects } from '#core/execution/settle.ts';
 import { settleChord } from '#core/execution/settle-chord.ts';
 import type { SettleContext } from '#core/execution/settle-context.ts';
 import type { ChordCounter } from './chord-counter.ts';
 
-export interface ChordEnd {
-  readonly leavings: Leavings;
+export interface ChordCompletion {
+  readonly leavings: TaskEffects;
   /** Call this after `leavings`, the resulting messages and results, have been published. */
   readonly finish: () => Promise<void>;
 }
@@ -23,11 +23,11 @@ export async function reportChordPart(
   message: TaskMessage,
   part: ChordPart,
   { ports, context }: { readonly ports: { readonly chords: ChordCounter }; readonly context: SettleContext },
-): Promise<ChordEnd> {
+): Promise<ChordCompletion> {
   const { groupId, taskId, index } = part;
   const entry = `[1, ${JSON.stringify(taskId)}, ${JSON.stringify(part.status)}, ${part.resultText}]`;
   const token = await ports.chords.report({ groupId, taskId, index, entry }, { takesOver: true });
-  if (token === undefined) return { leavings: nothing, finish: () => Promise.resolve() };
+  if (token === undefined) return { leavings: noEffects, finish: () => Promise.resolve() };
   const reports = await ports.chords.entries(groupId, token);
   const failed = reports.map(failureOf).find((each) => each !== undefined);
   const nesting = failed === undefined ? await ports.chords.nesting(groupId) : undefined;
@@ -53,7 +53,7 @@ function nestedResults(tuple: string | undefined, reports: readonly string[]): J
   return resultOf(tuple);
 }
 
-function failureOf(report: string): Raised | undefined {
+function failureOf(report: string): RaisedError | undefined {
   const [, id, status, result] = elements(report) ?? [];
   if (status !== '"FAILURE"' && status !== '"REVOKED"') return undefined;
   const fields = entries(result ?? '');

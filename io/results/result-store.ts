@@ -18,7 +18,7 @@ export interface ResultWrite {
 }
 
 /** What can be read of a stored result without fetching all of it. */
-export interface ResultGlance {
+export interface ResultPreview {
   readonly bytes: number;
   /** The first 32 bytes, in which `statusOf` finds the state. */
   readonly head: string;
@@ -28,7 +28,7 @@ export interface ResultGlance {
   readonly tail: string | undefined;
 }
 
-export const tailFromBytes = 1_024;
+export const minBytesForTail = 1_024;
 export const tailBytes = 512;
 
 export interface ResultListener {
@@ -40,18 +40,18 @@ export interface ResultListener {
   missed(): void;
 }
 
-export interface Hearing {
+export interface ResultSubscription {
   /** Unsubscribes. Idempotent. */
   close(): void;
 }
 
 /** Selects the results to subscribe to. */
-export interface HearingOptions {
+export interface ResultSubscriptionOptions {
   /** Glob patterns of ids. Default: every UUIDv8, the kind that the engine gives its tasks. */
   readonly ids?: readonly string[];
 }
 
-export const engineIds = '????????-????-8*';
+export const engineIdPattern = '????????-????-8*';
 
 /** The store could not be reached or did not reply in time. Whether the operation took effect is unknown. */
 export class ResultStoreUnavailable extends Error {
@@ -88,7 +88,7 @@ export interface ResultStore {
    * decompressed. `whyUnreadable` explains a text that is not JSON.
    */
   read(ids: readonly string[]): Promise<readonly (string | undefined)[]>;
-  glance(ids: readonly string[]): Promise<readonly (ResultGlance | undefined)[]>;
+  preview(ids: readonly string[]): Promise<readonly (ResultPreview | undefined)[]>;
   /** Deletes results, as Celery's `forget` does. */
   forget(ids: readonly string[], options?: ForgetOptions): Promise<void>;
   /**
@@ -97,5 +97,5 @@ export interface ResultStore {
    */
   openParts?(ids: readonly string[]): Promise<readonly ReadonlyMap<string, string>[]>;
   /** Subscribes to results. The subscription is active from the first call of `listener.missed`. */
-  subscribe(listener: ResultListener, options?: HearingOptions): Hearing;
+  subscribe(listener: ResultListener, options?: ResultSubscriptionOptions): ResultSubscription;
 }

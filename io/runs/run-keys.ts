@@ -2,7 +2,7 @@
 // and outbox, and the registries, backlog counts and fences of the shards.
 
 /** How long the keys of a run are kept after its end, unless its Workflow is deleted earlier: seven days. */
-export const afterlifeSeconds = 7 * 24 * 3600;
+export const endedRunTtlSeconds = 7 * 24 * 3600;
 
 /** How long they are kept at most after a CanvasRun was deleted from its store. */
 export const droppedRunSeconds = 60;

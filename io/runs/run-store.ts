@@ -1,9 +1,9 @@
 // The interface through which the engine stores the state of Workflow runs. Each change is atomic, and is checked
 // against the run's revision and the fence of its shard, so a former leader cannot write. It is implemented in Redis
 // and in memory.
-import type { AdvanceAnswer, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { RestoreAnswer, RestoreRequest } from '#core/workflow/recovery/restore.ts';
+import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 
 /**
@@ -24,7 +24,7 @@ export interface BeginRequest {
   readonly mustExist?: boolean;
 }
 
-export type BeginAnswer =
+export type BeginResponse =
   | { readonly ok: true; readonly run: RunKey; readonly stored: StoredRun; readonly isNew: boolean }
   | { readonly ok: false; readonly refusal: 'StaleFence'; readonly fence: number }
   | { readonly ok: false; readonly refusal: 'HeadMissing' };
@@ -48,15 +48,15 @@ export interface RunStore {
    * Creates the run's head and claims a run id, or returns the existing run. If the run had left the registry, it is
    * registered again and its keys no longer expire: it was ended by mistake, or it continues.
    */
-  begin(request: BeginRequest): Promise<BeginAnswer>;
+  begin(request: BeginRequest): Promise<BeginResponse>;
   /**
    * Makes all changes of a request or none. Calls that do not wait for one another are performed in order. With a new
    * round, the keys of an ended run no longer expire. Throws RangeError for more than 500 messages, and for a new round
    * together with records, messages or a cancel.
    */
-  advance(run: RunKey, request: AdvanceRequest): Promise<AdvanceAnswer>;
+  advance(run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse>;
   /** Writes a whole run back atomically, with its registry entry and backlog counts. Its keys no longer expire. */
-  restore(run: RunKey, request: RestoreRequest): Promise<RestoreAnswer>;
+  restore(run: RunKey, request: RestoreRequest): Promise<RestoreResponse>;
   /** Reads a consistent snapshot of the whole run. */
   read(run: RunKey): Promise<StoredRun | undefined>;
   /**

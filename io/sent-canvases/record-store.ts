@@ -52,7 +52,7 @@ export interface RecordCounts {
   readonly done: number;
 }
 
-export interface Poll {
+export interface RecordPoll {
   /** By the clock of the store. */
   readonly nowMs: number;
   /** Live runs without their messages: up to `ATTENTION_BATCH_SIZE` flagged ones, the hints and the scan. */
@@ -93,7 +93,7 @@ export interface RecordReader {
 export interface RecordStore extends RecordReader {
   add(record: NewRecord): Promise<AddVerdict>;
   /** Polling clears the attention flag of the runs that it returns. After a failure, the scan finds them again. */
-  poll(request: PollRequest): Promise<Poll>;
+  poll(request: PollRequest): Promise<RecordPoll>;
   /**
    * Begins a takeover: refuses all new claims of a run, and stores `pin` (its spec in the engine) unless an earlier
    * call has stored one. Returns the record with its final claims and the stored pin, or undefined if there is no

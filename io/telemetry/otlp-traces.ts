@@ -18,7 +18,7 @@ import { isWithinRatio, type EndedSpan, type Tracing } from '#core/telemetry/tra
 /** Maximum number of spans that wait to be sent, about 10 MB. Further ones are dropped. */
 const MAX_QUEUED_SPANS = 10_000;
 /** An unresponsive collector must not delay the shutdown of the program. */
-const CLOSE_WITHIN_MS = 2_000;
+const SHUTDOWN_TIMEOUT_MS = 2_000;
 /** Minimum time between two warnings about a failing collector. */
 const WARN_INTERVAL_MS = 600_000;
 
@@ -70,9 +70,9 @@ export class OtlpTraces implements Tracing {
 
   /** Flushes the queued spans, with a timeout. */
   async close(): Promise<void> {
-    const late = Promise.withResolvers<undefined>();
-    const timer = setTimeout(() => late.resolve(undefined), CLOSE_WITHIN_MS);
-    await Promise.race([this.#processor.shutdown().catch(() => undefined), late.promise]);
+    const timeout = Promise.withResolvers<undefined>();
+    const timer = setTimeout(() => timeout.resolve(undefined), SHUTDOWN_TIMEOUT_MS);
+    await Promise.race([this.#processor.shutdown().catch(() => undefined), timeout.promise]);
     clearTimeout(timer);
   }
 }

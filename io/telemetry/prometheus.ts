@@ -7,10 +7,10 @@ import { costParts, type Charges, type CostPart } from '#core/cost/charges.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { PredictionOutcome } from '#core/scaling/ahead/guess.ts';
 import type { SetGauge } from '#core/telemetry/cluster-gauges.ts';
-import { cacheCalls, cacheEntries, type BeginSeries } from '#core/telemetry/foreseen-series.ts';
+import { cacheCalls, cacheEntries, type InitSeries } from '#core/telemetry/foreseen-series.ts';
 import { metrics, type LabelsOf, type MetricLabel, type MetricOf } from '#core/telemetry/metrics.ts';
 import { TaskLabels } from '#core/telemetry/task-labels.ts';
-import type { CacheUse, NamespacedName, TaskOutcome, Telemetry } from '#core/telemetry/telemetry.ts';
+import type { CacheUsage, NamespacedName, TaskOutcome, Telemetry } from '#core/telemetry/telemetry.ts';
 
 /**
  * How often Node samples the lag of its event loop. The measured lag is never below this, and a shorter interval would
@@ -43,7 +43,7 @@ export class PrometheusMetrics implements Telemetry {
   readonly #histograms = new Map<string, Histogram>();
   readonly #taskLabels: TaskLabels;
   /** The histogram series that `begin` has created. The library would reset one that is created again. */
-  readonly #begun = new Map<string, SeriesLabels>();
+  readonly #initialisedSeries = new Map<string, SeriesLabels>();
   readonly #methods = new Set<string>();
 
   /** `taskNames`: how many distinct task names each namespace may have in labels. */
@@ -76,24 +76,24 @@ export class PrometheusMetrics implements Telemetry {
   }
 
   /** Creates a series with the value 0. For a histogram, call it before each observation too. */
-  readonly begin: BeginSeries = (name, labels) => {
+  readonly begin: InitSeries = (name, labels) => {
     this.#counters.get(name)?.inc(labels, 0);
     const histogram = this.#histograms.get(name);
     if (histogram === undefined) return;
     const key = [name, ...Object.values(labels)].join(' ');
-    if (!this.#begun.has(key)) histogram.zero(labels);
-    this.#begun.set(key, labels);
+    if (!this.#initialisedSeries.has(key)) histogram.zero(labels);
+    this.#initialisedSeries.set(key, labels);
   };
 
   /** Removes the series of deleted objects. Otherwise they would pile up forever, since names come and go. */
-  async forget(isGone: (labels: SeriesLabels) => boolean): Promise<void> {
+  async forget(isDeleted: (labels: SeriesLabels) => boolean): Promise<void> {
     for (const metric of [...this.#counters.values(), ...this.#histograms.values()]) {
       const { name, values } = await metric.get();
       // A histogram has several series with the same labels. Take one of them.
       const series = values.filter((each) => !('metricName' in each) || each.metricName === `${name}_count`);
-      for (const { labels } of series) if (isGone(labels)) metric.remove(labels);
+      for (const { labels } of series) if (isDeleted(labels)) metric.remove(labels);
     }
-    for (const [key, labels] of this.#begun) if (isGone(labels)) this.#begun.delete(key);
+    for (const [key, labels] of this.#initialisedSeries) if (isDeleted(labels)) this.#initialisedSeries.delete(key);
   }
 
   tasksSent({ namespace, name }: NamespacedName, count: number): void {
@@ -143,7 +143,7 @@ export class PrometheusMetrics implements Telemetry {
     }
   }
 
-  cacheUsed(namespace: string, use: CacheUse): void {
+  cacheUsed(namespace: string, use: CacheUsage): void {
     for (const outcome of cacheCalls) this.#count('arpeggio_cache_calls_total', { namespace, outcome }, use[outcome]);
     for (const outcome of cacheEntries)
       this.#count('arpeggio_cache_entries_total', { namespace, outcome }, use[outcome]);
@@ -151,11 +151,11 @@ export class PrometheusMetrics implements Telemetry {
 
   statusWritten(namespace: string, status: WorkflowStatus, earlier: WorkflowStatus | undefined): void {
     this.#observe('arpeggio_engine_status_bytes', {}, Buffer.byteLength(JSON.stringify(status)));
-    const more = (key: keyof NonNullable<WorkflowStatus['lost']>): number =>
+    const increase = (key: keyof NonNullable<WorkflowStatus['lost']>): number =>
       Math.max(0, (status.lost?.[key] ?? 0) - (earlier?.lost?.[key] ?? 0));
     // Also increments by 0: Prometheus sees no increase in a series that begins with the first loss.
-    this.#count('arpeggio_engine_data_losses_total', { namespace }, more('times'));
-    this.#count('arpeggio_engine_redispatch_total', { namespace }, more('sentAgain') + more('runAgain'));
+    this.#count('arpeggio_engine_data_losses_total', { namespace }, increase('times'));
+    this.#count('arpeggio_engine_redispatch_total', { namespace }, increase('sentAgain') + increase('runAgain'));
   }
 
   depthsRead(namespace: string, seconds: number): void {
@@ -200,7 +200,7 @@ export class PrometheusMetrics implements Telemetry {
     this.#observe('arpeggio_reconcile_seconds', { controller, outcome }, seconds);
   }
 
-  apiAnswered(method: string, code: number | undefined): void {
+  apiResponded(method: string, code: number | undefined): void {
     if (!this.#methods.has(method))
       for (const each of failureCodes) this.begin('arpeggio_apiserver_requests_total', { method, code: each });
     this.#methods.add(method);

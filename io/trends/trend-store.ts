@@ -3,15 +3,15 @@
 import type { Redis } from 'ioredis';
 import type { Sample } from '#core/trends/measures.ts';
 import {
-  additionOf,
-  keptMinutes,
+  pageAdditionOf,
+  retainedMinutes,
   pageMinutes,
   pageOf,
   samplesIn,
   type MinuteOfObjects,
   type PageAddition,
 } from '#core/trends/trend-text.ts';
-import { answered } from '../brokers/redis/answered.ts';
+import { withBrokerErrors } from '../brokers/redis/answered.ts';
 import { redisScript } from '../redis/redis-script.ts';
 
 /**
@@ -44,7 +44,7 @@ export class TrendStore {
   readonly #client: Redis;
   readonly #base: string;
   /** The last minute that this store has certainly written. */
-  #written: MinuteOfObjects | undefined;
+  #lastWritten: MinuteOfObjects | undefined;
 
   constructor({ results, settings, ref }: TrendLocation) {
     this.#client = results;
@@ -53,27 +53,27 @@ export class TrendStore {
 
   /** Stores a minute with one command. If that fails, the minute is a gap. */
   async add(minute: MinuteOfObjects): Promise<void> {
-    const before = this.#written;
-    this.#written = undefined;
-    let outcome = await this.#append(additionOf(minute, before));
-    if (outcome === 0) outcome = await this.#append(additionOf(minute));
-    if (outcome === 1) this.#written = minute;
+    const before = this.#lastWritten;
+    this.#lastWritten = undefined;
+    let outcome = await this.#append(pageAdditionOf(minute, before));
+    if (outcome === 0) outcome = await this.#append(pageAdditionOf(minute));
+    if (outcome === 1) this.#lastWritten = minute;
   }
 
   /** The samples of an object in the day before this minute, oldest first. Throws `BrokerUnavailable`. */
   async read(uid: string, minute: number): Promise<ReadonlyMap<number, Sample>> {
-    const since = minute - keptMinutes;
+    const since = minute - retainedMinutes;
     const pages = Array.from({ length: pageOf(minute) - pageOf(since) + 1 }, async (_, index) => {
       const page = pageOf(since) + index;
-      const [seen, entries] = await answered(this.#client.hmget(`${this.#base}${page}`, 'seen', uid));
+      const [seen, entries] = await withBrokerErrors(this.#client.hmget(`${this.#base}${page}`, 'seen', uid));
       return [...samplesIn({ page, seen: seen ?? '', entries: entries ?? '' })];
     });
     return new Map((await Promise.all(pages)).flat().filter(([each]) => each >= since));
   }
 
   #append({ page, place, isWhole, entries }: PageAddition): Promise<unknown> {
-    const lifeSeconds = 60 * (keptMinutes + pageMinutes - place);
-    const args = [place, isWhole ? '!' : '', lifeSeconds, ...[...entries].flat()];
+    const ttlSeconds = 60 * (retainedMinutes + pageMinutes - place);
+    const args = [place, isWhole ? '!' : '', ttlSeconds, ...[...entries].flat()];
     return append.run(this.#client, [`${this.#base}${page}`], args);
   }
 }

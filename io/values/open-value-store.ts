@@ -7,9 +7,9 @@ import type { IdentitySource } from '#core/connection/pod-identity.ts';
 import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
 import { IndexedValueStore, ValueIndex } from './redis/value-books.ts';
 import { S3ValueStore } from './s3/s3-value-store.ts';
-import { TemporaryKeys } from './s3/temporary-keys.ts';
+import { TemporaryCredentials } from './s3/temporary-keys.ts';
 import type { ValueStore } from './value-store.ts';
-import { reportedVolume } from './volume/reported-volume.ts';
+import { withVolumeErrorReports } from './volume/reported-volume.ts';
 import { sweepVolume } from './volume/volume-sweep.ts';
 import { VolumeValueStore } from './volume/volume-value-store.ts';
 
@@ -38,10 +38,10 @@ export function openValueStore(inputs: ValueStoreInputs): OpenValueStore | undef
   if (address === undefined) return undefined;
   const index = new ValueIndex(redis, resultKeyPrefix);
   if (!('claim' in address)) {
-    const store = new S3ValueStore({ address, ca, accountNow, identity: new TemporaryKeys(inputs.identity) });
+    const store = new S3ValueStore({ address, ca, accountNow, identity: new TemporaryCredentials(inputs.identity) });
     return { store: new IndexedValueStore(store, index), close: () => undefined };
   }
   const store = new VolumeValueStore({ address, mountPath });
   const close = sweepVolume({ ...inputs, store, books: index });
-  return { store: new IndexedValueStore(reportedVolume(store, index), index), close };
+  return { store: new IndexedValueStore(withVolumeErrorReports(store, index), index), close };
 }

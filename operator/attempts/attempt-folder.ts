@@ -1,22 +1,22 @@
 // The leader's job that reads the attempt record, the Redis list to which workers write an event when a task starts or
 // ends, and aggregates it into task statistics, failure groups and costs. It also detects workers that have stopped
 // reporting.
-import { judgeSilence, type SilenceVerdict } from '#core/attempts/fold/silent-worker.ts';
-import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
+import { judgeLiveness, type LivenessVerdict } from '#core/attempts/fold/silent-worker.ts';
+import type { TrackedWorker } from '#core/attempts/fold/follow-worker.ts';
 import type { RecordGap } from '#core/attempts/fold/record-gaps.ts';
-import { podOf, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
+import { podNameOf, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import type { NamespaceAggregationContext } from '#io/attempts/fold-namespace.ts';
 import { runAggregationPass, type AggregationPassContext } from '#io/attempts/fold-turn.ts';
-import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
 import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import { CostAggregator, costScopesOf, type CostAggregatorDeps } from '../cost/cost-folder.ts';
 import { readNamespaceUid } from '../observed/namespace-uids.ts';
-import { MuteWorkers } from './mute-workers.ts';
-import type { ObservedAttempts } from './observed-attempts.ts';
+import { NonReportingWorkers } from './mute-workers.ts';
+import type { AttemptClusterFacts } from './observed-attempts.ts';
 
 export interface AttemptAggregatorOptions extends CostAggregatorDeps {
-  readonly observed: ObservedAttempts;
+  readonly observed: AttemptClusterFacts;
   /** Creates the token of a pass. */
   readonly newToken: () => string;
   /** The groups of namespaces that may share one attempt record. */
@@ -39,8 +39,8 @@ export class AttemptAggregator {
   readonly #allowed: readonly string[];
   readonly #uids = new Map<string, { readonly uid: string; readonly mark: string }>();
   /** The namespaces in which no worker is known. They cost no Redis command. */
-  readonly #deserted = new Set<string>();
-  readonly #mute = new Map<string, MuteWorkers>();
+  readonly #withoutWorkers = new Set<string>();
+  readonly #nonReporting = new Map<string, NonReportingWorkers>();
   #listeningSinceMs: number | undefined;
   #sweptAtMs = 0;
   #hasWarned = false;
@@ -68,11 +68,11 @@ export class AttemptAggregator {
       if (isFirst) await this.#begin(users);
       const sweep = await this.#sweep(users);
       const [scopes, nowMs] = [costScopesOf(users), this.#options.nowMs()];
-      const idle = this.#costs.idleIn(scopes, nowMs);
+      const idle = this.#costs.idlePodsDueIn(scopes, nowMs);
       const isDue = isFirst || sweep.swept.length + sweep.noticed.length + idle.size > 0;
       if ((isDue || (await this.#passes.hasBatches())) && (await this.#aggregate(users, { ...sweep, idle, nowMs })))
         return true;
-      this.#costs.show(scopes, nowMs, async (namespace) => (await this.#keptOf(namespace, users)).costs);
+      this.#costs.writeStatuses(scopes, nowMs, async (namespace) => (await this.#storeOf(namespace, users)).costs);
       return false;
     } catch (error) {
       const level = this.#hasWarned || this.#connection.results.status !== 'ready' ? 'debug' : 'warn';
@@ -86,10 +86,10 @@ export class AttemptAggregator {
     const wasRead = await this.#passes.wasRead();
     this.#costs.begin(wasRead ? (await this.#passes.peek()).progress?.readUntilMs : undefined, this.#options.nowMs());
     for (const { namespace } of wasRead ? costScopesOf(users) : [])
-      await this.#costs.recall(namespace, (await this.#keptOf(namespace, users)).costs);
+      await this.#costs.reloadLatestCosts(namespace, (await this.#storeOf(namespace, users)).costs);
     this.#listeningSinceMs = this.#options.nowMs();
-    this.#deserted.clear();
-    if (!wasRead) for (const namespace of this.#allowed) this.#deserted.add(namespace);
+    this.#withoutWorkers.clear();
+    if (!wasRead) for (const namespace of this.#allowed) this.#withoutWorkers.add(namespace);
   }
 
   async #aggregate(users: readonly OpenConnection[], due: Omit<AggregationPassContext, 'namespaceOf' | 'open'>): Promise<boolean> {
@@ -102,7 +102,7 @@ export class AttemptAggregator {
     });
     this.#costs.onCharged({ costs, gaps }, due.nowMs);
     for (const [namespace, byName] of ended) {
-      this.#deserted.delete(namespace);
+      this.#withoutWorkers.delete(namespace);
       for (const [task, attempts] of byName) telemetry?.attemptsEnded(namespace, task, attempts);
     }
     for (const namespace of new Set(users.map(({ ref }) => ref.namespace)))
@@ -119,20 +119,20 @@ export class AttemptAggregator {
       const workers = await this.#workersOf(namespace, users);
       if (workers.some((worker) => this.#judge(namespace, users, worker) !== undefined)) swept.push(namespace);
       const reporting = new Set(workers.map(({ podUid }) => podUid));
-      const unheard = this.#options.observed.leasesOf(namespace, users).filter(({ podUid }) => !reporting.has(podUid));
-      const mute = this.#mute.get(namespace) ?? new MuteWorkers();
-      this.#mute.set(namespace, mute);
-      const sinceMs = mute.check(unheard, nowMs);
+      const notReporting = this.#options.observed.leasesOf(namespace, users).filter(({ podUid }) => !reporting.has(podUid));
+      const detector = this.#nonReporting.get(namespace) ?? new NonReportingWorkers();
+      this.#nonReporting.set(namespace, detector);
+      const sinceMs = detector.check(notReporting, nowMs);
       if (sinceMs !== undefined)
         noticed.push({ cause: 'OldWorker', fromMs: sinceMs - sweepIntervalMs, untilMs: nowMs, namespace });
     }
     return { swept, noticed };
   }
 
-  async #workersOf(namespace: string, users: readonly OpenConnection[]): Promise<readonly FollowedWorker[]> {
-    if (this.#deserted.has(namespace)) return [];
-    const workers = await (await this.#keptOf(namespace, users)).read('workers');
-    if (workers.size === 0) this.#deserted.add(namespace);
+  async #workersOf(namespace: string, users: readonly OpenConnection[]): Promise<readonly TrackedWorker[]> {
+    if (this.#withoutWorkers.has(namespace)) return [];
+    const workers = await (await this.#storeOf(namespace, users)).read('workers');
+    if (workers.size === 0) this.#withoutWorkers.add(namespace);
     return [...workers.values()];
   }
 
@@ -141,25 +141,25 @@ export class AttemptAggregator {
     const allowed = this.#allowed;
     if (namespace !== '') return allowed.includes(namespace) ? namespace : undefined;
     const found = allowed.filter(
-      (each) => allowed.length === 1 || this.#options.observed.podNamed(each, podOf(worker)),
+      (each) => allowed.length === 1 || this.#options.observed.podNamed(each, podNameOf(worker)),
     );
     return found.length === 1 ? found[0] : undefined;
   }
 
   async #open(namespace: string, users: readonly OpenConnection[]): Promise<NamespaceAggregationContext> {
-    const [{ observed }, kept] = [this.#options, await this.#keptOf(namespace, users)];
+    const [{ observed }, kept] = [this.#options, await this.#storeOf(namespace, users)];
     return {
       kept,
       cluster: observed.factsOf(namespace, users),
-      cost: this.#costs.surroundingsOf(namespace, kept.costs, (podUid) => observed.isBusy(users, podUid)),
+      cost: this.#costs.contextOf(namespace, kept.costs, (podUid) => observed.isBusy(users, podUid)),
       judge: (worker) => this.#judge(namespace, users, worker),
     };
   }
 
-  #judge(namespace: string, users: readonly OpenConnection[], worker: FollowedWorker): SilenceVerdict | undefined {
+  #judge(namespace: string, users: readonly OpenConnection[], worker: TrackedWorker): LivenessVerdict | undefined {
     const { observed } = this.#options;
     const nowMs = this.#options.nowMs();
-    return judgeSilence(worker, {
+    return judgeLiveness(worker, {
       hasPod: observed.podNamed(namespace, worker.at.pod) !== undefined,
       isBusy: observed.isBusy(users, worker.podUid),
       listeningSinceMs: this.#listeningSinceMs ?? nowMs,
@@ -168,15 +168,15 @@ export class AttemptAggregator {
     });
   }
 
-  async #keptOf(namespace: string, users: readonly OpenConnection[]): Promise<KeptAttempts> {
+  async #storeOf(namespace: string, users: readonly OpenConnection[]): Promise<AttemptStatsStore> {
     // A recreated namespace has another UID and other TaskQueues, so the UID is read only when the TaskQueues change.
-    const mark = this.#options.observed.markOf(namespace, users);
+    const mark = this.#options.observed.namespaceMarkerOf(namespace, users);
     let known = this.#uids.get(namespace);
     if (known?.mark !== mark) {
       known = { mark, uid: await readNamespaceUid(this.#options.client, namespace) };
       this.#uids.set(namespace, known);
     }
     const { results: client, settings } = this.#connection;
-    return new KeptAttempts({ client, prefix: settings.resultKeyPrefix, namespaceUid: known.uid || namespace });
+    return new AttemptStatsStore({ client, prefix: settings.resultKeyPrefix, namespaceUid: known.uid || namespace });
   }
 }

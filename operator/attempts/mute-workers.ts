@@ -7,7 +7,7 @@ import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 const reportsWithinMs = 20_000;
 
 /** One instance serves one namespace. */
-export class MuteWorkers {
+export class NonReportingWorkers {
   /** By pod UID: how many tasks had ended there, and since when it has worked without writing an event. */
   #seen = new Map<string, { readonly ended: number; readonly sinceMs: number | undefined }>();
 
@@ -20,7 +20,7 @@ export class MuteWorkers {
     const overdue: number[] = [];
     this.#seen = new Map();
     for (const lease of leases) {
-      const [{ podUid }, ended] = [lease, endedAt(lease)];
+      const [{ podUid }, ended] = [lease, endedCountOf(lease)];
       const known = before.get(podUid) ?? { ended, sinceMs: undefined };
       const sinceMs = known.sinceMs ?? (hasWorked(lease, known.ended) ? nowMs : undefined);
       const isOverdue = sinceMs !== undefined && nowMs - sinceMs >= reportsWithinMs;
@@ -31,7 +31,7 @@ export class MuteWorkers {
   }
 }
 
-function endedAt({ done }: WorkerLease): number {
+function endedCountOf({ done }: WorkerLease): number {
   return done?.ended ?? 0;
 }
 

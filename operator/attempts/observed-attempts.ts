@@ -2,8 +2,8 @@
 // worker died, whether its lease says that it is busy, and how long a task waited in its queue. Reads only the
 // operator's caches.
 import type { ClusterFacts } from '#core/attempts/fold/follow-worker.ts';
-import { QueueWaits } from '#core/attempts/fold/queue-waits.ts';
-import { endAt } from '#core/deaths/container-end.ts';
+import { QueueWaitEstimator } from '#core/attempts/fold/queue-waits.ts';
+import { containerEndAt } from '#core/deaths/container-end.ts';
 import type { DeathCause } from '#core/deaths/death-cause.ts';
 import { poolLabel } from '#core/resources/worker-labels.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
@@ -11,7 +11,7 @@ import { connectionKeyOf, type OpenConnection } from '../connections/connection-
 import type { DepthChange, Depths } from '../depths/depths.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { containerEndsOf } from '../observed/container-ends.ts';
-import { EndedContainers } from '../observed/ended-containers.ts';
+import { TerminationHistory } from '../observed/ended-containers.ts';
 import { isNodeLost } from '../observed/lost-node.ts';
 import { podUidGroup, type Reflectors } from '../observed/reflectors.ts';
 import { queuesOf, queuesOnWire } from '../observed/routed-queue.ts';
@@ -20,19 +20,19 @@ import { templateLabel } from '../observed/worker-pods.ts';
 type Observed = Pick<Reflectors, 'pods' | 'taskQueues'>;
 
 /** What the operator observes of the pods and queues that attempt events name. */
-export class ObservedAttempts {
+export class AttemptClusterFacts {
   readonly #reflectors: Observed;
   readonly #depths: Pick<Depths, 'get'>;
   /** By connection and by the queue's name in the broker. */
-  readonly #waits = new Map<string, Map<string, QueueWaits>>();
-  readonly #ended: EndedContainers;
+  readonly #waits = new Map<string, Map<string, QueueWaitEstimator>>();
+  readonly #ended: TerminationHistory;
   readonly close: () => void;
 
   constructor(reflectors: Observed, depths: Pick<Depths, 'get' | 'subscribe'>, nowMs: () => number) {
     this.#reflectors = reflectors;
     this.#depths = depths;
-    this.#ended = new EndedContainers(reflectors.pods);
-    const stops = [depths.subscribe((change) => this.#see(change, nowMs())), this.#ended.close];
+    this.#ended = new TerminationHistory(reflectors.pods);
+    const stops = [depths.subscribe((change) => this.#onDepthChange(change, nowMs())), this.#ended.close];
     this.close = () => stops.forEach((stop) => stop());
   }
 
@@ -40,7 +40,7 @@ export class ObservedAttempts {
   causeOf(podUid: string, startedAtMs: number): DeathCause | undefined {
     const [pod] = this.#reflectors.pods.group(podUidGroup(podUid));
     const withNode = pod !== undefined && isNodeLost(pod) ? containerEndsOf(pod, true) : [];
-    return endAt([...this.#ended.of(podUid), ...withNode], startedAtMs)?.cause;
+    return containerEndAt([...this.#ended.of(podUid), ...withNode], startedAtMs)?.cause;
   }
 
   podNamed(namespace: string, name: string): ReturnType<ClusterFacts['podNamed']> {
@@ -54,8 +54,8 @@ export class ObservedAttempts {
   /** `users` are the connections that share one attempt record. */
   factsOf(namespace: string, users: readonly OpenConnection[]): ClusterFacts {
     const refs = users.map(({ ref }) => ref).filter((ref) => ref.namespace === namespace);
-    const known = new Map<string, { readonly name: string; readonly waits: QueueWaits | undefined }>();
-    const queueOf = (wireName: string): { readonly name: string; readonly waits: QueueWaits | undefined } => {
+    const known = new Map<string, { readonly name: string; readonly waits: QueueWaitEstimator | undefined }>();
+    const queueOf = (wireName: string): { readonly name: string; readonly waits: QueueWaitEstimator | undefined } => {
       let queue = known.get(wireName);
       if (queue !== undefined) return queue;
       const [found] = refs.flatMap((ref) => queuesOnWire(this.#reflectors, ref, wireName));
@@ -88,26 +88,26 @@ export class ObservedAttempts {
   }
 
   /** Returns a string that changes when a namespace is recreated: the UID of one of its TaskQueues. */
-  markOf(namespace: string, users: readonly OpenConnection[]): string {
+  namespaceMarkerOf(namespace: string, users: readonly OpenConnection[]): string {
     const own = users.filter(({ ref }) => ref.namespace === namespace);
     return (
       own.flatMap(({ ref }) => queuesOf(this.#reflectors, ref).map(({ metadata }) => metadata.uid)).sort()[0] ?? ''
     );
   }
 
-  #see({ ref, reading, queues }: DepthChange, atMs: number): void {
+  #onDepthChange({ ref, reading, queues }: DepthChange, atMs: number): void {
     const key = connectionKeyOf(ref);
     if (reading === undefined) return void this.#waits.delete(key);
-    const waits = this.#waits.get(key) ?? new Map<string, QueueWaits>();
+    const waits = this.#waits.get(key) ?? new Map<string, QueueWaitEstimator>();
     this.#waits.set(key, waits);
     for (const queue of queues) if (!reading.waiting.has(queue)) waits.delete(queue);
     for (const [queue, waiting] of reading.waiting) {
       const known = waits.get(queue);
       // Among many queues, most are empty and stay empty.
       if (known !== undefined && waiting === 0 && !queues.has(queue)) continue;
-      const own = known ?? new QueueWaits();
+      const own = known ?? new QueueWaitEstimator();
       waits.set(queue, own);
-      showTo(own, queue, reading, atMs);
+      feedEstimator(own, queue, reading, atMs);
     }
   }
 }
@@ -126,10 +126,10 @@ function busyPodsIn(leases: readonly WorkerLease[]): ReadonlySet<string> {
 }
 
 /** The estimate is valid only if every taken message is counted, and none overtakes others by its priority or key. */
-function showTo(waits: QueueWaits, queue: string, reading: DepthReading, atMs: number): void {
+function feedEstimator(waits: QueueWaitEstimator, queue: string, reading: DepthReading, atMs: number): void {
   const { takenEver, servedElsewhere, lists, lines } = reading;
   const [waiting, taken] = [reading.waiting.get(queue) ?? 0, takenEver?.get(queue)];
   const isOutOfOrder = [servedElsewhere, lists, lines].some((each) => each?.has(queue));
-  if (waiting > 0 && (taken === undefined || isOutOfOrder)) waits.loseSight(atMs);
-  else waits.see({ atMs, waiting, taken: taken ?? 0 });
+  if (waiting > 0 && (taken === undefined || isOutOfOrder)) waits.markUnknown(atMs);
+  else waits.addReading({ atMs, waiting, taken: taken ?? 0 });
 }

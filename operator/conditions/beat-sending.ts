@@ -1,14 +1,14 @@
 // Computes the `BeatSending` condition of a WorkerPool, which says whether a pod of the pool is sending the app's
 // Celery beat schedule and, if not, why. The beat controller calls it.
-import { cutText } from '#core/base/cut-text.ts';
-import type { BeatReading, BeatStatus } from '#core/resources/beat-status.ts';
+import { truncateText } from '#core/base/cut-text.ts';
+import type { StoredBeatState, BeatStatus } from '#core/resources/beat-status.ts';
 import type { BeatSendingReason } from '#core/resources/beat-sending-reasons.ts';
 import { failedEntriesText } from '#core/why/beat-trouble.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PoolReadyFacts } from './pool-ready-facts.ts';
 import { findPoolProblem } from './pool-ready.ts';
 
-export const beatCondition = 'BeatSending';
+export const beatConditionType = 'BeatSending';
 
 /**
  * The inputs of the condition. The inherited fields describe the beat's Deployment and pods, not those of the workers.
@@ -17,7 +17,7 @@ export interface BeatFacts extends Omit<PoolReadyFacts, 'replicas' | 'readyRepli
   readonly pool: string;
   readonly app: string;
   /** The beat's state in Redis. Absent if Redis could not be read. */
-  readonly reading?: BeatReading;
+  readonly reading?: StoredBeatState;
   /** The new `status.beat`. Absent if Redis could not be read. */
   readonly beat?: BeatStatus;
 }
@@ -26,25 +26,25 @@ export interface BeatFacts extends Omit<PoolReadyFacts, 'replicas' | 'readyRepli
 export function judgeBeatSending(facts: BeatFacts): Verdict {
   const { reading, pool, app } = facts;
   const problem =
-    findPoolProblem({ ...facts, replicas: 1, readyReplicas: 0, isUpToDate: true })?.message ?? unscheduled(facts);
-  if (reading?.sender === undefined) return withoutSender(facts, problem);
-  const [pod, other] = [cutText(reading.sender.pod, 253), cutText(reading.sender.pool, 63)];
+    findPoolProblem({ ...facts, replicas: 1, readyReplicas: 0, isUpToDate: true })?.message ?? describeUnscheduledPod(facts);
+  if (reading?.sender === undefined) return noSenderVerdict(facts, problem);
+  const [pod, other] = [truncateText(reading.sender.pod, 253), truncateText(reading.sender.pool, 63)];
   if (other !== pool) {
-    const wayOut = 'leave celery.beat out of one pool; if they are different apps, give each a connection of its own';
-    return verdict('False', 'SentByOtherPool', `pod ${pod} of pool ${other} sends the schedule of ${app}: ${wayOut}`);
+    const advice = 'leave celery.beat out of one pool; if they are different apps, give each a connection of its own';
+    return verdict('False', 'SentByOtherPool', `pod ${pod} of pool ${other} sends the schedule of ${app}: ${advice}`);
   }
   const { trouble } = reading.sender;
-  if (trouble !== '') return verdict('False', 'BrokerRefuses', `in pod ${pod}, ${cutText(trouble, 600)}`);
+  if (trouble !== '') return verdict('False', 'BrokerRefuses', `in pod ${pod}, ${truncateText(trouble, 600)}`);
   if (problem !== undefined) return verdict('True', 'OldPodSends', `pod ${pod} sends the schedule, but ${problem}`);
-  return sending(pod, facts);
+  return sendingVerdict(pod, facts);
 }
 
-function sending(pod: string, { beat }: BeatFacts): Verdict {
+function sendingVerdict(pod: string, { beat }: BeatFacts): Verdict {
   const failed = failedEntriesText(beat);
   return verdict('True', 'Sending', `pod ${pod} sends the schedule${failed === undefined ? '' : `, but ${failed}`}`);
 }
 
-function withoutSender({ reading, pods }: BeatFacts, problem: string | undefined): Verdict {
+function noSenderVerdict({ reading, pods }: BeatFacts, problem: string | undefined): Verdict {
   // A ready pod may be able to reach Redis although the operator cannot.
   if (reading === undefined && pods.some(({ isReady }) => isReady))
     return verdict('Unknown', 'BeatUnknown', problem ?? 'the Redis that has the state of the schedule does not answer');
@@ -52,13 +52,13 @@ function withoutSender({ reading, pods }: BeatFacts, problem: string | undefined
   return verdict('False', 'BeatStarting', 'no pod sends the schedule yet; entries that are due wait for it');
 }
 
-function unscheduled({ pods }: BeatFacts): string | undefined {
+function describeUnscheduledPod({ pods }: BeatFacts): string | undefined {
   const pod = pods.find(({ isUnscheduled }) => isUnscheduled);
   if (pod === undefined) return undefined;
-  const wayOut = 'See nodeSelector, tolerations and resources of spec.celery.beat';
-  return `pod ${pod.name} finds no node: ${pod.schedulerMessage ?? `${pod.gate ?? 'a gate'} holds it back.`} ${wayOut}`;
+  const advice = 'See nodeSelector, tolerations and resources of spec.celery.beat';
+  return `pod ${pod.name} finds no node: ${pod.schedulerMessage ?? `${pod.gate ?? 'a gate'} holds it back.`} ${advice}`;
 }
 
 function verdict(status: Verdict['status'], reason: BeatSendingReason, message: string): Verdict {
-  return { type: beatCondition, status, reason, message };
+  return { type: beatConditionType, status, reason, message };
 }

@@ -1,6 +1,6 @@
 // Merges newly computed conditions into the `status.conditions` of an object, following the Kubernetes conventions for
 // `lastTransitionTime` and `observedGeneration`.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { plainText } from '#core/base/plain-text.ts';
 import { maxConditionMessageLength, type Condition } from '#core/resources/condition.ts';
 
@@ -8,7 +8,7 @@ import { maxConditionMessageLength, type Condition } from '#core/resources/condi
 export type Verdict = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
 
 /** When the verdicts were computed, and for which generation of the spec. */
-export interface JudgedAt {
+export interface ConditionContext {
   readonly generation: number;
   /** RFC 3339 to the second, as Kubernetes writes it. */
   readonly now: string;
@@ -21,7 +21,7 @@ export interface JudgedAt {
 export function buildConditions(
   known: readonly Condition[] | undefined,
   verdicts: readonly Verdict[],
-  { generation, now }: JudgedAt,
+  { generation, now }: ConditionContext,
 ): readonly Condition[] {
   const judged = new Set(verdicts.map(({ type }) => type));
   const others = (known ?? []).filter(({ type }) => !judged.has(type));
@@ -29,13 +29,13 @@ export function buildConditions(
     const before = known?.find(({ type }) => type === verdict.type);
     const lastTransitionTime = before?.status === verdict.status ? before.lastTransitionTime : now;
     // A message may quote a container's termination message, and `kubectl describe` prints it unescaped.
-    const message = cutText(plainText(verdict.message), maxConditionMessageLength);
+    const message = truncateText(plainText(verdict.message), maxConditionMessageLength);
     return { ...verdict, message, lastTransitionTime, observedGeneration: generation };
   });
   return [...next, ...others];
 }
 
 /** Formats a time as Kubernetes does in conditions: RFC 3339, in whole seconds. */
-export function secondsTime(ms: number): string {
+export function formatConditionTime(ms: number): string {
   return new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z');
 }

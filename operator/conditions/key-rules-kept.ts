@@ -1,6 +1,6 @@
 // Detects when `perKey` or `unique` of a TaskQueue does not work as its author expects, and provides the reason and
 // message for the queue's `Ready` condition.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { keyRulesOf, type KeyedSpec } from '#core/resources/key-rules-of.ts';
@@ -9,11 +9,11 @@ import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { needsCurrentWorkers } from '#core/traffic/key-rules.ts';
 
 /** Minimum number of messages without the key before `perKey.key` is reported as wrong. */
-const MANY_KEYLESS = 20;
+const MIN_KEYLESS_MESSAGES = 20;
 /** A header is reported once it has kept this many equal calls in a row from merging. */
 const MIN_SEPARATED_CALLS = 20;
 
-export interface KeyRulesTrouble {
+export interface KeyRulesProblem {
   readonly reason: TaskQueueReason;
   readonly message: string;
   /** Set if the problem keeps tasks from reaching a worker. Otherwise it is only a warning. */
@@ -24,23 +24,23 @@ interface KeyRulesFacts {
   /** Whether a WorkerPool serves the queue. */
   readonly isServed: boolean;
   /** Whether the operator keeps failing to park the queue's messages by key, or to return them to the queue. */
-  readonly isUntended: boolean;
+  readonly isMaintenanceFailing: boolean;
   readonly lines: { readonly parked: number; readonly keyless?: number } | undefined;
 }
 
 /** Returns the reason why `perKey` or `unique` of a queue does not work, if there is one. */
-export function findKeyRulesTrouble(
+export function findKeyRulesProblem(
   spec: KeyedSpec,
-  { isServed, isUntended, lines }: KeyRulesFacts,
-): KeyRulesTrouble | undefined {
-  if (isUntended) return sortingFails;
+  { isServed, isMaintenanceFailing, lines }: KeyRulesFacts,
+): KeyRulesProblem | undefined {
+  if (isMaintenanceFailing) return sortingFails;
   if (!isKeyed({ spec })) return undefined;
   const { parked = 0, keyless = 0 } = lines ?? {};
   if (!isServed) return parked > 0 ? parkedWithoutPool : withoutPool;
-  return keyless >= Math.max(MANY_KEYLESS, parked) ? keyNotFound(spec.perKey) : undefined;
+  return keyless >= Math.max(MIN_KEYLESS_MESSAGES, parked) ? keyNotFound(spec.perKey) : undefined;
 }
 
-function keyNotFound(perKey: KeyedSpec['perKey']): KeyRulesTrouble | undefined {
+function keyNotFound(perKey: KeyedSpec['perKey']): KeyRulesProblem | undefined {
   if (perKey === undefined) return undefined;
   const message = `no parked task has ${perKey.key} where it can be read, so they all count as one key: correct perKey.key. A positional argument is args[0], kwargs.tenant | args[0] covers both ways to pass it, and pickled tasks need a key in a header`;
   return { reason: 'KeyNotFound', message };
@@ -58,7 +58,7 @@ export function separatedTasks(
   return unique.flatMap(({ task }) => {
     const { header = '', calls = 0 } = lines?.separatedByHeader?.[task] ?? {};
     // Header names come from clients, so they are sanitized and truncated.
-    return calls < MIN_SEPARATED_CALLS ? [] : [{ task, header: cutText(plainLine(header), 250), calls }];
+    return calls < MIN_SEPARATED_CALLS ? [] : [{ task, header: truncateText(plainLine(header), 250), calls }];
   });
 }
 
@@ -70,8 +70,8 @@ export function findHeaderWarnings(
   spec: KeyedSpec,
   lines: HeaderFacts | undefined,
   outdatedPool: string | undefined,
-): readonly KeyRulesTrouble[] {
-  const warnings: KeyRulesTrouble[] = [];
+): readonly KeyRulesProblem[] {
+  const warnings: KeyRulesProblem[] = [];
   if (outdatedPool !== undefined && dependsOnHeaders(spec)) {
     const message = `WorkerPool ${outdatedPool} has workers of 0.4.0, which merge equal calls even if their headers differ, so a caller may get another tenant's result: build its image again FROM the worker image of 0.5.0 or later. Pods of a Celery pool are replaced automatically`;
     warnings.push({ reason: 'WorkersIgnoreHeaders', message });
@@ -95,12 +95,12 @@ function dependsOnHeaders(spec: KeyedSpec): boolean {
   return Object.values(rules.unique).some(({ ignoreHeaders = [] }) => !ignoreHeaders.includes('*'));
 }
 
-const withoutPool: KeyRulesTrouble = {
+const withoutPool: KeyRulesProblem = {
   reason: 'KeyRulesNotKept',
   message: 'no WorkerPool serves the queue, and your own Celery workers ignore perKey and unique: add it to a pool',
 };
 
-const parkedWithoutPool: KeyRulesTrouble = {
+const parkedWithoutPool: KeyRulesProblem = {
   reason: 'ParkedWithoutPool',
   stopsTasks: true,
   message:
@@ -108,7 +108,7 @@ const parkedWithoutPool: KeyRulesTrouble = {
 };
 
 /** The message does not quote the Redis error, because that may contain a task's key. */
-const sortingFails: KeyRulesTrouble = {
+const sortingFails: KeyRulesProblem = {
   reason: 'SortingFails',
   stopsTasks: true,
   message:

@@ -5,7 +5,7 @@ import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import type { Verdict } from './condition-list.ts';
 
 /** What the broker's management API reports about one queue, or why there is no report. */
-export type FactsOfQueue =
+export type QueueFactsResult =
   | { readonly state: 'NotAsked' }
   | { readonly state: 'Unavailable'; readonly message: string }
   | { readonly state: 'Known'; readonly facts: QueueFacts };
@@ -13,7 +13,7 @@ export type FactsOfQueue =
 /** Returns the `MessagesKept` condition. It is `Unknown` if the management API is not configured or not available. */
 export function judgeMessagesKept(
   queueName: string,
-  known: FactsOfQueue,
+  known: QueueFactsResult,
   { connection, brokerName }: { readonly connection: string; readonly brokerName: string },
 ): Verdict {
   if (known.state === 'NotAsked') {

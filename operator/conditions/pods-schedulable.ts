@@ -6,28 +6,28 @@ import type { PodFacts } from './pool-pods.ts';
 
 /** Returns whether every pod of a pool has been scheduled to a node. */
 export function judgePodsSchedulable(pods: readonly PodFacts[]): Verdict {
-  const homeless = pods.filter(({ isUnscheduled, gate }) => isUnscheduled && gate === undefined);
-  const [first] = homeless;
+  const unschedulable = pods.filter(({ isUnscheduled, gate }) => isUnscheduled && gate === undefined);
+  const [first] = unschedulable;
   if (first !== undefined) {
-    const said = first.schedulerMessage ?? 'the scheduler gave no reason';
-    const count = `${String(homeless.length)} of ${String(pods.length)} pods`;
-    const wayOut = /persistentvolumeclaim/i.test(said)
+    const schedulerMessage = first.schedulerMessage ?? 'the scheduler gave no reason';
+    const count = `${String(unschedulable.length)} of ${String(pods.length)} pods`;
+    const advice = /persistentvolumeclaim/i.test(schedulerMessage)
       ? 'See to that claim, or name another one in spec.volumes, or in the key values of the connection'
       : 'Add a node that fits, or change spec.accelerator, resources, nodeSelector or tolerations';
-    return verdict('False', 'Unschedulable', `${count} find no node: ${said.replace(/[.\s]+$/, '')}. ${wayOut}`);
+    return verdict('False', 'Unschedulable', `${count} find no node: ${schedulerMessage.replace(/[.\s]+$/, '')}. ${advice}`);
   }
   const gates = pods.flatMap(({ gate }) => gate ?? []);
   if (gates[0] !== undefined)
     return verdict(
       'False',
       'SchedulingGated',
-      `${String(gates.length)} of ${String(pods.length)} pods are held back by ${holderOf(gates[0])}`,
+      `${String(gates.length)} of ${String(pods.length)} pods are held back by ${describeGate(gates[0])}`,
     );
   if (pods.length === 0) return verdict('True', 'NoPods', 'there are no pods');
   return verdict('True', 'AllScheduled', 'every pod found a node');
 }
 
-function holderOf(gate: string): string {
+function describeGate(gate: string): string {
   if (!gate.startsWith('kueue.x-k8s.io/'))
     return `the scheduling gate ${gate}, until the program that set it removes it`;
   return 'Kueue, until its queue admits them: kubectl describe workloads says which quota is missing';

@@ -15,13 +15,13 @@ export interface PoolReadyFacts {
   readonly image: string;
   readonly runtime?: WorkerPoolSpec['runtime'];
   /** Whether the pool has `spec.livenessProbe`. Default: no. */
-  readonly hasOwnProbe?: boolean;
+  readonly hasLivenessProbe?: boolean;
   /** The first problem found with the queues, the connection or the Deployment. */
   readonly problem?: PoolProblem;
   /** Why the API server refuses the Deployment's pods. */
   readonly podsRefused?: string;
   /** The broker name of a queue whose `perKey` or `unique` rules the pool's workers are too old to support. */
-  readonly tooOldFor?: string;
+  readonly unsupportedQueue?: string;
   /** The version of the key rules that the pool's workers support. Absent if it is the current one. */
   readonly keyRulesVersion?: number;
   readonly pods: readonly PodFacts[];

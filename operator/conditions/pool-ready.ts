@@ -1,15 +1,15 @@
 // Computes the `Ready` condition of a WorkerPool. It checks the pods for known problems, such as an exceeded quota, a
 // failed image pull or a crash loop, and reports the first one with advice.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
-import { lastWords } from '#core/why/last-words.ts';
-import { counted } from '#core/why/why.ts';
+import { crashMessageOf } from '#core/why/last-words.ts';
+import { pluralize } from '#core/why/why.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pool-pods.ts';
 import type { PoolProblem, PoolReadyFacts } from './pool-ready-facts.ts';
-import { wayOutOfRefusedFile } from './refused-file.ts';
-import { imageIsUnfit } from './unfit-image.ts';
+import { adviceForPermissionError } from './refused-file.ts';
+import { findImageProblem } from './unfit-image.ts';
 
 type Check = (facts: PoolReadyFacts) => PoolProblem | undefined;
 
@@ -19,8 +19,8 @@ const checks: readonly Check[] = [
   podsAreRefused,
   sideContainerFails,
   imageCannotBePulled, // Before crashes: a pod that never started has none.
-  imageIsUnfit, // Before the next two, whose messages are less specific.
-  containerCannotBeMade,
+  findImageProblem, // Before the next two, whose messages are less specific.
+  containerCannotBeCreated,
   containerCrashes,
   workersAreTooOld,
 ];
@@ -39,7 +39,7 @@ export function judgePoolReady(facts: PoolReadyFacts): Verdict {
   const problem = findPoolProblem(facts);
   if (problem !== undefined) return verdict('False', problem.reason, problem.message);
   const { replicas, readyReplicas, isUpToDate, pods } = facts;
-  if (facts.isPaused === true) return verdict('True', 'Paused', pauseOf(replicas));
+  if (facts.isPaused === true) return verdict('True', 'Paused', describePause(replicas));
   if (replicas === 0) return verdict('True', 'ScaledToZero', 'there is no work, and no pod is wanted');
   if (readyReplicas >= replicas && isUpToDate)
     return verdict('True', 'Ready', replicas === 1 ? '1 pod is ready' : `${String(replicas)} pods are ready`);
@@ -49,26 +49,26 @@ export function judgePoolReady(facts: PoolReadyFacts): Verdict {
     const update = readyReplicas >= replicas ? '; new pods are replacing those with the settings of before' : '';
     return verdict('True', 'Progressing', message + update);
   }
-  const homeless = pods.some(({ isUnscheduled }) => isUnscheduled) ? '; see the condition PodsSchedulable' : '';
-  return verdict('False', 'Progressing', message + homeless);
+  const schedulingHint = pods.some(({ isUnscheduled }) => isUnscheduled) ? '; see the condition PodsSchedulable' : '';
+  return verdict('False', 'Progressing', message + schedulingHint);
 }
 
-function pauseOf(replicas: number): string {
+function describePause(replicas: number): string {
   const pods = replicas === 0 ? 'there are no pods' : `${String(replicas)} pods finish what they run`;
   return `${pods}, and no more tasks are taken until spec.paused is false or absent`;
 }
 
 function podsAreRefused({ podsRefused }: PoolReadyFacts): PoolProblem | undefined {
   if (podsRefused === undefined) return undefined;
-  return { reason: 'PodsRefused', message: `pods cannot be made: ${podsRefused}. ${wayOutOfRefusal(podsRefused)}` };
+  return { reason: 'PodsRefused', message: `pods cannot be made: ${podsRefused}. ${adviceForRefusedPods(podsRefused)}` };
 }
 
 /** Chooses advice from the API server's error, which names only those parts of a quota that the pod would exceed. */
-function wayOutOfRefusal(said: string): string {
-  if (/requested: (\S+,)?(count\/)?pods=/.test(said))
+function adviceForRefusedPods(refusal: string): string {
+  if (/requested: (\S+,)?(count\/)?pods=/.test(refusal))
     return 'The quota limits the number of pods: have it raised, or end other pods of the namespace';
-  if (said.includes('must specify')) return 'Give in spec.resources what the quota demands';
-  if (/exceeded quota|(maximum|minimum) \S+ usage per|limit to request ratio/.test(said))
+  if (refusal.includes('must specify')) return 'Give in spec.resources what the quota demands';
+  if (/exceeded quota|(maximum|minimum) \S+ usage per|limit to request ratio/.test(refusal))
     return 'Change spec.resources or spec.accelerator, or have the quota or the limit changed';
   return 'Change the pool as this demands, or have the rule changed';
 }
@@ -92,18 +92,18 @@ const pullReasons = new Set([
 function imageCannotBePulled({ pods, image }: PoolReadyFacts): PoolProblem | undefined {
   const pod = pods.find(({ waitingReason = '' }) => pullReasons.has(waitingReason));
   if (pod === undefined) return undefined;
-  const said = pod.waitingMessage ?? pod.waitingReason ?? '';
-  const message = `the image ${image} cannot be pulled for pod ${pod.name}: ${said}. Correct spec.image, or name the registry's credentials in spec.imagePullSecrets`;
+  const detail = pod.waitingMessage ?? pod.waitingReason ?? '';
+  const message = `the image ${image} cannot be pulled for pod ${pod.name}: ${detail}. Correct spec.image, or name the registry's credentials in spec.imagePullSecrets`;
   return { reason: 'ImagePullFailed', message };
 }
 
-const makeReasons = new Set(['CreateContainerConfigError', 'CreateContainerError', 'RunContainerError']);
+const createErrorReasons = new Set(['CreateContainerConfigError', 'CreateContainerError', 'RunContainerError']);
 
-function containerCannotBeMade({ pods }: PoolReadyFacts): PoolProblem | undefined {
-  const pod = pods.find(({ waitingReason = '' }) => makeReasons.has(waitingReason));
+function containerCannotBeCreated({ pods }: PoolReadyFacts): PoolProblem | undefined {
+  const pod = pods.find(({ waitingReason = '' }) => createErrorReasons.has(waitingReason));
   if (pod === undefined) return undefined;
-  const said = pod.waitingMessage ?? pod.waitingReason ?? '';
-  return { reason: 'ContainerConfigError', message: `the container of pod ${pod.name} cannot be made: ${said}` };
+  const detail = pod.waitingMessage ?? pod.waitingReason ?? '';
+  return { reason: 'ContainerConfigError', message: `the container of pod ${pod.name} cannot be made: ${detail}` };
 }
 
 function containerCrashes(facts: PoolReadyFacts): PoolProblem | undefined {
@@ -113,21 +113,21 @@ function containerCrashes(facts: PoolReadyFacts): PoolProblem | undefined {
   });
   if (pod === undefined) return undefined;
   const { lastEnd, name, restarts } = pod;
-  const times = counted(restarts, 'restart');
+  const times = pluralize(restarts, 'restart');
   if (lastEnd?.reason === 'OOMKilled') {
     const message = `the worker in pod ${name} used more memory than it may and was killed (${times}): raise spec.resources.limits.memory or lower spec.concurrency`;
     return { reason: 'ContainerCrashing', message };
   }
   const ended = lastEnd === undefined ? 'ends again and again' : `ended with exit code ${String(lastEnd.exitCode)}`;
   const last =
-    lastEnd === undefined || lastEnd.message === '' ? '' : `, saying: ${cutText(lastWords(lastEnd.message), 300)}`;
+    lastEnd === undefined || lastEnd.message === '' ? '' : `, saying: ${truncateText(crashMessageOf(lastEnd.message), 300)}`;
   const message = `the worker in pod ${name} ${ended}${last} (${times})${likelyCause(pod, facts)}; see kubectl logs -n ${namespace} ${name} --previous`;
   return { reason: 'ContainerCrashing', message };
 }
 
-function workersAreTooOld({ tooOldFor, keyRulesVersion, runtime, image }: PoolReadyFacts): PoolProblem | undefined {
-  if (tooOldFor === undefined) return undefined;
-  const wayOut =
+function workersAreTooOld({ unsupportedQueue, keyRulesVersion, runtime, image }: PoolReadyFacts): PoolProblem | undefined {
+  if (unsupportedQueue === undefined) return undefined;
+  const advice =
     runtime === 'Celery'
       ? 'Its pods are being replaced by ones with the new launcher, and finish their tasks first'
       : `Build ${image} again FROM the worker image of 0.5.0 or later, or remove those fields from the TaskQueue`;
@@ -135,18 +135,18 @@ function workersAreTooOld({ tooOldFor, keyRulesVersion, runtime, image }: PoolRe
     keyRulesVersion === keyRulesVersions.first
       ? 'has strictOrder, includeScheduled or alternative key paths, and the workers are of 0.4.0'
       : 'has perKey or unique, and the workers are from before 0.4.0';
-  const message = `the queue ${tooOldFor} ${mismatch}, so they take nothing from it. ${wayOut}`;
+  const message = `the queue ${unsupportedQueue} ${mismatch}, so they take nothing from it. ${advice}`;
   return { reason: 'WorkersTooOld', message };
 }
 
 /** The exit codes of a worker that was told to stop, or was then killed. */
-const codesAfterStop: ReadonlySet<number | undefined> = new Set([0, 137, 143]);
+const exitCodesAfterStop: ReadonlySet<number | undefined> = new Set([0, 137, 143]);
 
-function likelyCause({ lastEnd }: PodFacts, { runtime, hasOwnProbe }: PoolReadyFacts): string {
-  if (hasOwnProbe === true && codesAfterStop.has(lastEnd?.exitCode))
+function likelyCause({ lastEnd }: PodFacts, { runtime, hasLivenessProbe }: PoolReadyFacts): string {
+  if (hasLivenessProbe === true && exitCodesAfterStop.has(lastEnd?.exitCode))
     return ". If the pod's events say that spec.livenessProbe failed, correct the probe or give it more time";
-  const wayOut = wayOutOfRefusedFile(lastWords(lastEnd?.message ?? ''), runtime);
-  if (wayOut !== undefined) return `. ${wayOut}`;
+  const advice = adviceForPermissionError(crashMessageOf(lastEnd?.message ?? ''), runtime);
+  if (advice !== undefined) return `. ${advice}`;
   return lastEnd?.exitCode === 137 && lastEnd.message === ''
     ? ". Kubernetes gave no reason; probably it lacked memory. Unless the pod's events name a failed probe, raise spec.resources.limits.memory or lower spec.concurrency"
     : '';

@@ -1,6 +1,6 @@
 // Decides whether a WorkerPool is stuck, meaning that it cannot run the pods that it requests. Other pools that serve
 // the same queues then scale up to do its share of the work.
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pool-pods.ts';
 import { judgePodsSchedulable } from './pods-schedulable.ts';
@@ -35,19 +35,19 @@ export interface StuckVerdict {
  * How long a pod may be unschedulable. A cluster autoscaler that can add a node has started to do so by then. Tasks
  * then go to other pools without waiting for the node.
  */
-const nodeWithinMs = 60_000;
+const schedulingTimeoutMs = 60_000;
 /**
  * How long a pod may take to start before other pools may do the work. Large images take longer to pull, but their pods
  * still start.
  */
-const startWithinMs = 30_000;
+const slowStartAfterMs = 30_000;
 /** A pod that is not ready after this time is considered hung, because no image pull takes that long. */
-const hangsAfterMs = 600_000;
+const hungAfterMs = 600_000;
 /** How long a worker that crashed repeatedly must run before it counts as ready. */
-const steadyAfterMs = 30_000;
+const stableAfterMs = 30_000;
 
 /** Problems with these reasons say nothing about the pool's pods. */
-const ofOthers: ReadonlySet<string | undefined> = new Set([
+const reasonsUnrelatedToPods: ReadonlySet<string | undefined> = new Set([
   'ConnectionNotReady',
   'QueueNotFound',
   'QueuesWithDifferentConnections',
@@ -56,14 +56,14 @@ const ofOthers: ReadonlySet<string | undefined> = new Set([
 
 /** Decides whether a pool can run the pods that it requests. Other pools leave work to it only if it can. */
 export function judgeStuck(facts: PoolReadyFacts, nowMs: number): StuckVerdict {
-  if (ofOthers.has(facts.problem?.reason)) return { state: 'Unknown' };
-  const pods = facts.pods.map((pod) => (isShaky(pod, nowMs) ? { ...pod, isReady: false } : pod));
+  if (reasonsUnrelatedToPods.has(facts.problem?.reason)) return { state: 'Unknown' };
+  const pods = facts.pods.map((pod) => (isRecoveringFromCrashes(pod, nowMs) ? { ...pod, isReady: false } : pod));
   const running = pods.filter(({ isReady }) => isReady).length;
   const later = facts.pods.flatMap(verdictChangeTimesMs).filter((atMs) => atMs > nowMs);
-  const again = later.length === 0 ? {} : { recheckAtMs: Math.min(...later) };
-  const found = findTrouble({ ...facts, pods }, nowMs);
-  if (found !== undefined) return { state: 'Stuck', stuck: { ...found, running }, ...again };
-  return { state: running > 0 ? 'Able' : 'Unknown', ...again };
+  const recheck = later.length === 0 ? {} : { recheckAtMs: Math.min(...later) };
+  const found = findStuckCause({ ...facts, pods }, nowMs);
+  if (found !== undefined) return { state: 'Stuck', stuck: { ...found, running }, ...recheck };
+  return { state: running > 0 ? 'Able' : 'Unknown', ...recheck };
 }
 
 /**
@@ -77,11 +77,11 @@ export function withStuck(ready: Verdict, { stuck }: StuckVerdict): Verdict {
   return { ...ready, reason: ready.status === 'True' ? 'PartlyStuck' : 'Stuck', message: stuck.message };
 }
 
-function findTrouble(facts: PoolReadyFacts, nowMs: number): Omit<StuckPool, 'running'> | undefined {
+function findStuckCause(facts: PoolReadyFacts, nowMs: number): Omit<StuckPool, 'running'> | undefined {
   const problem = findPoolProblem(facts);
   if (problem !== undefined) return { condition: 'Ready', ...problem };
-  const homeless = facts.pods.filter(({ unscheduledSinceMs = nowMs }) => nowMs - unscheduledSinceMs >= nodeWithinMs);
-  if (homeless.length > 0) {
+  const unschedulable = facts.pods.filter(({ unscheduledSinceMs = nowMs }) => nowMs - unscheduledSinceMs >= schedulingTimeoutMs);
+  if (unschedulable.length > 0) {
     const { reason, message } = judgePodsSchedulable(facts.pods);
     return { condition: 'PodsSchedulable', reason, message };
   }
@@ -89,9 +89,9 @@ function findTrouble(facts: PoolReadyFacts, nowMs: number): Omit<StuckPool, 'run
     .filter(({ isReady, isUnscheduled }) => !isReady && !isUnscheduled)
     .map((pod) => ({ name: pod.name, forMs: nowMs - (startingSinceMs(pod) ?? nowMs) }))
     .sort((one, other) => other.forMs - one.forMs);
-  if (late === undefined || late.forMs < startWithinMs) return undefined;
-  const isStarting = late.forMs < hangsAfterMs;
-  const since = durationText(isStarting ? startWithinMs : hangsAfterMs);
+  if (late === undefined || late.forMs < slowStartAfterMs) return undefined;
+  const isStarting = late.forMs < hungAfterMs;
+  const since = formatDuration(isStarting ? slowStartAfterMs : hungAfterMs);
   const message = `pod ${late.name} has not been ready for ${since}: see kubectl describe pod -n ${facts.namespace} ${late.name}`;
   return { condition: 'Ready', reason: 'Progressing', message, ...(isStarting ? { isStarting } : {}) };
 }
@@ -104,14 +104,14 @@ function startingSinceMs({ unreadySinceMs, createdAtMs }: PodFacts): number | un
   return unreadySinceMs ?? createdAtMs;
 }
 
-function isShaky({ restarts, isReady, readySinceMs = 0 }: PodFacts, nowMs: number): boolean {
-  return isReady && restarts > 1 && nowMs - readySinceMs < steadyAfterMs;
+function isRecoveringFromCrashes({ restarts, isReady, readySinceMs = 0 }: PodFacts, nowMs: number): boolean {
+  return isReady && restarts > 1 && nowMs - readySinceMs < stableAfterMs;
 }
 
 function verdictChangeTimesMs(pod: PodFacts): readonly number[] {
   const { isReady, restarts, readySinceMs, unscheduledSinceMs } = pod;
-  if (isReady) return restarts > 1 && readySinceMs !== undefined ? [readySinceMs + steadyAfterMs] : [];
-  if (unscheduledSinceMs !== undefined) return [unscheduledSinceMs + nodeWithinMs];
+  if (isReady) return restarts > 1 && readySinceMs !== undefined ? [readySinceMs + stableAfterMs] : [];
+  if (unscheduledSinceMs !== undefined) return [unscheduledSinceMs + schedulingTimeoutMs];
   const sinceMs = startingSinceMs(pod);
-  return sinceMs === undefined ? [] : [sinceMs + startWithinMs, sinceMs + hangsAfterMs];
+  return sinceMs === undefined ? [] : [sinceMs + slowStartAfterMs, sinceMs + hungAfterMs];
 }

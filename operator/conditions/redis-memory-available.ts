@@ -30,9 +30,9 @@ const statuses: Readonly<Record<RedisMemoryReason, Verdict['status']>> = {
   MemoryAvailable: 'True',
 };
 
-const MIN_RENEWAL_MS = 60_000;
-const MAX_RENEWAL_MS = 15 * 60_000;
-const RENEWAL_STEP_RATIO = 0.02;
+const MIN_REFRESH_INTERVAL_MS = 60_000;
+const MAX_REFRESH_INTERVAL_MS = 15 * 60_000;
+const REFRESH_THRESHOLD_RATIO = 0.02;
 const MAX_CONSUMERS = 4;
 const MIN_CONSUMER_RATIO = 0.02;
 
@@ -47,12 +47,12 @@ export function isReportOutdated(reported: ReportedMemory, servers: readonly Ser
     if (before?.reason !== state.reason || before.limitBytes !== state.limitBytes) return true;
     if (!isMemoryLow(state.reason)) return false;
     const hasFirstEstimate = before.secondsUntilFull === undefined && state.secondsUntilFull !== undefined;
-    return hasFirstEstimate || ageMs >= MAX_RENEWAL_MS || (ageMs >= MIN_RENEWAL_MS && hasMoved(before, state));
+    return hasFirstEstimate || ageMs >= MAX_REFRESH_INTERVAL_MS || (ageMs >= MIN_REFRESH_INTERVAL_MS && hasChangedSignificantly(before, state));
   });
 }
 
-function hasMoved(before: MemoryState, after: MemoryState): boolean {
-  if (Math.abs(ratioOf(after) - ratioOf(before)) >= RENEWAL_STEP_RATIO) return true;
+function hasChangedSignificantly(before: MemoryState, after: MemoryState): boolean {
+  if (Math.abs(ratioOf(after) - ratioOf(before)) >= REFRESH_THRESHOLD_RATIO) return true;
   const [was, is] = [before.secondsUntilFull ?? Infinity, after.secondsUntilFull ?? Infinity];
   return after.reason === 'RedisNearlyFull' && Math.max(was, is) > 2 * Math.min(was, is);
 }
@@ -79,15 +79,15 @@ function describe({ server, state }: ServerMemory, consumers: readonly MemoryCon
   const usage =
     reason === 'RedisFull'
       ? `is full and refuses writes${limitBytes === 0 ? '' : ` at ${limit}`}`
-      : `uses ${Math.floor(ratioOf(state) * 100)} % of ${limit}${forecastText(state.secondsUntilFull)}`;
+      : `uses ${Math.floor(ratioOf(state) * 100)} % of ${limit}${describeForecast(state.secondsUntilFull)}`;
   const largest = consumers
     .filter((each) => each.server === server && each.bytes >= usedBytes * MIN_CONSUMER_RATIO)
     .toSorted((a, b) => b.bytes - a.bytes)
     .slice(0, MAX_CONSUMERS);
-  return `${usage}. ${consumersText(largest, usedBytes)}${remediesText(largest, usedBytes)}`;
+  return `${usage}. ${describeConsumers(largest, usedBytes)}${describeRemedies(largest, usedBytes)}`;
 }
 
-function forecastText(seconds: number | undefined): string {
+function describeForecast(seconds: number | undefined): string {
   if (seconds === undefined) return '';
   if (seconds === Infinity) return ', and is not growing';
   if (seconds < 90) return ', and at the current growth it is full in about a minute';
@@ -95,7 +95,7 @@ function forecastText(seconds: number | undefined): string {
   return `, and at the current growth it is full in about ${Math.round(seconds / size)} ${unit}`;
 }
 
-function consumersText(largest: readonly MemoryConsumer[], usedBytes: number): string {
+function describeConsumers(largest: readonly MemoryConsumer[], usedBytes: number): string {
   if (largest.length === 0) return '';
   const parts = largest.map(({ what, bytes }) => `${bytesText(bytes)} for ${what}`);
   const restBytes = usedBytes - totalBytes(largest);
@@ -103,7 +103,7 @@ function consumersText(largest: readonly MemoryConsumer[], usedBytes: number): s
   return `It needs about ${[...parts, ...rest].join(', ')}. `;
 }
 
-function remediesText(largest: readonly MemoryConsumer[], usedBytes: number): string {
+function describeRemedies(largest: readonly MemoryConsumer[], usedBytes: number): string {
   const remedies = new Set(largest.flatMap(({ remedy }) => remedy ?? []));
   const known = ['Raise maxmemory', ...remedies].join(', or ');
   if (totalBytes(largest) >= usedBytes / 2) return known;

@@ -11,9 +11,9 @@ export interface ScalingFacts {
 }
 
 const messages: Readonly<Record<ScalingLimit, (facts: ScalingFacts) => string>> = {
-  WithinBounds: withinBounds,
-  TooManyReplicas: ({ spec }) => `the work asks for more than maxReplicas, which is ${boundOf(spec, 'maxReplicas')}`,
-  TooFewReplicas: ({ spec }) => `the work asks for fewer than minReplicas, which is ${boundOf(spec, 'minReplicas')}`,
+  WithinBounds: describeWithinLimits,
+  TooManyReplicas: ({ spec }) => `the work asks for more than maxReplicas, which is ${formatReplicaLimit(spec, 'maxReplicas')}`,
+  TooFewReplicas: ({ spec }) => `the work asks for fewer than minReplicas, which is ${formatReplicaLimit(spec, 'minReplicas')}`,
   NotAutoscaled: ({ verdict }) => `the number of pods is fixed at ${String(verdict.replicas)}`,
   UnknownDepth: ({ verdict }) =>
     `the depth of a queue is not known; the number of pods is held at ${String(verdict.replicas)}`,
@@ -33,13 +33,13 @@ export function judgeScalingLimited(facts: ScalingFacts): Verdict {
   return { type: 'ScalingLimited', status: statuses[limit], reason: limit, message: messages[limit](facts) };
 }
 
-function withinBounds({ verdict, waitsFor }: ScalingFacts): string {
+function describeWithinLimits({ verdict, waitsFor }: ScalingFacts): string {
   if (waitsFor === 'BusyPods') return 'fewer pods would do; the others finish what they run, take nothing more and go';
   if (waitsFor === 'Rollout') return 'fewer pods would do; the others go once none is being replaced any more';
   if (verdict.reason === 'ScaleDownDelay') return 'fewer pods would do; the others go after scaleDownDelay';
   return 'the number of pods is what the work asks for';
 }
 
-function boundOf(spec: ScalingSpec, bound: 'minReplicas' | 'maxReplicas'): string {
-  return spec.kind === 'Auto' ? String(spec[bound]) : '';
+function formatReplicaLimit(spec: ScalingSpec, limitName: 'minReplicas' | 'maxReplicas'): string {
+  return spec.kind === 'Auto' ? String(spec[limitName]) : '';
 }

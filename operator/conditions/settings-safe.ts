@@ -1,6 +1,6 @@
 // Computes the `SettingsSafe` condition of a Celery WorkerPool from the concerns that its workers report about the
 // app's settings.
-import { troublesOf, type Concerns } from '#core/celery/settings/setting-concerns.ts';
+import { describeUnsafeSettings, type Concerns } from '#core/celery/settings/setting-concerns.ts';
 import { noticesOf } from '#core/celery/settings/setting-notices.ts';
 import type { SettingsSafeReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './condition-list.ts';
@@ -14,10 +14,10 @@ export type { Concerns };
  */
 export function judgeSettingsSafe(concerns: Concerns | undefined): Verdict | undefined {
   if (concerns === undefined) return undefined;
-  const [troubles, notices] = [troublesOf(concerns), noticesOf(concerns)];
-  const message = [...troubles, ...notices].map(({ sentence }) => sentence).join('; ');
-  const [[trouble], [notice]] = [troubles, notices];
-  if (trouble !== undefined) return verdict('False', trouble.reason, message);
+  const [problems, notices] = [describeUnsafeSettings(concerns), noticesOf(concerns)];
+  const message = [...problems, ...notices].map(({ sentence }) => sentence).join('; ');
+  const [[problem], [notice]] = [problems, notices];
+  if (problem !== undefined) return verdict('False', problem.reason, message);
   if (notice !== undefined)
     return verdict(notice.reason === 'CeleryUntested' ? 'Unknown' : 'True', notice.reason, message);
   return verdict('True', 'AllSafe', 'no setting of the Celery app loses, doubles or hides work');
@@ -32,7 +32,7 @@ export function withoutServedQueues(concerns: Concerns, served: ReadonlySet<stri
 }
 
 /** Removes the condition from a pool whose runtime is no longer Celery, because nothing would ever update it. */
-export function withoutOldSettings<C extends { readonly type: string }>(
+export function withoutStaleSettingsSafe<C extends { readonly type: string }>(
   conditions: readonly C[] | undefined,
   runtime: string | undefined,
 ): readonly C[] | undefined {

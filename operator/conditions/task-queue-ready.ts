@@ -3,7 +3,7 @@
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import type { RouteConflict } from '#core/routing/route-conflicts.ts';
 import type { Verdict } from './condition-list.ts';
-import type { KeyRulesTrouble } from './key-rules-kept.ts';
+import type { KeyRulesProblem } from './key-rules-kept.ts';
 
 /** The facts that decide whether a TaskQueue can be used. */
 export interface TaskQueueFacts {
@@ -25,12 +25,12 @@ export interface TaskQueueFacts {
   /** Whether the queue has `largeValues` although its connection names no store for them. Default: false. */
   readonly lacksValueStore?: boolean;
   /** Why the store for the queue's large values does not work. */
-  readonly valueStoreTrouble?: string;
+  readonly valueStoreProblem?: string;
   /** How the queue in the broker differs from the arguments of the TaskQueue. */
   readonly difference?: string;
   /** Problems that lose work although the queue can be used, the worst first. */
   readonly warnings?: readonly { readonly reason: TaskQueueReason; readonly message: string }[];
-  readonly keyRulesTrouble?: KeyRulesTrouble;
+  readonly keyRulesProblem?: KeyRulesProblem;
   /** A WorkerPool whose workers cannot apply the queue's weight on this kind of broker. */
   readonly ignoresWeight?: { readonly pool: string; readonly brokerName: string };
   /** No worker takes the waiting messages, and no WorkerPool serves the queue. */
@@ -53,7 +53,7 @@ export function judgeTaskQueueReady(facts: TaskQueueFacts): Verdict | undefined 
     );
   }
   if (routeConflict !== undefined) return notReady('RouteConflict', describeConflict(routeConflict));
-  if (facts.intruder !== undefined) return notReady('TakenByWorkers', describeIntruder(facts.intruder));
+  if (facts.intruder !== undefined) return notReady('TakenByWorkers', describeConflictingPool(facts.intruder));
   if (facts.isFull === true) {
     const wait = 'tasks and Workflows that have messages for it wait until it takes them';
     return notReady(
@@ -61,23 +61,23 @@ export function judgeTaskQueueReady(facts: TaskQueueFacts): Verdict | undefined 
       `${queueName} is full and refuses messages; ${wait}: add workers, or raise its x-max-length`,
     );
   }
-  return judgeOpen(facts);
+  return judgeAcceptingQueue(facts);
 }
 
 /** Returns the condition of a queue that accepts messages. */
-function judgeOpen(facts: TaskQueueFacts): Verdict {
-  const { queueName, connection, keyRulesTrouble } = facts;
-  if (keyRulesTrouble?.stopsTasks === true) return notReady(keyRulesTrouble.reason, keyRulesTrouble.message);
+function judgeAcceptingQueue(facts: TaskQueueFacts): Verdict {
+  const { queueName, connection, keyRulesProblem } = facts;
+  if (keyRulesProblem?.stopsTasks === true) return notReady(keyRulesProblem.reason, keyRulesProblem.message);
   if (facts.isPaused === true) {
     const pause = `nothing is taken from ${queueName} of connection ${connection} until spec.paused is false or absent; what runs goes on`;
     return withWarnings({ type: 'Ready', status: 'True', reason: 'Paused', message: pause }, facts);
   }
-  return withWarnings(withDifference(judgeUse(facts), facts), facts);
+  return withWarnings(withArgumentMismatch(judgeUsableQueue(facts), facts), facts);
 }
 
 /** Appends the warnings. An earlier problem keeps its reason, because `why` and the queue's Workflows depend on it. */
-function withWarnings(verdict: Verdict, { warnings: others = [], keyRulesTrouble }: TaskQueueFacts): Verdict {
-  const warnings = keyRulesTrouble === undefined ? others : [...others, keyRulesTrouble];
+function withWarnings(verdict: Verdict, { warnings: others = [], keyRulesProblem }: TaskQueueFacts): Verdict {
+  const warnings = keyRulesProblem === undefined ? others : [...others, keyRulesProblem];
   const [worst] = warnings;
   if (worst === undefined) return verdict;
   const message = [verdict, ...warnings].map((each) => each.message).join('; ');
@@ -87,34 +87,34 @@ function withWarnings(verdict: Verdict, { warnings: others = [], keyRulesTrouble
 /**
  * Appends a mismatch of queue arguments. The queue works with any arguments, so an earlier problem keeps its reason.
  */
-function withDifference(verdict: Verdict, { queueName, difference }: TaskQueueFacts): Verdict {
+function withArgumentMismatch(verdict: Verdict, { queueName, difference }: TaskQueueFacts): Verdict {
   if (difference === undefined) return verdict;
-  const way = `correct the TaskQueue, or delete ${queueName} in the broker when it is empty, and the operator makes it again`;
-  const message = `${verdict.message}. The queue keeps the arguments with which it was made: ${difference}; ${way}`;
+  const advice = `correct the TaskQueue, or delete ${queueName} in the broker when it is empty, and the operator makes it again`;
+  const message = `${verdict.message}. The queue keeps the arguments with which it was made: ${difference}; ${advice}`;
   return { ...verdict, reason: verdict.reason === 'Ready' ? 'QueueArgumentsDiffer' : verdict.reason, message };
 }
 
 /** Returns the condition of a queue that can be used. */
-function judgeUse(facts: TaskQueueFacts): Verdict {
+function judgeUsableQueue(facts: TaskQueueFacts): Verdict {
   const { queueName, connection } = facts;
   if (facts.takesCanvases === true) {
     const message = `each canvas in ${queueName} of connection ${connection} becomes a Workflow`;
     return { type: 'Ready', status: 'True', reason: 'Ready', message };
   }
-  const lack =
+  const missingStoreWarning =
     facts.lacksValueStore === true ? `; largeValues has no effect until ${connection} has the key values` : '';
   const { ignoresWeight } = facts;
   const ignored =
     ignoresWeight === undefined
       ? ''
       : `; weight has no effect in WorkerPool ${ignoresWeight.pool}: Celery takes from all queues of a ${ignoresWeight.brokerName}`;
-  const message = `tasks go to ${queueName} of connection ${connection}${lack}${ignored}`;
-  return judgeWork(message, facts);
+  const message = `tasks go to ${queueName} of connection ${connection}${missingStoreWarning}${ignored}`;
+  return judgeProcessing(message, facts);
 }
 
 /** Reports whether the tasks of a queue get done. `message` says where they are sent. */
-function judgeWork(message: string, facts: TaskQueueFacts): Verdict {
-  const { valueStoreTrouble: trouble, brokenPool } = facts;
+function judgeProcessing(message: string, facts: TaskQueueFacts): Verdict {
+  const { valueStoreProblem: trouble, brokenPool } = facts;
   if (brokenPool !== undefined)
     return { type: 'Ready', status: 'True', reason: 'WorkerPoolStuck', message: `${message}; ${brokenPool}` };
   if (trouble !== undefined) {
@@ -123,11 +123,11 @@ function judgeWork(message: string, facts: TaskQueueFacts): Verdict {
   }
   if (!facts.isUnserved) return { type: 'Ready', status: 'True', reason: 'Ready', message };
   const wait = 'messages wait that nobody has taken for 10 s, and no WorkerPool serves the queue (a Celery worker may)';
-  return { type: 'Ready', status: 'True', reason: 'NoWorkerPool', message: `${message}; ${wait}${hintOf(facts)}` };
+  return { type: 'Ready', status: 'True', reason: 'NoWorkerPool', message: `${message}; ${wait}${idleWorkerHint(facts)}` };
 }
 
 /** The likely reason if messages wait although a Celery worker is idle: it reads other lists or another Redis. */
-function hintOf({ priorityLists, connection }: TaskQueueFacts): string {
+function idleWorkerHint({ priorityLists, connection }: TaskQueueFacts): string {
   if (priorityLists.length === 0)
     return `. If a Celery worker is there and idle, its broker_url or global_keyprefix is not that of connection ${connection}`;
   // Quoted, since a separator usually consists of control characters.
@@ -141,7 +141,7 @@ function describeConflict({ route, other, otherRoute }: RouteConflict): string {
   return `TaskQueue ${other.name} claims ${what} equally, so that such tasks wait: take the route from one of the two`;
 }
 
-function describeIntruder(pool: string): string {
+function describeConflictingPool(pool: string): string {
   return `its messages are canvases, and the workers of WorkerPool ${pool} would take them: remove the queue from the pool`;
 }
 

@@ -4,11 +4,11 @@ import type { ConnectionRef } from './connection-state.ts';
 
 /** Accepts a job's finding for a connection. Undefined clears the finding. */
 export interface FindingSink<T> {
-  record(ref: ConnectionRef, found: T | undefined): void;
+  record(ref: ConnectionRef, finding: T | undefined): void;
 }
 
 /** The latest finding of one background job for each connection. */
-export class ConnectionBoard<T> implements FindingSink<T> {
+export class ConnectionFindings<T> implements FindingSink<T> {
   readonly #byNamespace = new Map<string, Map<string, T>>();
   readonly #listeners = new Set<(ref: ConnectionRef) => void>();
 
@@ -20,11 +20,11 @@ export class ConnectionBoard<T> implements FindingSink<T> {
     return [...(this.#byNamespace.get(namespace)?.values() ?? [])];
   }
 
-  record(ref: ConnectionRef, found: T | undefined): void {
-    if (found === this.get(ref)) return;
+  record(ref: ConnectionRef, finding: T | undefined): void {
+    if (finding === this.get(ref)) return;
     const byName = this.#byNamespace.get(ref.namespace) ?? new Map<string, T>();
-    if (found === undefined) byName.delete(ref.name);
-    else byName.set(ref.name, found);
+    if (finding === undefined) byName.delete(ref.name);
+    else byName.set(ref.name, finding);
     if (byName.size === 0) this.#byNamespace.delete(ref.namespace);
     else this.#byNamespace.set(ref.namespace, byName);
     for (const listener of this.#listeners) listener(ref);

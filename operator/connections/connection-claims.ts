@@ -2,8 +2,8 @@
 // connection stores a claim in Redis. Others are refused, unless `sharedConnections` allows them or the claim was
 // abandoned by a deleted namespace.
 import type { Redis } from 'ioredis';
-import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
-import { abandonedBy, claimDatabase, claimKey, endClaim, reportClaim, type Claimant } from '#io/redis/claim.ts';
+import { formatRedisServer, type RedisAddress } from '#core/connection/redis-address.ts';
+import { abandonedBy, claimDatabase, claimKey, releaseClaim, renewClaim, type Claimant } from '#io/redis/claim.ts';
 import type { ConnectionFailure } from './connection-state.ts';
 
 /** Whether two namespaces may use one database and prefix together. */
@@ -15,11 +15,11 @@ export function mayShareIn(groups: readonly (readonly string[])[]): MaySharePred
 }
 
 /** Whether the namespace with this name and UID no longer exists in this cluster. False if unknown. */
-export type IsGonePredicate = (namespace: string, uid: string) => Promise<boolean>;
+export type IsNamespaceDeletedPredicate = (namespace: string, uid: string) => Promise<boolean>;
 
 export interface ClaimRules {
   readonly mayShare: MaySharePredicate;
-  readonly isGone: IsGonePredicate;
+  readonly isGone: IsNamespaceDeletedPredicate;
 }
 
 interface RedisLocation {
@@ -39,11 +39,11 @@ export async function claimRedisLocation(
   if (holder === namespace || rules.mayShare(holder, namespace)) return undefined;
   const uid = await abandonedBy(location);
   if (uid !== undefined && (await rules.isGone(holder, uid))) {
-    await endClaim(location, holder);
+    await releaseClaim(location, holder);
     holder = await claimDatabase(redis, prefix, namespace);
     if (holder === namespace) return undefined;
   }
-  const where = `database ${String(address.db)} of ${serverText(address)}${prefix === '' ? '' : ` under the prefix ${prefix}`}`;
+  const where = `database ${String(address.db)} of ${formatRedisServer(address)}${prefix === '' ? '' : ` under the prefix ${prefix}`}`;
   const message = `namespace ${holder} already uses ${where}: choose another database or prefix, or let an administrator list both namespaces in sharedConnections; if ${holder} is gone for good, delete the key ${claimKey(prefix)} there`;
   return { reason: 'ConnectionTaken', message };
 }
@@ -60,11 +60,11 @@ export class ConnectionClaims {
 
   /** Refreshes the claims. A claim that has not been refreshed for a day can be taken over. */
   async report(): Promise<void> {
-    for (const location of this.#locations) await reportClaim(location, this.#claimant);
+    for (const location of this.#locations) await renewClaim(location, this.#claimant);
   }
 
   /** Releases the claims, so that other namespaces can use the databases and prefixes. */
   async end(): Promise<void> {
-    for (const location of this.#locations) await endClaim(location, this.#claimant.namespace);
+    for (const location of this.#locations) await releaseClaim(location, this.#claimant.namespace);
   }
 }

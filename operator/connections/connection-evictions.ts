@@ -1,7 +1,7 @@
 // Detects that a Redis of a connection evicts keys, or is configured so that it could. `ConnectionKeeper` polls this
 // and puts the warning into the connection's state.
 import type { Redis } from 'ioredis';
-import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
+import { formatRedisServer, type RedisAddress } from '#core/connection/redis-address.ts';
 import { EvictionWatch } from '#io/redis/eviction-watch.ts';
 import type { RedisServer } from '#io/redis/probe-server.ts';
 import type { ConnectionFailure } from './connection-state.ts';
@@ -26,7 +26,7 @@ export class ConnectionEvictions {
 
   get warning(): ConnectionFailure | undefined {
     const found = this.#watches.flatMap(({ address, watch: { found: each } }) =>
-      each === undefined ? [] : [{ reason: each.reason, message: `the Redis at ${serverText(address)} ${each.says}` }],
+      each === undefined ? [] : [{ reason: each.reason, message: `the Redis at ${formatRedisServer(address)} ${each.says}` }],
     );
     const first = found.find(({ reason }) => reason === 'KeysEvicted') ?? found[0];
     return first && { reason: first.reason, message: found.map(({ message }) => message).join('; ') };

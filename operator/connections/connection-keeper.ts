@@ -16,14 +16,14 @@ import {
   type OpenConnection,
   type WritesRefusal,
 } from './connection-state.ts';
-import { isNamespaceGone, namespaceDeletedAt } from '../observed/going-namespace.ts';
+import { isNamespaceDeleted, namespaceDeletedAt } from '../observed/going-namespace.ts';
 import { readNamespaceUid } from '../observed/namespace-uids.ts';
-import { findRefusal } from './find-refusal.ts';
+import { findWritesRefusal } from './find-refusal.ts';
 import type { MaySharePredicate } from './connection-claims.ts';
 import { openConnection } from './open-connection.ts';
 import { readConnectionSecret } from './secret-reader.ts';
 
-export interface KeeperOptions {
+export interface ConnectionSupervisorOptions {
   readonly client: KubeClient;
   readonly allowedHosts: readonly string[];
   readonly mayShare: MaySharePredicate;
@@ -49,18 +49,18 @@ const secretCheckIntervalMs = 5_000;
  * Keeps one connection open: reopens it whenever it breaks or its Secret changes, and never stops retrying. A repaired
  * Secret or server is noticed within seconds.
  */
-export class ConnectionKeeper {
+export class ConnectionSupervisor {
   readonly ref: ConnectionRef;
-  readonly #options: KeeperOptions;
+  readonly #options: ConnectionSupervisorOptions;
   readonly #timers: Timers;
   readonly #onChange: () => void;
   readonly #stopped = new AbortController();
   #state: ConnectionState = { state: 'Opening' };
   #failures = 0;
   /** The UID of the namespace when the connection was opened. */
-  #cluster = '';
+  #namespaceUid = '';
 
-  constructor(ref: ConnectionRef, options: KeeperOptions, onChange: () => void) {
+  constructor(ref: ConnectionRef, options: ConnectionSupervisorOptions, onChange: () => void) {
     this.ref = ref;
     this.#options = options;
     this.#timers = options.timers ?? processTimers;
@@ -76,12 +76,12 @@ export class ConnectionKeeper {
     const { signal } = this.#stopped;
     while (!signal.aborted) {
       try {
-        await this.#openAndHold();
+        await this.#openAndMonitor();
       } catch (error) {
         this.#failures += 1;
         this.#options.log.warn({ ...this.ref, err: error }, 'a connection could not be looked after; trying again');
       }
-      if (this.#failures > 0) await this.#hasRested(this.#waitMs(), signal);
+      if (this.#failures > 0) await this.#sleepUnlessAborted(this.#waitMs(), signal);
     }
   }
 
@@ -97,24 +97,24 @@ export class ConnectionKeeper {
   }
 
   /** Opens the connection and monitors it. Resolves when it must be reopened, or could not be opened. */
-  async #openAndHold(): Promise<void> {
+  async #openAndMonitor(): Promise<void> {
     const opened = await this.#open();
     if (!opened.ok) {
       this.#failures += 1;
-      this.#enter({ state: 'Failed', failure: opened.error });
+      this.#setState({ state: 'Failed', failure: opened.error });
       return;
     }
     const openedAtMs = this.#timers.nowMs();
     let connection: OpenConnection | undefined = opened.value;
     while (connection !== undefined) {
-      this.#enter(ready(connection));
-      const successor: OpenConnection | undefined = await this.#hold(connection);
+      this.#setState(ready(connection));
+      const replacement: OpenConnection | undefined = await this.#monitor(connection);
       disconnect(connection);
-      connection = successor;
+      connection = replacement;
     }
     // A connection that breaks again and again must not be opened in a busy loop.
     this.#failures = this.#timers.nowMs() - openedAtMs < secretCheckIntervalMs ? this.#failures + 1 : 0;
-    this.#enter({ state: 'Opening' });
+    this.#setState({ state: 'Opening' });
   }
 
   async #open(): Promise<Result<OpenConnection, ConnectionFailure>> {
@@ -122,8 +122,8 @@ export class ConnectionKeeper {
     const read = await readConnectionSecret(client, this.ref, allowedHosts);
     if (!read.ok) return read;
     const cluster = await readNamespaceUid(client, this.ref.namespace);
-    const isGone = (namespace: string, uid: string): Promise<boolean> => isNamespaceGone(client, namespace, uid);
-    this.#cluster = cluster;
+    const isGone = (namespace: string, uid: string): Promise<boolean> => isNamespaceDeleted(client, namespace, uid);
+    this.#namespaceUid = cluster;
     return open(this.ref, { ...read.value, cluster }, mayShare, isGone);
   }
 
@@ -131,7 +131,7 @@ export class ConnectionKeeper {
    * Probes an open connection periodically. Resolves to undefined when the connection breaks or its Secret changes, and
    * to a replacement connection if that accepts writes and this one does not.
    */
-  async #hold(connection: OpenConnection): Promise<OpenConnection | undefined> {
+  async #monitor(connection: OpenConnection): Promise<OpenConnection | undefined> {
     const broken = new AbortController();
     const onBreak = (): void => broken.abort();
     for (const redis of [connection.brokerClient, connection.results]) {
@@ -140,22 +140,22 @@ export class ConnectionKeeper {
     }
     const ends = AbortSignal.any([broken.signal, this.#stopped.signal]);
     let checkedAtMs = this.#timers.nowMs();
-    while (await this.#hasRested(probeIntervalMs * (0.8 + this.#timers.chance() * 0.4), ends)) {
-      const refusal = await findRefusal(connection).catch(() => 'Broken' as const);
+    while (await this.#sleepUnlessAborted(probeIntervalMs * (0.8 + this.#timers.chance() * 0.4), ends)) {
+      const refusal = await findWritesRefusal(connection).catch(() => 'Broken' as const);
       if (refusal === 'Broken') return undefined;
-      this.#enter(ready(connection, refusal));
+      this.#setState(ready(connection, refusal));
       if (this.#timers.nowMs() - checkedAtMs < secretCheckIntervalMs) continue;
       checkedAtMs = this.#timers.nowMs();
-      if (!(await this.#isAsItsSecret(connection))) return undefined;
+      if (!(await this.#matchesSecret(connection))) return undefined;
       await connection.claims?.report().catch(() => undefined);
       await connection.evictions?.poll(checkedAtMs).catch(() => undefined);
-      const successor = await this.#findSuccessor(refusal);
-      if (successor !== undefined) return successor;
+      const replacement = await this.#openWritableReplacement(refusal);
+      if (replacement !== undefined) return replacement;
     }
     return undefined;
   }
 
-  async #isAsItsSecret(connection: OpenConnection): Promise<boolean> {
+  async #matchesSecret(connection: OpenConnection): Promise<boolean> {
     const { client, allowedHosts, log } = this.#options;
     try {
       const read = await readConnectionSecret(client, this.ref, allowedHosts);
@@ -165,7 +165,7 @@ export class ConnectionKeeper {
       if (read.error.reason !== 'ConnectionNotFound') return false;
       const { namespace } = this.ref;
       if ((await namespaceDeletedAt(client, namespace)) !== undefined) return true;
-      if (await isNamespaceGone(client, namespace, this.#cluster)) await connection.claims?.end();
+      if (await isNamespaceDeleted(client, namespace, this.#namespaceUid)) await connection.claims?.end();
       return false;
     } catch (error) {
       // An unreachable API server is no reason to close a working connection.
@@ -178,28 +178,28 @@ export class ConnectionKeeper {
    * Tries to open a writable connection if the current one refuses writes. After a failover the host name resolves to
    * the new primary, while the open socket stays with the server that became a replica.
    */
-  async #findSuccessor(refused: WritesRefusal | undefined): Promise<OpenConnection | undefined> {
+  async #openWritableReplacement(refused: WritesRefusal | undefined): Promise<OpenConnection | undefined> {
     if (refused === undefined || refused.isReportedByBroker === true) return undefined;
     const opened = await this.#open().catch(() => undefined);
     if (opened?.ok !== true) return undefined;
-    const refusal = await findRefusal(opened.value).catch(() => 'Broken' as const);
+    const refusal = await findWritesRefusal(opened.value).catch(() => 'Broken' as const);
     if (refusal === undefined) return opened.value;
     disconnect(opened.value);
     return undefined;
   }
 
-  #enter(next: ConnectionState): void {
+  #setState(next: ConnectionState): void {
     if (this.#stopped.signal.aborted) return;
     const hasChanged = !isSame(next, this.#state) || hasReserve(next) !== hasReserve(this.#state);
     this.#state = next;
     if (!hasChanged) return;
-    const { reason, message } = troubleOf(next) ?? {};
+    const { reason, message } = failureOrWarningOf(next) ?? {};
     this.#options.log.info({ ...this.ref, ...defined({ reason, message }) }, `connection ${next.state}`);
     this.#onChange();
   }
 
   /** Sleeps for `ms`. Resolves to false if the signal aborts first. */
-  #hasRested(ms: number, signal: AbortSignal): Promise<boolean> {
+  #sleepUnlessAborted(ms: number, signal: AbortSignal): Promise<boolean> {
     return abortableSleep(this.#timers, ms, signal).then(
       () => true,
       () => false,
@@ -211,14 +211,14 @@ function ready(connection: OpenConnection, refusal?: WritesRefusal): ConnectionS
   return { state: 'Ready', connection, ...defined({ refusal, warning: connection.evictions?.warning }) };
 }
 
-function troubleOf(state: ConnectionState): ConnectionFailure | undefined {
+function failureOrWarningOf(state: ConnectionState): ConnectionFailure | undefined {
   return failureOf(state) ?? (state.state === 'Ready' ? state.warning : undefined);
 }
 
 function isSame(one: ConnectionState, other: ConnectionState): boolean {
   if (one.state !== other.state) return false;
   if (one.state === 'Ready' && other.state === 'Ready' && one.connection !== other.connection) return false;
-  const [failure, before] = [troubleOf(one), troubleOf(other)];
+  const [failure, before] = [failureOrWarningOf(one), failureOrWarningOf(other)];
   return failure?.reason === before?.reason && failure?.message === before?.message;
 }
 

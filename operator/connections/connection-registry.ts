@@ -3,17 +3,17 @@
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '#io/process-timers.ts';
 import type { Partition } from '../shares/share.ts';
-import { ConnectionKeeper, type KeeperOptions } from './connection-keeper.ts';
+import { ConnectionSupervisor, type ConnectionSupervisorOptions } from './connection-keeper.ts';
 import { connectionKeyOf, type ConnectionRef, type ConnectionState, type OpenConnection } from './connection-state.ts';
 
 /**
  * A connection that no TaskQueue names is closed if it has not been requested for this long. Jobs request every open
  * connection.
  */
-const idleMs = 10 * 60_000;
+const idleTimeoutMs = 10 * 60_000;
 const sweepIntervalMs = 60_000;
 
-interface RegistryOptions extends KeeperOptions {
+interface RegistryOptions extends ConnectionSupervisorOptions {
   /**
    * This operator's partition. Connections of other namespaces stay `Opening`, because another operator leads there.
    * Default: all namespaces.
@@ -22,7 +22,7 @@ interface RegistryOptions extends KeeperOptions {
 }
 
 interface Entry {
-  readonly keeper: ConnectionKeeper;
+  readonly keeper: ConnectionSupervisor;
   askedAtMs: number;
 }
 
@@ -83,7 +83,7 @@ export class ConnectionRegistry {
 
   #open({ namespace, name }: ConnectionRef): Entry {
     const ref = { namespace, name };
-    const keeper = new ConnectionKeeper(ref, this.#options, () => {
+    const keeper = new ConnectionSupervisor(ref, this.#options, () => {
       for (const listener of this.#listeners) listener(ref);
     });
     const entry = { keeper, askedAtMs: this.#timers.nowMs() };
@@ -101,7 +101,7 @@ export class ConnectionRegistry {
 
   #sweep(): void {
     for (const [key, { keeper, askedAtMs }] of this.#entries) {
-      if (this.#timers.nowMs() - askedAtMs < idleMs || this.#isNeeded(keeper.ref)) continue;
+      if (this.#timers.nowMs() - askedAtMs < idleTimeoutMs || this.#isNeeded(keeper.ref)) continue;
       keeper.close();
       this.#entries.delete(key);
     }

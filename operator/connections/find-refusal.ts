@@ -2,14 +2,14 @@
 // is full, or has become a replica, does not.
 import { probeWrites } from '#io/redis/probe-writes.ts';
 import type { ConnectionFailure, OpenConnection, WritesRefusal } from './connection-state.ts';
-import { failureOfSide } from './failure-of-side.ts';
+import { toConnectionFailure } from './failure-of-side.ts';
 
 /**
  * Returns why a server of the connection refuses writes, or undefined if all accept them. Rejects if a Redis does not
  * respond. A failure that the broker reports counts as a refusal, not as a broken connection: running tasks continue,
  * because their results are in Redis.
  */
-export async function findRefusal({
+export async function findWritesRefusal({
   brokerClient,
   results,
   settings,
@@ -27,7 +27,7 @@ export async function findRefusal({
   const facts = { isHome, isFull, hasReserve: isFull && refusing.every((each) => each.hasReserve) };
   if (ofBroker !== undefined) return { failure: refused(`broker: ${ofBroker.message}`), ...facts };
   if (ofResults !== undefined) return { failure: refused(`results: ${ofResults.message}`), ...facts };
-  return reported && { failure: failureOfSide('broker', reported), isHome, isReportedByBroker: true };
+  return reported && { failure: toConnectionFailure('broker', reported), isHome, isReportedByBroker: true };
 }
 
 function refused(message: string): ConnectionFailure {

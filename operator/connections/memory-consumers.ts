@@ -3,9 +3,9 @@
 
 /** Redis keys that are reported together as one consumer of memory. */
 
-import { serverText } from '#core/connection/redis-address.ts';
-import { counted } from '#core/why/why.ts';
-import { recordKey } from '#io/attempts/attempt-record.ts';
+import { formatRedisServer } from '#core/connection/redis-address.ts';
+import { pluralize } from '#core/why/why.ts';
+import { attemptEventListKey } from '#io/attempts/attempt-record.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';
 import { historyKeys } from '#io/history/redis/history-keys.ts';
@@ -33,8 +33,8 @@ export async function findMemoryConsumers(
   reading: DepthReading | undefined,
 ): Promise<readonly MemoryConsumer[]> {
   const { brokerClient, results, settings } = connection;
-  const resultsServer = serverText(settings.operatorResults);
-  const brokerServer = hasOneRedis(connection) ? resultsServer : serverText(settings.operatorBroker);
+  const resultsServer = formatRedisServer(settings.operatorResults);
+  const brokerServer = hasOneRedis(connection) ? resultsServer : formatRedisServer(settings.operatorBroker);
   const ofBroker = reading === undefined ? [] : messageGroups(connection.broker, reading);
   const groups = [
     ...ofBroker.map((group) => ({ ...group, client: brokerClient, server: brokerServer })),
@@ -48,17 +48,17 @@ export async function findMemoryConsumers(
 function messageGroups(broker: OperatorBroker, { waiting, schedule, dead }: DepthReading): readonly KeyGroup[] {
   return [
     ...longestQueues(waiting).map(([queue, count]) => ({
-      what: `${counted(count, 'waiting task')} in queue ${queue}`,
+      what: `${pluralize(count, 'waiting task')} in queue ${queue}`,
       keys: broker.messageKeysOf(queue).waiting,
       remedy: 'pause the senders until workers have drained the backlog',
     })),
     ...longestQueues(schedule?.counts).map(([queue, count]) => ({
-      what: `${counted(count, 'task')} with an eta in queue ${queue}`,
+      what: `${pluralize(count, 'task')} with an eta in queue ${queue}`,
       keys: broker.messageKeysOf(queue).scheduled,
       remedy: 'drop the scheduled tasks that are no longer needed',
     })),
     ...longestQueues(dead).map(([queue, count]) => ({
-      what: `${counted(count, 'dead letter')} of queue ${queue}`,
+      what: `${pluralize(count, 'dead letter')} of queue ${queue}`,
       keys: broker.messageKeysOf(queue).dead,
       remedy: 'drop the dead letters',
     })),
@@ -75,7 +75,7 @@ function recordGroups({ ref, results: client, settings, namespaceUid: uid = '' }
   const store = { client, prefix, namespaceUid, connection: ref.name };
   return [
     { what: 'the logs of tasks', keys: logKeys.map((key) => prefix + key.replace('{namespace}', ref.namespace)) },
-    { what: 'the record of attempts', keys: [prefix + recordKey] },
+    { what: 'the record of attempts', keys: [prefix + attemptEventListKey] },
     { what: 'past runs', keys: Object.values(historyKeys(prefix, namespaceUid)) },
     { what: 'cached results', keys: Object.values(cacheKeys(prefix, namespaceUid)) },
     {

@@ -3,7 +3,7 @@
 import { isAllowedIdentityLocation } from '#core/connection/identity-places.ts';
 import type { ObjectStoreAddress } from '#core/connection/value-address.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
-import { TemporaryKeys, type Keys } from '#io/values/s3/temporary-keys.ts';
+import { TemporaryCredentials, type S3Credentials } from '#io/values/s3/temporary-keys.ts';
 import { ValueStoreFailure } from '#io/values/value-store.ts';
 import type { Config } from '../config.ts';
 import type { OpenConnection } from './connection-state.ts';
@@ -15,11 +15,11 @@ export function objectStoreOf(
 ): S3ValueStore | undefined {
   if (address === undefined || 'claim' in address) return undefined;
   const isAllowed = isAllowedIdentityLocation(address, ref.namespace, identityPlaces);
-  return new S3ValueStore({ address, ca, identity: isAllowed ? new TemporaryKeys(identity) : refusal(address) });
+  return new S3ValueStore({ address, ca, identity: isAllowed ? new TemporaryCredentials(identity) : deniedIdentity(address) });
 }
 
-function refusal({ url, region }: ObjectStoreAddress): { now(): Promise<Keys> } {
-  const wayOut = `an administrator may add ${url}?region=${region} to connections.identityPlaces of the Helm chart`;
-  const message = `the operator may not use its identity for ${url}, so it cannot delete old values; ${wayOut}`;
+function deniedIdentity({ url, region }: ObjectStoreAddress): { now(): Promise<S3Credentials> } {
+  const remedy = `an administrator may add ${url}?region=${region} to connections.identityPlaces of the Helm chart`;
+  const message = `the operator may not use its identity for ${url}, so it cannot delete old values; ${remedy}`;
   return { now: () => Promise.reject(new ValueStoreFailure(message, { isRefusal: true })) };
 }

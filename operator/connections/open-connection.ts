@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { isSameServer, type RedisAddress } from '#core/connection/redis-address.ts';
 import { openOperatorBroker } from '#io/brokers/open.ts';
-import { gatherWrites } from '#io/redis/gather-writes.ts';
+import { coalesceWrites } from '#io/redis/gather-writes.ts';
 import { connectRedis } from '#io/redis/connect-redis.ts';
 import { probeServer, type RedisServer } from '#io/redis/probe-server.ts';
 import { describeRedisFailure } from '#io/redis/redis-failure.ts';
@@ -13,14 +13,14 @@ import {
   ConnectionClaims,
   claimRedisLocation,
   type ClaimRules,
-  type IsGonePredicate,
+  type IsNamespaceDeletedPredicate,
   type MaySharePredicate,
 } from './connection-claims.ts';
 import { ConnectionEvictions } from './connection-evictions.ts';
 import type { ConnectionFailure, ConnectionRef, OpenConnection } from './connection-state.ts';
-import { failureOfSide } from './failure-of-side.ts';
+import { toConnectionFailure } from './failure-of-side.ts';
 import { openSubscriber } from './open-subscriber.ts';
-import type { ReadSettings } from './secret-reader.ts';
+import type { ConnectionSecretSettings } from './secret-reader.ts';
 
 /** One side of a connection, the broker or the results: its Redis address and key prefix. */
 interface Side {
@@ -44,9 +44,9 @@ const commandTimeoutMs = 10_000;
  */
 export async function openConnection(
   ref: ConnectionRef,
-  { settings, version, cluster, ignoresScanDenied }: ReadSettings,
+  { settings, version, cluster, ignoresScanDenied }: ConnectionSecretSettings,
   mayShare: MaySharePredicate,
-  isGone: IsGonePredicate = () => Promise.resolve(false),
+  isGone: IsNamespaceDeletedPredicate = () => Promise.resolve(false),
 ): Promise<Result<OpenConnection, ConnectionFailure>> {
   const rules = { mayShare, isGone };
   const ca = settings.ca === undefined ? {} : { ca: settings.ca };
@@ -74,9 +74,9 @@ export async function openConnection(
   if (!opened.ok) {
     broker.value.redis.disconnect();
     results.value.redis.disconnect();
-    return fail(failureOfSide('broker', opened.error));
+    return fail(toConnectionFailure('broker', opened.error));
   }
-  gatherWrites(results.value.redis);
+  coalesceWrites(results.value.redis);
   const sides = [broker.value, results.value];
   return ok({
     ref,
@@ -100,8 +100,8 @@ async function openResults(
 ): Promise<Result<OpenSide, ConnectionFailure>> {
   if (!isSameAddress(side.address, broker.address)) return openSide(ref, side, rules);
   const location = { ...side, redis: broker.redis };
-  const taken = side.prefix === broker.prefix ? undefined : await claimRedisLocation(ref.namespace, location, rules);
-  return taken === undefined ? ok({ ...broker, ...side }) : fail(taken);
+  const conflict = side.prefix === broker.prefix ? undefined : await claimRedisLocation(ref.namespace, location, rules);
+  return conflict === undefined ? ok({ ...broker, ...side }) : fail(conflict);
 }
 
 async function openSide(
@@ -119,13 +119,13 @@ async function openSide(
       ...(side.ca === undefined ? {} : { ca: side.ca }),
     });
     const server = await probeServer(redis, side);
-    const taken = await claimRedisLocation(ref.namespace, { ...side, redis }, rules);
-    if (taken === undefined) return ok({ ...side, redis, server });
+    const conflict = await claimRedisLocation(ref.namespace, { ...side, redis }, rules);
+    if (conflict === undefined) return ok({ ...side, redis, server });
     redis.disconnect();
-    return fail(taken);
+    return fail(conflict);
   } catch (error) {
     redis?.disconnect();
-    return fail(failureOfSide(side.role, describeRedisFailure(side.address, error)));
+    return fail(toConnectionFailure(side.role, describeRedisFailure(side.address, error)));
   }
 }
 

@@ -15,7 +15,7 @@ interface Secret extends KubeObject {
   readonly data?: Readonly<Record<string, string>>;
 }
 
-export interface ReadSettings {
+export interface ConnectionSecretSettings {
   readonly settings: Connection;
   /** Differs whenever the Secret's content does, also when it was deleted and created again. */
   readonly version: string;
@@ -33,7 +33,7 @@ export async function readConnectionSecret(
   client: KubeClient,
   ref: ConnectionRef,
   allowedHosts: readonly string[],
-): Promise<Result<ReadSettings, ConnectionFailure>> {
+): Promise<Result<ConnectionSecretSettings, ConnectionFailure>> {
   const secret = await readSecret(client, ref);
   if (!secret.ok) return secret;
   const { type = 'Opaque', data = {}, metadata } = secret.value;

@@ -4,7 +4,7 @@ import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '#io/process-timers.ts';
 
 /** A group of up to this size is woken for every change. */
-const smallGroup = 50;
+const maxUnthrottledGroupSize = 50;
 /** A larger group has a cooldown of this long per member, so it costs at most 2,000 wakes a second. */
 const cooldownPerMemberMs = 0.5;
 const maxCooldownMs = 5_000;
@@ -31,7 +31,7 @@ export class GroupWaker {
       return;
     }
     const members = this.#wake(group);
-    if (members <= smallGroup) return;
+    if (members <= maxUnthrottledGroupSize) return;
     const stop = this.#timers.after(Math.min(maxCooldownMs, members * cooldownPerMemberMs), () => {
       const isAsked = this.#cooldowns.get(group)?.isAsked === true;
       this.#cooldowns.delete(group);

@@ -21,7 +21,7 @@ export const leaseTimes = {
 /** Maximum number of concurrent renewal requests. The client has this many connections for them. */
 const MAX_CONCURRENT_RENEWALS = 2;
 
-export interface LeaderGateOptions {
+export interface LeaderElectionOptions {
   readonly lease: Pick<Lease, 'tryAcquire' | 'renew' | 'release'>;
   readonly log: Log;
   /**
@@ -35,7 +35,7 @@ export interface LeaderGateOptions {
 }
 
 /** Leads whenever the Lease can be acquired, until the signal aborts. */
-export async function runLeaderGate(options: LeaderGateOptions, signal: AbortSignal): Promise<void> {
+export async function runLeaderElection(options: LeaderElectionOptions, signal: AbortSignal): Promise<void> {
   const { timers = processTimers } = options;
   while (!signal.aborted) {
     // Other candidates count the duration of the Lease from when they saw it renewed, which is after this request.
@@ -46,11 +46,11 @@ export async function runLeaderGate(options: LeaderGateOptions, signal: AbortSig
     // the Lease since. In that case it is acquired again.
     const isFresh = timers.nowMs() - askedAtMs < leaseTimes.durationSeconds * 1_000;
     if (isOurs && isFresh) await runTerm({ ...options, timers, askedAtMs }, signal);
-    await hasRested(timers, leaseTimes.retryIntervalMs * (0.8 + timers.chance() * 0.4), signal);
+    await sleepUnlessAborted(timers, leaseTimes.retryIntervalMs * (0.8 + timers.chance() * 0.4), signal);
   }
 }
 
-async function isAcquired({ lease, log }: LeaderGateOptions): Promise<boolean> {
+async function isAcquired({ lease, log }: LeaderElectionOptions): Promise<boolean> {
   try {
     return await lease.tryAcquire();
   } catch (error) {
@@ -59,7 +59,7 @@ async function isAcquired({ lease, log }: LeaderGateOptions): Promise<boolean> {
   }
 }
 
-interface TermOptions extends LeaderGateOptions {
+interface TermOptions extends LeaderElectionOptions {
   readonly timers: Timers;
   /** When the request that acquired the Lease was sent. */
   readonly askedAtMs: number;
@@ -75,7 +75,7 @@ async function runTerm(options: TermOptions, signal: AbortSignal): Promise<void>
     term.abort(error);
     ended.abort();
   };
-  const expiry = new Expiry(timers, () =>
+  const expiry = new RenewalDeadline(timers, () =>
     lose(new Error(`the lease was not renewed within ${String(leaseTimes.renewWithinMs)} ms`)),
   );
   expiry.renewed(askedAtMs);
@@ -96,7 +96,7 @@ async function runTerm(options: TermOptions, signal: AbortSignal): Promise<void>
 }
 
 interface Renewals extends Pick<TermOptions, 'lease' | 'log' | 'timers'> {
-  readonly expiry: Expiry;
+  readonly expiry: RenewalDeadline;
   /** Ends the term because the Lease is lost. */
   readonly lose: (error: unknown) => void;
 }
@@ -106,13 +106,13 @@ interface Renewals extends Pick<TermOptions, 'lease' | 'log' | 'timers'> {
  * not wait for one another, so a single late or lost response does not cost the Lease.
  */
 async function keepRenewed(renewals: Renewals, over: AbortSignal): Promise<void> {
-  const asking = new Set<Promise<void>>();
-  while (await hasRested(renewals.timers, leaseTimes.renewIntervalMs, over)) {
-    if (asking.size >= MAX_CONCURRENT_RENEWALS) continue;
-    const renewal = renewOnce(renewals).finally(() => asking.delete(renewal));
-    asking.add(renewal);
+  const pending = new Set<Promise<void>>();
+  while (await sleepUnlessAborted(renewals.timers, leaseTimes.renewIntervalMs, over)) {
+    if (pending.size >= MAX_CONCURRENT_RENEWALS) continue;
+    const renewal = renewOnce(renewals).finally(() => pending.delete(renewal));
+    pending.add(renewal);
   }
-  await Promise.all(asking);
+  await Promise.all(pending);
   renewals.expiry.stop();
 }
 
@@ -129,7 +129,7 @@ async function renewOnce({ lease, log, timers, expiry, lose }: Renewals): Promis
 }
 
 /** Ends a term whose Lease was not renewed for too long. A request that hangs must not prolong the term. */
-class Expiry {
+class RenewalDeadline {
   readonly #timers: Timers;
   readonly #expire: () => void;
   #renewedAtMs = -Infinity;
@@ -150,8 +150,8 @@ class Expiry {
     if (sinceMs <= this.#renewedAtMs) return;
     this.#renewedAtMs = sinceMs;
     this.#stop();
-    const leftMs = sinceMs + leaseTimes.renewWithinMs - this.#timers.nowMs();
-    this.#stop = this.#timers.after(Math.max(0, leftMs), this.#expire);
+    const remainingMs = sinceMs + leaseTimes.renewWithinMs - this.#timers.nowMs();
+    this.#stop = this.#timers.after(Math.max(0, remainingMs), this.#expire);
   }
 
   stop(): void {
@@ -160,7 +160,7 @@ class Expiry {
 }
 
 /** Sleeps for `ms`. Resolves to false if the signal aborts first. */
-async function hasRested(timers: Timers, ms: number, signal: AbortSignal): Promise<boolean> {
+async function sleepUnlessAborted(timers: Timers, ms: number, signal: AbortSignal): Promise<boolean> {
   return abortableSleep(timers, ms, signal).then(
     () => true,
     () => false,

@@ -76,7 +76,7 @@ function patchOf(known: object | undefined, status: object): object | undefined 
   const changed = Object.entries(status).filter(
     ([name, value]) => value !== undefined && !isSameJson(value, before.get(name)),
   );
-  const gone = [...before.keys()].filter((name) => (status as Record<string, unknown>)[name] === undefined);
-  if (changed.length + gone.length === 0) return undefined;
-  return { ...Object.fromEntries(changed), ...Object.fromEntries(gone.map((name) => [name, null])) };
+  const removed = [...before.keys()].filter((name) => (status as Record<string, unknown>)[name] === undefined);
+  if (changed.length + removed.length === 0) return undefined;
+  return { ...Object.fromEntries(changed), ...Object.fromEntries(removed.map((name) => [name, null])) };
 }

@@ -47,7 +47,7 @@ export class WorkQueue {
     this.#options = {
       backoff: { baseMs: 50, capMs: 60_000 },
       timers: processTimers,
-      slice: { mayGoOn: () => true },
+      slice: { mayContinue: () => true },
       ...options,
     };
     this.#roundRobin = new NamespaceFairQueue(options.concurrency);
@@ -99,7 +99,7 @@ export class WorkQueue {
   }
 
   #startNext(): void {
-    while (this.#waiting.size > 0 && this.#options.slice.mayGoOn(() => this.#startNext())) {
+    while (this.#waiting.size > 0 && this.#options.slice.mayContinue(() => this.#startNext())) {
       const key = this.#roundRobin.begin();
       if (key === undefined) return;
       this.#waiting.delete(key);
@@ -128,9 +128,9 @@ export class WorkQueue {
   #postpone(key: string, error: unknown): void {
     const failures = (this.#failures.get(key) ?? 0) + 1;
     this.#failures.set(key, failures);
-    const asked = (error as { retryAfterMs?: unknown } | undefined)?.retryAfterMs;
+    const retryAfterMs = (error as { retryAfterMs?: unknown } | undefined)?.retryAfterMs;
     const waitMs = Math.max(
-      typeof asked === 'number' ? asked : 0,
+      typeof retryAfterMs === 'number' ? retryAfterMs : 0,
       backoffMs(this.#options.backoff, failures, this.#options.timers.chance()),
     );
     this.#options.onFailure(key, error, { failures, waitMs });

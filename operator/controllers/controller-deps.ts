@@ -8,7 +8,7 @@ import type { KubeClient } from '#io/kube/client.ts';
 import type { EventRecorder } from '#io/kube/event-recorder.ts';
 import type { Verdict } from '../conditions/condition-list.ts';
 import type { Config } from '../config.ts';
-import type { ConnectionBoard } from '../connections/connection-board.ts';
+import type { ConnectionFindings } from '../connections/connection-board.ts';
 import type { ConnectionRegistry } from '../connections/connection-registry.ts';
 import type { HeldPods } from '../cost/held-pods.ts';
 import type { RunCosts } from '../cost/run-costs.ts';
@@ -19,10 +19,10 @@ import type { RunHistory } from '../history/run-history.ts';
 import type { EngineRegistry } from '../engines/engine-registry.ts';
 import type { Controller, RunningController } from '../control/controller.ts';
 import type { CanvasRunRegistry } from '../objectless/objectless-runs.ts';
-import type { AskedPools } from '../observed/asked-pools.ts';
-import type { CanvasHolds } from '../observed/canvas-holds.ts';
+import type { ProbedPools } from '../observed/asked-pools.ts';
+import type { CanvasQueueLimits } from '../observed/canvas-holds.ts';
 import type { DeletedNamespaces } from '../observed/deleted-namespaces.ts';
-import type { SilentWorker } from '../observed/silent-worker.ts';
+import type { UnresponsiveWorker } from '../observed/silent-worker.ts';
 import type { StuckPools } from '../observed/stuck-pools.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import type { Partition } from '../shares/share.ts';
@@ -42,27 +42,27 @@ export interface ControllerDeps {
   /** Pools that cannot run their pods. */
   readonly stuckPools: StuckPools;
   /** Pools that start a pod so that the operator can query their app's task routes for sent canvases. */
-  readonly askedPools: AskedPools;
+  readonly probedPools: ProbedPools;
   /** The limits that canvas queues have reached. */
-  readonly canvasHolds: CanvasHolds;
+  readonly canvasQueueLimits: CanvasQueueLimits;
   /** Queues with waiting messages that no worker takes. */
   readonly stalled: StalledQueues;
   /** Workers that have claimed messages and no longer renew their lease. */
-  readonly silent: ConnectionBoard<readonly SilentWorker[]>;
+  readonly silent: ConnectionFindings<readonly UnresponsiveWorker[]>;
   readonly deletedNamespaces: DeletedNamespaces;
-  readonly brokerFacts: ConnectionBoard<BrokerFacts>;
+  readonly brokerFacts: ConnectionFindings<BrokerFacts>;
   /** Why the store for large values of a connection does not work. */
-  readonly valueStoreTroubles: ConnectionBoard<string>;
+  readonly valueStoreProblems: ConnectionFindings<string>;
   /** The latest memory readings of each connection's Redis servers. */
-  readonly redisMemory: ConnectionBoard<readonly ServerMemory[]>;
+  readonly redisMemory: ConnectionFindings<readonly ServerMemory[]>;
   /** The condition RedisMemoryAvailable of each connection's TaskQueues. */
-  readonly redisMemoryVerdicts: ConnectionBoard<Verdict>;
+  readonly redisMemoryVerdicts: ConnectionFindings<Verdict>;
   /** The engines that drive the runs, one for each connection. */
   readonly engines: EngineRegistry;
   /** Records ended runs, and estimates when live runs will end. */
   readonly history: RunHistory;
   /** What runs have cost so far. */
-  readonly runCosts: Pick<RunCosts, 'shownOf'>;
+  readonly runCosts: Pick<RunCosts, 'statusCostOf'>;
   /** The runs for which pools keep pods that `startAhead` has started. */
   readonly heldPods: Pick<HeldPods, 'setHolds'>;
   /** The live CanvasRuns: runs that have no Workflow object. */

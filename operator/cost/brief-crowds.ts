@@ -3,7 +3,7 @@
 // total work.
 
 /** The recently ended runs of one namespace that have the same steps. */
-export interface Crowd {
+export interface RunBurst {
   /** How many ended since `sinceMs`, and how many in the period before. */
   ended: number;
   endedEarlier: number;
@@ -16,34 +16,34 @@ const periodMs = 10_000;
 /** Fewer runs are no load for the API server, so each waits for its own attempt events. */
 const minRuns = 100;
 /** After a costly run, runs with the same steps wait for their own attempt events for this long. */
-const waryMs = 60_000;
+const cooldownMs = 60_000;
 
 /** Counts ended runs by namespace and shape. */
-export class BriefCrowds {
-  readonly #crowds = new Map<string, Crowd>();
+export class RunBursts {
+  readonly #bursts = new Map<string, RunBurst>();
   #sweptAtMs = 0;
 
   /** Counts a run that has ended. */
-  join(key: string, nowMs: number): Crowd {
+  add(key: string, nowMs: number): RunBurst {
     this.#sweep(nowMs);
-    const crowd = this.#crowds.get(key) ?? { ended: 0, endedEarlier: 0, sinceMs: nowMs, costlyAtMs: -Infinity };
-    this.#crowds.set(key, crowd);
-    if (nowMs - crowd.sinceMs >= periodMs) {
-      crowd.endedEarlier = nowMs - crowd.sinceMs < 2 * periodMs ? crowd.ended : 0;
-      [crowd.ended, crowd.sinceMs] = [0, nowMs];
+    const burst = this.#bursts.get(key) ?? { ended: 0, endedEarlier: 0, sinceMs: nowMs, costlyAtMs: -Infinity };
+    this.#bursts.set(key, burst);
+    if (nowMs - burst.sinceMs >= periodMs) {
+      burst.endedEarlier = nowMs - burst.sinceMs < 2 * periodMs ? burst.ended : 0;
+      [burst.ended, burst.sinceMs] = [0, nowMs];
     }
-    crowd.ended += 1;
-    return crowd;
+    burst.ended += 1;
+    return burst;
   }
 
   #sweep(nowMs: number): void {
     if (nowMs - this.#sweptAtMs < periodMs) return;
     this.#sweptAtMs = nowMs;
-    for (const [key, { sinceMs, costlyAtMs }] of this.#crowds)
-      if (nowMs - sinceMs >= 2 * periodMs && nowMs - costlyAtMs >= waryMs) this.#crowds.delete(key);
+    for (const [key, { sinceMs, costlyAtMs }] of this.#bursts)
+      if (nowMs - sinceMs >= 2 * periodMs && nowMs - costlyAtMs >= cooldownMs) this.#bursts.delete(key);
   }
 }
 
-export function isBriefFlood({ ended, endedEarlier, costlyAtMs }: Crowd, nowMs: number): boolean {
-  return ended + endedEarlier > minRuns && nowMs - costlyAtMs >= waryMs;
+export function isCheapBurst({ ended, endedEarlier, costlyAtMs }: RunBurst, nowMs: number): boolean {
+  return ended + endedEarlier > minRuns && nowMs - costlyAtMs >= cooldownMs;
 }

@@ -1,11 +1,11 @@
 // Adds cost accounting to the aggregation of attempt events. It supplies each pass with the pods and runs that the
 // operator knows, schedules the charging of idle pods, and passes the confirmed costs on to status and metrics.
-import type { SeenPod } from '#core/cost/book-idle.ts';
+import type { ObservedPod } from '#core/cost/book-idle.ts';
 import { costLimits } from '#core/cost/cost-limits.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { AggregationPassResult } from '#io/attempts/fold-turn.ts';
-import type { CostSurroundings, AggregatedCost } from '#io/cost/fold-cost.ts';
-import type { KeptCosts } from '#io/cost/kept-costs.ts';
+import type { CostContext, AggregatedCost } from '#io/cost/fold-cost.ts';
+import type { CostStore } from '#io/cost/kept-costs.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import { CostWriter, type CostScope, type CostWriterDeps } from './cost-writer.ts';
 import type { HeldPods } from './held-pods.ts';
@@ -14,7 +14,7 @@ import type { PodTimes, TimedPod } from './pod-times.ts';
 export interface CostAggregatorDeps extends CostWriterDeps {
   readonly podTimes: PodTimes;
   readonly heldPods: HeldPods;
-  readonly history: CostSurroundings['history'];
+  readonly history: CostContext['history'];
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
   readonly telemetry?: Telemetry | undefined;
@@ -29,7 +29,7 @@ export function costScopesOf(users: readonly OpenConnection[]): readonly CostSco
 /** A new leader knows all live runs after this time. */
 const runsKnownAfterMs = 10_000;
 /** The number of most recently charged runs that are compared with their status after an interruption. */
-const recalledRuns = 1_000;
+const reloadedRuns = 1_000;
 
 /** One instance serves one attempt record. */
 export class CostAggregator {
@@ -61,15 +61,15 @@ export class CostAggregator {
    * Reloads the latest costs. The last leader, or a pass whose response was lost, may have charged runs whose status
    * does not show it.
    */
-  async recall(namespace: string, kept: KeptCosts): Promise<void> {
-    this.#deps.runCosts.recordCosts(namespace, await kept.latestRuns(recalledRuns));
+  async reloadLatestCosts(namespace: string, kept: CostStore): Promise<void> {
+    this.#deps.runCosts.recordCosts(namespace, await kept.latestRuns(reloadedRuns));
   }
 
   /**
    * Returns, by namespace, the pods whose idle time is due to be charged. The other namespaces cost no Redis command.
    */
-  idleIn(scopes: readonly CostScope[], nowMs: number): ReadonlyMap<string, CostSurroundings['idle']> {
-    const idle = new Map<string, CostSurroundings['idle']>();
+  idlePodsDueIn(scopes: readonly CostScope[], nowMs: number): ReadonlyMap<string, CostContext['idle']> {
+    const idle = new Map<string, CostContext['idle']>();
     for (const { namespace, connections } of scopes) {
       const { atMs, isActive } = this.#rounds.get(namespace) ?? { atMs: 0, isActive: this.#wasRead };
       const isAll = Math.abs(nowMs - atMs) >= costLimits.chargeIdleIntervalMs;
@@ -80,18 +80,18 @@ export class CostAggregator {
   }
 
   /** `isBusy` returns what the lease of a pod says, or undefined while leases cannot be read. */
-  surroundingsOf(
+  contextOf(
     namespace: string,
-    kept: KeptCosts,
+    kept: CostStore,
     isBusy: (podUid: string) => boolean | undefined,
-  ): Omit<CostSurroundings, 'idle'> {
+  ): Omit<CostContext, 'idle'> {
     const { podTimes, heldPods, runCosts, history } = this.#deps;
     const isNew = this.#deps.nowMs() - this.#begunAtMs < runsKnownAfterMs;
     return {
       ...{ kept, history, overflowedAtMs: this.#overflowedAtMs },
       podNamed: (name) => {
         const pod = podTimes.in(namespace)?.all.get(name);
-        return pod && this.#seen(pod, isBusy(pod.uid));
+        return pod && this.#observedPodOf(pod, isBusy(pod.uid));
       },
       holdsOf: (pool) => heldPods.of(`${namespace}/${pool}`),
       rememberedOf: (run) => runCosts.rememberedOf(namespace, run),
@@ -118,7 +118,7 @@ export class CostAggregator {
    * Starts writing costs to status, without waiting for the API server. Call it when all events before `readAtMs` have
    * been charged.
    */
-  show(scopes: readonly CostScope[], readAtMs: number, open: (namespace: string) => Promise<KeptCosts>): void {
+  writeStatuses(scopes: readonly CostScope[], readAtMs: number, open: (namespace: string) => Promise<CostStore>): void {
     for (const scope of scopes) void this.#writer.write(scope, readAtMs, () => open(scope.namespace));
   }
 
@@ -142,7 +142,7 @@ export class CostAggregator {
     }
   }
 
-  #seen(pod: TimedPod, isBusy: boolean | undefined): SeenPod {
+  #observedPodOf(pod: TimedPod, isBusy: boolean | undefined): ObservedPod {
     const sinceMs = Math.max(pod.startedAtMs, pod.bookedUntilMs, pod.isStartSeen ? 0 : this.#countsFromMs);
     return { ...pod, sinceMs, mayBeBusy: isBusy !== false };
   }

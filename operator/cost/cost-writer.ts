@@ -2,10 +2,10 @@
 // the last attempt events arrived after the run ended. Writes are throttled to spare the API server.
 import type { Log } from '#core/base/log.ts';
 import { isSameJson } from '#core/base/same-json.ts';
-import { isWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
+import { isCostWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
 import type { StatusCost } from '#core/resources/cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { KeptCosts } from '#io/cost/kept-costs.ts';
+import type { CostStore } from '#io/cost/kept-costs.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
@@ -45,25 +45,25 @@ export class CostWriter {
   }
 
   /** All events before `readAtMs` must have been charged. Never rejects. */
-  async write({ namespace, connections }: CostScope, readAtMs: number, open: () => Promise<KeptCosts>): Promise<void> {
+  async write({ namespace, connections }: CostScope, readAtMs: number, open: () => Promise<CostStore>): Promise<void> {
     const { runCosts, log } = this.#deps;
-    const unshown = this.#writing.has(namespace) ? undefined : runCosts.unshownIn(namespace);
-    const left = unshown === undefined ? [] : takeDue(unshown, connections, readAtMs);
-    if (left.length === 0) return;
+    const outdated = this.#writing.has(namespace) ? undefined : runCosts.outdatedIn(namespace);
+    const remaining = outdated === undefined ? [] : takeDue(outdated, connections, readAtMs);
+    if (remaining.length === 0) return;
     this.#writing.add(namespace);
     try {
-      const costs = await (await open()).runs(left.map(({ run }) => run));
-      for (let run = left.at(-1); run !== undefined; left.pop(), run = left.at(-1))
-        if (!(await this.#show(run, costs.get(run.run) ?? run.cost, readAtMs))) runCosts.markUnshown(namespace, run);
+      const costs = await (await open()).runs(remaining.map(({ run }) => run));
+      for (let run = remaining.at(-1); run !== undefined; remaining.pop(), run = remaining.at(-1))
+        if (!(await this.#writeStatus(run, costs.get(run.run) ?? run.cost, readAtMs))) runCosts.markOutdated(namespace, run);
     } catch (error) {
       log.debug({ namespace, err: error }, 'the cost of runs could not be shown; trying again');
-      for (const run of left) runCosts.markUnshown(namespace, run);
+      for (const run of remaining) runCosts.markOutdated(namespace, run);
     }
     this.#writing.delete(namespace);
   }
 
   /** Resolves to false if the write must be retried. */
-  async #show(run: CostedRun, cost: RunCost | undefined, readAtMs: number): Promise<boolean> {
+  async #writeStatus(run: CostedRun, cost: RunCost | undefined, readAtMs: number): Promise<boolean> {
     const { reflectors, term } = this.#deps;
     const workflow = reflectors.workflows.get(run.key ?? '');
     if (workflow?.status?.run !== run.run || term.aborted) return true;
@@ -81,17 +81,17 @@ export class CostWriter {
 }
 
 /** Removes the due runs from the set immediately, so that a charge that arrives during the write adds its run again. */
-function takeDue(unshown: Set<CostedRun>, connections: readonly string[], nowMs: number): CostedRun[] {
-  const due = [...unshown].filter((run) => connections.includes(run.connection) && isDue(run, nowMs));
+function takeDue(outdated: Set<CostedRun>, connections: readonly string[], nowMs: number): CostedRun[] {
+  const due = [...outdated].filter((run) => connections.includes(run.connection) && isDue(run, nowMs));
   const { live = [], ended = [] } = Object.groupBy(due, (run) => (run.endedAtMs === undefined ? 'live' : 'ended'));
   const taken = [...live.slice(0, maxLiveWrites), ...ended.slice(0, maxEndedWrites)];
-  for (const run of taken) unshown.delete(run);
+  for (const run of taken) outdated.delete(run);
   return taken;
 }
 
 /** Undefined if the status needs no write. */
 function nextCostOf(status: WorkflowStatus, cost: RunCost | undefined): StatusCost | undefined {
-  const shown = cost !== undefined && isWorthShowing(cost) ? showRunCost(cost) : status.cost;
+  const shown = cost !== undefined && isCostWorthShowing(cost) ? showRunCost(cost) : status.cost;
   const next = shown && { ...shown, settled: status.finishedAt !== undefined };
   return mayShowCost(status) && !isSameJson(next, status.cost) ? next : undefined;
 }

@@ -1,13 +1,13 @@
 // Tracks for which steps of runs each pool holds pods that `startAhead` has started early. Cost accounting charges the
 // idle time of such a pod to that run.
-import type { Hold } from '#core/cost/pod-account.ts';
+import type { PodHold } from '#core/cost/pod-account.ts';
 
-type HeldFor = Omit<Hold, 'sinceMs'>;
+type HeldFor = Omit<PodHold, 'sinceMs'>;
 
 /** The pool controller sets the holds, and cost accounting subscribes to changes. */
 export class HeldPods {
   readonly #nowMs: () => number;
-  readonly #holds = new Map<string, readonly Hold[]>();
+  readonly #holds = new Map<string, readonly PodHold[]>();
   readonly #listeners = new Set<(poolKey: string) => void>();
 
   constructor(nowMs: () => number) {
@@ -27,7 +27,7 @@ export class HeldPods {
     for (const listener of this.#listeners) listener(poolKey);
   }
 
-  of(poolKey: string): readonly Hold[] {
+  of(poolKey: string): readonly PodHold[] {
     return this.#holds.get(poolKey) ?? [];
   }
 

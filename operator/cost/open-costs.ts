@@ -5,7 +5,7 @@ import { PodTimes, type PodTimesDeps } from './pod-times.ts';
 import { RunCosts, type RunCostsDeps } from './run-costs.ts';
 
 /** The state of cost accounting during one term as leader. */
-export interface CostParts {
+export interface CostTrackers {
   readonly heldPods: HeldPods;
   readonly podTimes: PodTimes;
   readonly runCosts: RunCosts;
@@ -15,7 +15,7 @@ export interface CostParts {
 export function openCosts(
   deps: Omit<PodTimesDeps, 'heldPods'> & Omit<RunCostsDeps, 'hasPods'>,
   term: AbortSignal,
-): CostParts {
+): CostTrackers {
   const heldPods = new HeldPods(deps.nowMs);
   const podTimes = new PodTimes({ ...deps, heldPods });
   const runCosts = new RunCosts({ ...deps, hasPods: (namespace) => podTimes.in(namespace) !== undefined });

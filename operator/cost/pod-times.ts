@@ -8,7 +8,7 @@ import { nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { DepthChange, Depths } from '../depths/depths.ts';
 import type { Pod } from '../observed/observed-objects.ts';
-import { heldSinceMs, holdsNode } from '../observed/pod-facts.ts';
+import { scheduledAtMs, holdsNode } from '../observed/pod-facts.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import type { HeldPods } from './held-pods.ts';
 
@@ -59,8 +59,8 @@ export class PodTimes {
     this.#deps = deps;
     const { reflectors, depths, heldPods } = deps;
     this.#stops = [
-      reflectors.pods.subscribe((change) => this.#see(change)),
-      depths.subscribe((change) => this.#seeLeases(change)),
+      reflectors.pods.subscribe((change) => this.#onPodChange(change)),
+      depths.subscribe((change) => this.#onLeases(change)),
       heldPods.subscribe((poolKey) => this.#touchPool(poolKey)),
     ];
   }
@@ -82,7 +82,7 @@ export class PodTimes {
     for (const stop of this.#stops) stop();
   }
 
-  #see({ key, object, previous }: Change<Pod>): void {
+  #onPodChange({ key, object, previous }: Change<Pod>): void {
     const { namespace } = nameOf(key);
     const known = this.#byUid.get((previous ?? object)?.metadata.uid ?? '');
     const isHolding = object !== undefined && holdsNode(object);
@@ -96,7 +96,7 @@ export class PodTimes {
     if (size === undefined) return;
     const nowMs = this.#deps.nowMs();
     const timed: TimedPod = {
-      ...{ name, uid, ...size, isStartSeen, startedAtMs: isStartSeen ? nowMs : Math.min(nowMs, heldSinceMs(pod)) },
+      ...{ name, uid, ...size, isStartSeen, startedAtMs: isStartSeen ? nowMs : Math.min(nowMs, scheduledAtMs(pod)) },
       ...{ endedAtMs: undefined, bookedUntilMs: 0, hasWorked: false, changedAtMs: nowMs },
     };
     const pods = this.#namespaces.get(namespace) ?? { all: new Map(), changed: new Set() };
@@ -124,9 +124,9 @@ export class PodTimes {
     this.#namespaces.get(namespace)?.changed.add(pod);
     this.#ended.set(pod, namespace);
     // Forgets old pods, because the end of a pod whose connection was deleted is never charged.
-    for (const [old, home] of this.#ended) {
-      if (nowMs - (old.endedAtMs ?? 0) < costLimits.closedKeptMs) break;
-      this.forget(home, old);
+    for (const [old, oldNamespace] of this.#ended) {
+      if (nowMs - (old.endedAtMs ?? 0) < costLimits.closedRetentionMs) break;
+      this.forget(oldNamespace, old);
     }
   }
 
@@ -140,7 +140,7 @@ export class PodTimes {
     }
   }
 
-  #seeLeases({ reading }: DepthChange): void {
+  #onLeases({ reading }: DepthChange): void {
     for (const lease of reading?.leases ?? []) {
       const pod = mayHaveWorked(lease) ? this.#byUid.get(lease.podUid) : undefined;
       if (pod !== undefined) pod.hasWorked = true;

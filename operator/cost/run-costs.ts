@@ -1,16 +1,16 @@
 // The operator's in-memory view of what each run has cost, by run id. It adds the cost to status writes that happen
 // anyway, and tracks the Workflows whose `status.cost` is outdated, for `cost-writer.ts` to update.
 import type { Plan } from '#core/canvas/plan.ts';
-import { isWorthShowing, mayShowCost, numbersIn, runCostIn, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
+import { isCostWorthShowing, mayShowCost, costNumbersOf, runCostFromStatus, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
 import { shapeOf } from '#core/history/run-shape.ts';
-import type { ShownCost, StatusCost } from '#core/resources/cost.ts';
+import type { CostReport, StatusCost } from '#core/resources/cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { CanvasRunRegistry } from '../objectless/objectless-runs.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
-import { BriefCrowds, isBriefFlood, type Crowd } from './brief-crowds.ts';
+import { RunBursts, isCheapBurst, type RunBurst } from './brief-crowds.ts';
 
 /** A run that has begun. */
 export interface CostedRun {
@@ -26,11 +26,11 @@ export interface CostedRun {
   /** Undefined until the cost is large enough to be shown. */
   cost: RunCost | undefined;
   /** The burst of similar runs to which it belongs. Set when it ends. */
-  crowd?: Crowd;
+  crowd?: RunBurst;
 }
 
 /** What the engine knows about a run. */
-export interface DrivenFacts {
+export interface EngineRunFacts {
   readonly plan: Plan;
   /** How many tasks have reported their worker. A task does so when it fails, or has run for a second. */
   readonly heardTasks: number;
@@ -51,7 +51,7 @@ const maxStepsInBurst = 100;
  * The minimum number of deleted runs that are remembered, because their last attempt events arrive a second after their
  * end.
  */
-const goneKept = 5_000;
+const retainedDeletedRuns = 5_000;
 
 /** The runs that the operator knows, by the 48-bit run id in their task ids, with their costs. */
 export class RunCosts {
@@ -59,19 +59,19 @@ export class RunCosts {
   /** By namespace and `run48`. */
   readonly #runs = new Map<string, CostedRun>();
   /** By namespace: the runs whose Workflow may show an outdated cost. */
-  readonly #unshown = new Map<string, Set<CostedRun>>();
-  readonly #crowds = new BriefCrowds();
+  readonly #outdated = new Map<string, Set<CostedRun>>();
+  readonly #bursts = new RunBursts();
   /** The namespaces in which any run was charged. */
   readonly #charged = new Set<string>();
-  #gone: string[] = [];
-  #goneEarlier: string[] = [];
+  #deleted: string[] = [];
+  #deletedEarlier: string[] = [];
   readonly #stops: readonly (() => void)[];
 
   constructor(deps: RunCostsDeps) {
     this.#deps = deps;
     this.#stops = [
-      deps.reflectors.workflows.subscribe((change) => this.#see(change, true)),
-      deps.objectless.subscribe((change) => this.#see(change, false)),
+      deps.reflectors.workflows.subscribe((change) => this.#onChange(change, true)),
+      deps.objectless.subscribe((change) => this.#onChange(change, false)),
     ];
   }
 
@@ -91,52 +91,52 @@ export class RunCosts {
    * Returns the cost for `next`, a status that is being written anyway. If that status ends the run and the cost is not
    * settled, `CostWriter` settles it later.
    */
-  shownOf({ metadata, status = {} }: Workflow, next: WorkflowStatus, facts?: DrivenFacts): StatusCost | undefined {
+  statusCostOf({ metadata, status = {} }: Workflow, next: WorkflowStatus, facts?: EngineRunFacts): StatusCost | undefined {
     const { namespace } = metadata;
     const known = status.run === undefined ? undefined : this.get(namespace, status.run);
     const numbers = numbersOf(known, status);
     if (next.finishedAt === undefined) return (numbers ?? status.cost) && { ...numbers, settled: false };
     if (known === undefined) return { ...numbers, settled: true };
-    if (facts !== undefined) this.#join(namespace, known, facts.plan);
+    if (facts !== undefined) this.#joinBurst(namespace, known, facts.plan);
     return { ...numbers, settled: numbers === undefined && !this.#mayGetNumbers(namespace, known, next, facts) };
   }
 
   rememberedOf(namespace: string, run: string): RunCost | undefined {
     const known = this.get(namespace, run);
     if (known?.key === undefined || known.cost !== undefined) return known?.cost;
-    const shown = numbersIn(this.#deps.reflectors.workflows.get(known.key)?.status?.cost);
-    return shown && runCostIn(shown);
+    const shown = costNumbersOf(this.#deps.reflectors.workflows.get(known.key)?.status?.cost);
+    return shown && runCostFromStatus(shown);
   }
 
   /** Records the totals that Redis has confirmed. */
   recordCosts(namespace: string, costs: ReadonlyMap<string, RunCost>): void {
     if (costs.size > 0) this.#charged.add(namespace);
     for (const [run, cost] of costs) {
-      const known = isWorthShowing(cost) ? this.get(namespace, run) : undefined;
+      const known = isCostWorthShowing(cost) ? this.get(namespace, run) : undefined;
       if (known === undefined) continue;
       known.cost = cost;
       if (known.crowd !== undefined) known.crowd.costlyAtMs = this.#deps.nowMs();
-      if (known.key !== undefined) this.markUnshown(namespace, known);
+      if (known.key !== undefined) this.markOutdated(namespace, known);
     }
   }
 
   /** The caller removes a run from the set when it updates the run's status. */
-  unshownIn(namespace: string): Set<CostedRun> | undefined {
-    if (this.#unshown.get(namespace)?.size === 0) this.#unshown.delete(namespace);
-    return this.#unshown.get(namespace);
+  outdatedIn(namespace: string): Set<CostedRun> | undefined {
+    if (this.#outdated.get(namespace)?.size === 0) this.#outdated.delete(namespace);
+    return this.#outdated.get(namespace);
   }
 
-  markUnshown(namespace: string, run: CostedRun): void {
-    this.#unshown.set(namespace, (this.#unshown.get(namespace) ?? new Set<CostedRun>()).add(run));
+  markOutdated(namespace: string, run: CostedRun): void {
+    this.#outdated.set(namespace, (this.#outdated.get(namespace) ?? new Set<CostedRun>()).add(run));
   }
 
   close(): void {
     for (const stop of this.#stops) stop();
   }
 
-  #join(namespace: string, known: CostedRun, plan: Plan): void {
+  #joinBurst(namespace: string, known: CostedRun, plan: Plan): void {
     if (known.crowd !== undefined || plan.steps.length > maxStepsInBurst || !this.#isCounted(namespace)) return;
-    known.crowd = this.#crowds.join(`${namespace}/${shapeOf(plan) ?? ''}`, this.#deps.nowMs());
+    known.crowd = this.#bursts.add(`${namespace}/${shapeOf(plan) ?? ''}`, this.#deps.nowMs());
     if (known.cost !== undefined) known.crowd.costlyAtMs = this.#deps.nowMs();
   }
 
@@ -144,10 +144,10 @@ export class RunCosts {
    * Whether the last attempt events of an ended run are worth waiting for. If a cost arrives unexpectedly, it is still
    * written.
    */
-  #mayGetNumbers(namespace: string, { crowd }: CostedRun, end: WorkflowStatus, facts?: DrivenFacts): boolean {
+  #mayGetNumbers(namespace: string, { crowd }: CostedRun, end: WorkflowStatus, facts?: EngineRunFacts): boolean {
     if (!this.#isCounted(namespace) || !mayShowCost(end)) return false;
     const hasLongTask = (facts?.heardTasks ?? 0) > (end.failed ?? 0);
-    return hasLongTask || crowd === undefined || !isBriefFlood(crowd, this.#deps.nowMs());
+    return hasLongTask || crowd === undefined || !isCheapBurst(crowd, this.#deps.nowMs());
   }
 
   /** Only the workers of pools record attempts. */
@@ -155,10 +155,10 @@ export class RunCosts {
     return this.#charged.has(namespace) || this.#deps.hasPods(namespace);
   }
 
-  #see({ key, object, previous }: Change<Workflow>, isObject: boolean): void {
+  #onChange({ key, object, previous }: Change<Workflow>, isObject: boolean): void {
     const [before, status] = [previous?.status, object?.status];
     const run = status?.run;
-    if (previous !== undefined && before?.run !== run) this.#lose(previous, isObject);
+    if (previous !== undefined && before?.run !== run) this.#onRemoved(previous, isObject);
     if (status === undefined || run === undefined) return;
     const { namespace } = nameOf(key);
     const known = this.#entryOf(namespace, run, status);
@@ -186,32 +186,32 @@ export class RunCosts {
     known.endedAtMs ??= this.#deps.nowMs();
     const hasJustEnded = before?.finishedAt !== status.finishedAt || before.round !== status.round;
     if (known.key !== undefined && hasJustEnded && status.cost?.settled !== true && mayShowCost(status))
-      this.markUnshown(namespace, known);
+      this.markOutdated(namespace, known);
   }
 
   /**
    * Handles the removal of a run from its store. A promoted run disappears from the CanvasRuns, but continues as a
    * Workflow.
    */
-  #lose({ metadata: { namespace }, status }: Workflow, isObject: boolean): void {
+  #onRemoved({ metadata: { namespace }, status }: Workflow, isObject: boolean): void {
     const id = `${namespace}/${status?.run ?? ''}`;
     const known = this.#runs.get(id);
     if (known === undefined || (!isObject && known.key !== undefined)) return;
     known.key = undefined;
     known.endedAtMs ??= this.#deps.nowMs();
-    this.unshownIn(namespace)?.delete(known);
-    if (this.#gone.push(id) >= goneKept) this.#dropGone();
+    this.outdatedIn(namespace)?.delete(known);
+    if (this.#deleted.push(id) >= retainedDeletedRuns) this.#dropDeleted();
   }
 
-  #dropGone(): void {
-    for (const id of this.#goneEarlier) {
+  #dropDeleted(): void {
+    for (const id of this.#deletedEarlier) {
       const { key, endedAtMs } = this.#runs.get(id) ?? {};
       if (key === undefined && endedAtMs !== undefined) this.#runs.delete(id);
     }
-    [this.#goneEarlier, this.#gone] = [this.#gone, []];
+    [this.#deletedEarlier, this.#deleted] = [this.#deleted, []];
   }
 }
 
-function numbersOf(known: CostedRun | undefined, status: WorkflowStatus): ShownCost | undefined {
-  return known?.cost === undefined ? numbersIn(status.cost) : showRunCost(known.cost);
+function numbersOf(known: CostedRun | undefined, status: WorkflowStatus): CostReport | undefined {
+  return known?.cost === undefined ? costNumbersOf(status.cost) : showRunCost(known.cost);
 }

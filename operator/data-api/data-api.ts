@@ -8,7 +8,7 @@ import type { CredentialSource } from '#io/kube/credentials.ts';
 import { openHealthServer } from '#io/process/health.ts';
 import { mayShareIn } from '../connections/connection-claims.ts';
 import { ConnectionRegistry } from '../connections/connection-registry.ts';
-import { Upkeep } from './certificates/upkeep.ts';
+import { TlsManager } from './certificates/upkeep.ts';
 import type { DataApiConfig } from './config.ts';
 import { Backlogs } from './contents/backlogs.ts';
 import { CanvasRuns } from './contents/canvas-runs.ts';
@@ -19,7 +19,7 @@ import { ListedWorkflows } from './contents/listed-workflows.ts';
 import { CanvasRunGateway } from './contents/objectless-door.ts';
 import { PastWorkflows } from './contents/past-workflows.ts';
 import { QueueGateway } from './contents/queue-door.ts';
-import { RecentlyGone } from './contents/recently-gone.ts';
+import { RecentlyDeleted } from './contents/recently-gone.ts';
 import { withRecordedStarts } from './contents/recorded-starts.ts';
 import { RunGateway } from './contents/run-door.ts';
 import type { ServedResource } from './contents/served-resource.ts';
@@ -30,7 +30,7 @@ import { WorkflowProgresses } from './contents/workflow-progresses.ts';
 import { WorkflowTasks } from './contents/workflow-tasks.ts';
 import { openApiServer } from './serving/server.ts';
 import { routerFor } from './serving/router.ts';
-import { recordedTasks } from './tasks/recorded-tasks.ts';
+import { attemptResources } from './tasks/recorded-tasks.ts';
 import { QueuedTasks } from './waiting/queued-tasks.ts';
 import { CacheEntries } from './contents/cache-entries.ts';
 
@@ -61,12 +61,12 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
   let isReady = false;
   const health = await openHealthServer({ port: config.healthPort, isHealthy: () => true, isReady: () => isReady });
   const answer = routerFor(client, served);
-  const upkeep = new Upkeep({ client, config, log, signal: stopping.signal });
-  const known = await upkeep.begin();
-  const server = await openApiServer({ ...known, ...{ port: config.port, host: config.host }, log, answer });
+  const tlsManager = new TlsManager({ client, config, log, signal: stopping.signal });
+  const tls = await tlsManager.load();
+  const server = await openApiServer({ ...tls, ...{ port: config.port, host: config.host }, log, answer });
   // Ready before it registers, because its Service routes only to ready pods.
   isReady = true;
-  const { running } = await upkeep.keep(server, known);
+  const { running } = await tlsManager.start(server, tls);
   return {
     port: server.port,
     healthPort: health.port,
@@ -85,7 +85,7 @@ function servedResources(history: HistoryDeps & { readonly door: QueueGateway })
   const { client, door } = history;
   const canvasRuns = new CanvasRunGateway(client, door);
   const workflows = new WorkflowNames(client, canvasRuns);
-  const contents = { door, workflows, gone: new RecentlyGone() };
+  const contents = { door, workflows, gone: new RecentlyDeleted() };
   const tasks = [new DeadLetters(contents), new QueuedTasks(client, contents), new TaskResults(contents)];
   const runs = new RunGateway(door, history, canvasRuns);
   const withStarts = withRecordedStarts.bind(undefined, client);
@@ -97,5 +97,5 @@ function servedResources(history: HistoryDeps & { readonly door: QueueGateway })
     new CacheEntries(door),
   ];
   const counts = [new Backlogs(door), new KeyBacklogs(door)];
-  return [...tasks, ...counts, ...ofRuns, ...trendResources(client, door), ...recordedTasks(client, contents)];
+  return [...tasks, ...counts, ...ofRuns, ...trendResources(client, door), ...attemptResources(client, contents)];
 }

@@ -2,8 +2,8 @@
 // Kubernetes API. Reads the configuration, starts the server, and stops it on a signal.
 import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
-import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';
-import { shedStartUpGarbage } from '#io/process/garbage.ts';
+import { configOrExit, logUnhandledErrors, stopOnSignal } from '#io/process/setup.ts';
+import { scheduleStartupGc } from '#io/process/garbage.ts';
 import { exitIfAskedForVersion, version } from '#io/process/version.ts';
 import { parseDataApiConfig } from './config.ts';
 import { startDataApi } from './data-api.ts';
@@ -11,11 +11,11 @@ import { startDataApi } from './data-api.ts';
 exitIfAskedForVersion();
 const config = configOrExit(parseDataApiConfig);
 const log = openLog(config);
-logFailures(log);
+logUnhandledErrors(log);
 
 const kubeConfig = configOrExit(programCredentials);
 const dataApi = await startDataApi({ kubeConfig, config, log });
 const { port, healthPort } = dataApi;
 log.info({ version: process.env['ARPEGGIO_VERSION'] ?? version, port, healthPort }, 'started');
-shedStartUpGarbage();
+scheduleStartupGc();
 stopOnSignal(log, () => dataApi.stop());

@@ -1,7 +1,7 @@
 // A snapshot of one connection's queues and workers (waiting, held, in-flight and dead messages, and worker leases),
 // and functions that diff two snapshots, so that only the affected TaskQueues and WorkerPools are reconciled.
 import { isNextSoon } from '#core/scaling/starting-soon.ts';
-import type { AskedTask, KeyQueuesDepth, StoredRules, TakenMessages, WorkerLease } from '#io/brokers/broker-depths.ts';
+import type { UnknownTaskReport, KeyQueuesDepth, StoredRules, InFlightCount, WorkerLease } from '#io/brokers/broker-depths.ts';
 import type { ScheduleReading } from '#io/brokers/schedule.ts';
 
 /** The latest observation of one connection's queues, keyed by their names on the wire. */
@@ -37,12 +37,12 @@ export interface DepthReading {
   /** Queues that currently refuse messages because they are full. */
   readonly full?: ReadonlySet<string>;
   /** The messages that workers have claimed. Absent when unknown. */
-  readonly taken?: readonly TakenMessages[];
+  readonly taken?: readonly InFlightCount[];
   readonly leases: readonly WorkerLease[];
   /** The pods that were cordoned when `taken` was read, each with the milliseconds until it takes tasks again. */
   readonly resting?: ReadonlyMap<string, number>;
   /** Tasks that workers claimed recently but have not registered. */
-  readonly unknown?: readonly AskedTask[];
+  readonly unknown?: readonly UnknownTaskReport[];
   /** The traffic rules that workers obey, by queue. */
   readonly rules?: ReadonlyMap<string, StoredRules>;
 }
@@ -55,15 +55,15 @@ export function inFlightOf(reading: DepthReading, queue: string): number | undef
 /** The queues that differ between two readings. All of them if there was no earlier reading. */
 export function changedQueues(before: DepthReading | undefined, after: DepthReading): ReadonlySet<string> {
   if (before === undefined) return new Set(after.waiting.keys());
-  const changed = takenDiffers(before, after);
-  for (const queue of after.waiting.keys()) if (!isAlike(queue, before, after)) changed.add(queue);
+  const changed = queuesWithChangedClaims(before, after);
+  for (const queue of after.waiting.keys()) if (!isQueueUnchanged(queue, before, after)) changed.add(queue);
   for (const queue of before.waiting.keys()) {
     if (!after.waiting.has(queue)) changed.add(queue);
   }
   return changed;
 }
 
-function isAlike(queue: string, before: DepthReading, after: DepthReading): boolean {
+function isQueueUnchanged(queue: string, before: DepthReading, after: DepthReading): boolean {
   const [one, other] = [before, after].map(({ waiting, held, scheduled, schedule, dead, full, rules, lines }) => {
     const rule = rules?.get(queue);
     // Pods for the next task must start in time, even if nothing else changes on the queue.
@@ -71,12 +71,12 @@ function isAlike(queue: string, before: DepthReading, after: DepthReading): bool
     const counts = [waiting, held, scheduled, schedule?.counts, dead].map((each) => each?.get(queue));
     return [...counts, full?.has(queue) ?? false, rule?.text, isSoon, JSON.stringify(lines?.get(queue))];
   });
-  const isTendedAlike = before.untended?.has(queue) === after.untended?.has(queue);
-  return isTendedAlike && one?.every((value, at) => value === other?.[at]) === true;
+  const isMaintenanceUnchanged = before.untended?.has(queue) === after.untended?.has(queue);
+  return isMaintenanceUnchanged && one?.every((value, at) => value === other?.[at]) === true;
 }
 
 /** The queues whose claimed messages differ, by worker or by number. */
-function takenDiffers(before: DepthReading, after: DepthReading): Set<string> {
+function queuesWithChangedClaims(before: DepthReading, after: DepthReading): Set<string> {
   if (before.taken === undefined || after.taken === undefined) {
     return new Set(before.taken === after.taken ? [] : after.waiting.keys());
   }
@@ -90,7 +90,7 @@ function takenDiffers(before: DepthReading, after: DepthReading): Set<string> {
   return changed;
 }
 
-function holderOf({ podUid, incarnation, queue }: TakenMessages): string {
+function holderOf({ podUid, incarnation, queue }: InFlightCount): string {
   return `${podUid}.${String(incarnation)}:${queue}`;
 }
 
@@ -103,7 +103,7 @@ export function changedPods(before: DepthReading | undefined, after: DepthReadin
     if (known?.busy !== busy || known.slots !== slots || known.room !== room) return true;
     return known.done?.running !== done?.running || known.isLoading !== isLoading;
   });
-  const [rested = new Map<string, number>(), isCordoned = new Map<string, number>()] = [before?.resting, after.resting];
-  const turned = [...rested.keys(), ...isCordoned.keys()].filter((podUid) => rested.has(podUid) !== isCordoned.has(podUid));
-  return new Set([...changed.map(({ podUid }) => podUid), ...past.keys(), ...turned]);
+  const [wasCordoned = new Map<string, number>(), isCordoned = new Map<string, number>()] = [before?.resting, after.resting];
+  const toggled = [...wasCordoned.keys(), ...isCordoned.keys()].filter((podUid) => wasCordoned.has(podUid) !== isCordoned.has(podUid));
+  return new Set([...changed.map(({ podUid }) => podUid), ...past.keys(), ...toggled]);
 }

@@ -1,6 +1,6 @@
 // The in-memory cache of queue depths. The job in `operator/maintenance/read-depths.ts` stores a reading for each
 // connection, and controllers read it and subscribe to changes.
-import { ConnectionBoard } from '../connections/connection-board.ts';
+import { ConnectionFindings } from '../connections/connection-board.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import { changedPods, changedQueues, type DepthReading } from './depth-reading.ts';
 
@@ -18,7 +18,7 @@ export interface DepthChange {
  */
 export class Depths {
   /** The keyed queues whose maintenance keeps failing. They are copied to `untended` of the next reading. */
-  readonly untended = new ConnectionBoard<ReadonlySet<string>>();
+  readonly untended = new ConnectionFindings<ReadonlySet<string>>();
   readonly #readings = new Map<string, DepthReading>();
   readonly #listeners = new Set<(change: DepthChange) => void>();
 

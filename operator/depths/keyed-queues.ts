@@ -1,7 +1,7 @@
 // Derives facts about keyed queues (TaskQueues with `perKey` or `unique`) from a reading of queue depths, such as how
 // many of their messages a worker could start now. Autoscaling and backpressure use these instead of the raw depth.
 import type { KeyRules } from '#core/traffic/key-rules.ts';
-import { parseRules } from '#core/traffic/traffic-rules.ts';
+import { parseTrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import type { DepthReading } from './depth-reading.ts';
@@ -16,7 +16,7 @@ export function keyedQueues({ rules }: Pick<DepthReading, 'rules'>): ReadonlyMap
     parsed.get(rules) ??
     new Map(
       [...rules].flatMap(([queue, { text }]) => {
-        const { byKey } = parseRules(text);
+        const { byKey } = parseTrafficRules(text);
         return byKey === undefined ? [] : [[queue, byKey] as const];
       }),
     );

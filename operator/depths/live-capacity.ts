@@ -8,7 +8,7 @@ import { resolvePoolQueues } from '../observed/pool-queues.ts';
 import type { DepthReading } from './depth-reading.ts';
 
 /** How long a computed capacity is cached. It is needed for every message, but pods and readings change more slowly. */
-const rememberedForMs = 200;
+const cacheTtlMs = 200;
 
 export interface LiveCapacityOptions {
   readonly reflectors: Pick<Reflectors, 'workerPools' | 'taskQueues' | 'deployments' | 'pods'>;
@@ -23,7 +23,7 @@ export interface LiveCapacityOptions {
  */
 export class LiveCapacity {
   readonly #options: LiveCapacityOptions;
-  readonly #known = new Map<string, { readonly atMs: number; readonly capacity: ReadonlyMap<string, number> }>();
+  readonly #cache = new Map<string, { readonly atMs: number; readonly capacity: ReadonlyMap<string, number> }>();
 
   constructor(options: LiveCapacityOptions) {
     this.#options = options;
@@ -33,12 +33,12 @@ export class LiveCapacity {
   capacityOf(ref: ConnectionRef, queueName: string): number | undefined {
     const key = connectionKeyOf(ref);
     const nowMs = this.#options.nowMs();
-    let known = this.#known.get(key);
-    if (known === undefined || nowMs - known.atMs >= rememberedForMs) {
-      known = { atMs: nowMs, capacity: this.#count(ref) };
-      this.#known.set(key, known);
+    let cached = this.#cache.get(key);
+    if (cached === undefined || nowMs - cached.atMs >= cacheTtlMs) {
+      cached = { atMs: nowMs, capacity: this.#count(ref) };
+      this.#cache.set(key, cached);
     }
-    return known.capacity.get(queueName);
+    return cached.capacity.get(queueName);
   }
 
   #count(ref: ConnectionRef): ReadonlyMap<string, number> {

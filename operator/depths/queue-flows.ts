@@ -2,7 +2,7 @@
 // status of TaskQueues. The estimates are withheld while external workers consume from the queue, because their tasks
 // are not counted.
 import { defined } from '#core/base/defined.ts';
-import { recordFlowReading, ratesOf, takenRateOf, waitsSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
+import { recordFlowReading, ratesOf, takenRateOf, oldestWaitingSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import type { Depths } from './depths.ts';
 import type { DepthReading } from './depth-reading.ts';
@@ -11,7 +11,7 @@ import type { DepthReading } from './depth-reading.ts';
  * How long the counts of a queue are distrusted after an external worker was seen. Such a worker takes tasks that
  * nobody counts, and may hold none at the time of a reading.
  */
-const DOUBT_MS = 60_000;
+const DISTRUST_COUNTS_MS = 60_000;
 /**
  * How many consecutive readings must show more consumers than pool workers before an external worker is assumed. A
  * pool's worker may subscribe a moment before it reports that it is online.
@@ -27,7 +27,7 @@ export interface QueueFlowsOptions {
 }
 
 /** The statistics that are reported for a queue. Unknown fields are absent. */
-export interface ShownFlow {
+export interface QueueFlowStats {
   readonly workers?: number;
   /** Tasks per second. */
   readonly rates?: { readonly in: number; readonly out: number };
@@ -37,7 +37,7 @@ export interface ShownFlow {
   readonly oldestWaitMs?: number;
 }
 
-interface Watched {
+interface TrackedQueue {
   readonly workers: number;
   readonly flow?: QueueFlow;
   readonly surplusReadings: number;
@@ -49,7 +49,7 @@ type Listener = (change: { readonly ref: ConnectionRef; readonly queues: Readonl
 /** Tracks the rates at which tasks enter and leave each queue. */
 export class QueueFlows {
   readonly #options: QueueFlowsOptions;
-  readonly #connections = new Map<string, ReadonlyMap<string, Watched>>();
+  readonly #connections = new Map<string, ReadonlyMap<string, TrackedQueue>>();
   readonly #listeners = new Set<Listener>();
   readonly #unsubscribe: () => void;
 
@@ -58,16 +58,16 @@ export class QueueFlows {
     this.#unsubscribe = options.depths.subscribe(({ ref, reading }) => {
       // The next reading may come from another server.
       if (reading === undefined) this.#connections.delete(connectionKeyOf(ref));
-      else this.#take(ref, reading);
+      else this.#onReading(ref, reading);
     });
   }
 
-  get(ref: ConnectionRef, queue: string): ShownFlow {
+  get(ref: ConnectionRef, queue: string): QueueFlowStats {
     const watched = this.#connections.get(connectionKeyOf(ref))?.get(queue);
     if (watched === undefined) return {};
     const { workers, flow } = watched;
     if (flow === undefined) return { workers };
-    const [rates, sinceMs] = [ratesOf(flow), waitsSince(flow)];
+    const [rates, sinceMs] = [ratesOf(flow), oldestWaitingSince(flow)];
     return {
       workers,
       ...(rates === undefined ? {} : { rates }),
@@ -88,13 +88,13 @@ export class QueueFlows {
     this.#connections.clear();
   }
 
-  #take(ref: ConnectionRef, reading: DepthReading): void {
+  #onReading(ref: ConnectionRef, reading: DepthReading): void {
     const key = connectionKeyOf(ref);
     const before = this.#connections.get(key);
     const workers = this.#options.workersOf(ref, reading);
-    const next = new Map<string, Watched>();
+    const next = new Map<string, TrackedQueue>();
     for (const queue of reading.waiting.keys())
-      next.set(queue, this.#watch(queue, before?.get(queue), { reading, workers: workers.get(queue) ?? 0 }));
+      next.set(queue, this.#track(queue, before?.get(queue), { reading, workers: workers.get(queue) ?? 0 }));
     this.#connections.set(key, next);
     const queues = new Set(
       [...next].flatMap(([queue, each]) => (each.workers === before?.get(queue)?.workers ? [] : queue)),
@@ -102,24 +102,24 @@ export class QueueFlows {
     if (queues.size > 0) for (const listener of this.#listeners) listener({ ref, queues });
   }
 
-  #watch(queue: string, before: Watched = unwatched, { reading, workers }: Seen): Watched {
+  #track(queue: string, before: TrackedQueue = untracked, { reading, workers }: QueueSample): TrackedQueue {
     const atMs = this.#options.nowMs();
     const hasSurplus = (reading.listeners?.get(queue) ?? 0) > workers;
     const surplusReadings = hasSurplus ? before.surplusReadings + 1 : 0;
     const isDoubtful = surplusReadings >= MAX_SURPLUS_READINGS || reading.servedElsewhere?.has(queue) === true;
-    const doubtUntilMs = isDoubtful ? atMs + DOUBT_MS : before.doubtUntilMs;
+    const doubtUntilMs = isDoubtful ? atMs + DISTRUST_COUNTS_MS : before.doubtUntilMs;
     const counts = doubtUntilMs > atMs ? undefined : countsOf(queue, reading);
     const flow = counts === undefined ? undefined : recordFlowReading(before.flow, { atMs, ...counts });
     return { workers, surplusReadings, doubtUntilMs, ...defined({ flow }) };
   }
 }
 
-interface Seen {
+interface QueueSample {
   readonly reading: DepthReading;
   readonly workers: number;
 }
 
-const unwatched: Watched = { workers: 0, surplusReadings: 0, doubtUntilMs: -Infinity };
+const untracked: TrackedQueue = { workers: 0, surplusReadings: 0, doubtUntilMs: -Infinity };
 
 function countsOf(
   queue: string,

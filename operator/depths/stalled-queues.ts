@@ -80,17 +80,17 @@ export class StalledQueues {
     for (const [queueName, count] of waiting) {
       const known = before?.get(queueName);
       const isWaiting = waitingForWorkers(reading, queueName) > 0 && taken !== undefined && !held.has(queueName);
-      const goesOn = isWaiting && known !== undefined && doesGoOn(known, count);
-      if (isWaiting) waits.set(queueName, goesOn ? known : this.#begun({ ref, queueName }, before === undefined));
-      this.#judge(waits.get(queueName), known, count);
+      const continues = isWaiting && known !== undefined && isSameWait(known, count);
+      if (isWaiting) waits.set(queueName, continues ? known : this.#newWait({ ref, queueName }, before === undefined));
+      this.#updateStalled(waits.get(queueName), known, count);
     }
   }
 
-  #begun(queue: StalledQueue, isFirst: boolean): Wait {
+  #newWait(queue: StalledQueue, isFirst: boolean): Wait {
     return { ...queue, sinceMs: this.#nowMs(), isFirst, waiting: 0, isStalled: false };
   }
 
-  #judge(wait: Wait | undefined, known: Wait | undefined, count: number): void {
+  #updateStalled(wait: Wait | undefined, known: Wait | undefined, count: number): void {
     if (known?.isStalled === true && wait !== known) this.#notify(known);
     if (wait === undefined) return;
     wait.waiting = count;
@@ -109,6 +109,6 @@ export class StalledQueues {
  * Whether the same wait continues. While the number of messages grows, there is no way to know whether some are also
  * being taken, so only a queue that is already stalled may grow.
  */
-function doesGoOn({ waiting, isStalled }: Wait, count: number): boolean {
+function isSameWait({ waiting, isStalled }: Wait, count: number): boolean {
   return waiting === count || (isStalled && waiting < count);
 }

@@ -6,7 +6,7 @@ import { buildDeployment, type DeploymentInputs, type DesiredDeployment } from '
 import { beatCommand } from './runtimes/celery.ts';
 
 /** The default requests. Beat mostly sleeps, so it does not reserve what a worker needs. */
-const usualRequests = { cpu: '10m', memory: '64Mi' };
+const defaultRequests = { cpu: '10m', memory: '64Mi' };
 /** Beat stops within a second, unless it waits for a server. Killing it loses nothing. */
 const graceSeconds = 10;
 
@@ -18,7 +18,7 @@ export function buildBeatDeployment(pool: WorkerPool, inputs: DeploymentInputs):
   const { name } = pool.metadata;
   // Beat reads no large values.
   const { metadata, spec } = buildDeployment(
-    { ...pool, spec: specOf(pool.spec) },
+    { ...pool, spec: beatSpecOf(pool.spec) },
     { ...inputs, valuesClaim: undefined },
   );
   const labels = { ...pool.spec.podLabels, ...labelsOfBeat(name) };
@@ -46,23 +46,23 @@ export function buildBeatDeployment(pool: WorkerPool, inputs: DeploymentInputs):
  * The pool's spec, adapted for beat. It omits everything that leads to nodes with devices, because beat would keep such
  * a node from being scaled down.
  */
-function specOf(spec: WorkerPoolSpec): WorkerPoolSpec {
+function beatSpecOf(spec: WorkerPoolSpec): WorkerPoolSpec {
   const { accelerator, resourceClaims, nodeSelector, tolerations, affinity, runtimeClassName, ...others } = spec;
   // The probe and the ports are meant for a worker. The probe would kill the beat repeatedly.
   const { topologySpreadConstraints: _spread, livenessProbe: _probe, ports: _ports, ...common } = others;
   const { scheduler: _scheduler, ...own } = spec.celery?.beat ?? {};
   const limits = spec.resources?.limits ?? {};
-  const hasDevices = (accelerator ?? resourceClaims ?? Object.keys(limits).find(isExtended)) !== undefined;
+  const hasDevices = (accelerator ?? resourceClaims ?? Object.keys(limits).find(isExtendedResource)) !== undefined;
   const { nodeAffinity } = affinity ?? {};
   const placement = { nodeSelector, tolerations, runtimeClassName, affinity: nodeAffinity && { nodeAffinity } };
   return {
     ...common,
     ...(hasDevices ? {} : defined(placement)),
-    resources: { requests: usualRequests, limits: defined({ cpu: limits['cpu'], memory: limits['memory'] }) },
+    resources: { requests: defaultRequests, limits: defined({ cpu: limits['cpu'], memory: limits['memory'] }) },
     ...own,
   };
 }
 
-function isExtended(resource: string): boolean {
+function isExtendedResource(resource: string): boolean {
   return resource.includes('/');
 }

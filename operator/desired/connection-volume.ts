@@ -26,14 +26,14 @@ export interface ConnectionMounts {
 export function mountsOf(connection: Connection): ConnectionMounts {
   const { values } = connection;
   const valuesClaim = values !== undefined && 'claim' in values ? values.claim : undefined;
-  return { connectionKeys: rareKeysOf(connection), valuesClaim };
+  return { connectionKeys: extraKeysOf(connection), valuesClaim };
 }
 
 /** The mounts that the pods of an existing Deployment have. */
 export function mountsIn(deployment: Deployment | undefined): ConnectionMounts {
   const volumes = deployment?.spec?.template?.spec?.volumes ?? [];
   const valuesClaim = volumes.find(({ name }) => name === valuesVolumeName)?.persistentVolumeClaim?.claimName;
-  return { connectionKeys: rareKeysIn(deployment), valuesClaim };
+  return { connectionKeys: extraKeysIn(deployment), valuesClaim };
 }
 
 /** The volume for large values, and where workers find it. */
@@ -48,7 +48,7 @@ export function buildValuesVolume(claimName: string): {
  * The Secret keys that workers need for this connection and that most connections lack. They are mounted only where
  * needed, because a change of the volume replaces all pods.
  */
-export function rareKeysOf({ broker, results, values }: Connection): readonly string[] {
+export function extraKeysOf({ broker, results, values }: Connection): readonly string[] {
   return [
     ...(broker.sentinels === undefined && results.sentinels === undefined ? [] : Object.keys(sentinelKeys)),
     ...(values === undefined ? [] : Object.keys(valueKeys)),
@@ -56,7 +56,7 @@ export function rareKeysOf({ broker, results, values }: Connection): readonly st
 }
 
 /** The extra keys that the pods of an existing Deployment mount. */
-export function rareKeysIn(deployment: Deployment | undefined): readonly string[] {
+export function extraKeysIn(deployment: Deployment | undefined): readonly string[] {
   const volumes = deployment?.spec?.template?.spec?.volumes ?? [];
   const { projected } = volumes.find(({ name }) => name === connectionVolumeName) ?? {};
   const mounted = projected?.sources?.flatMap(({ secret }) => secret?.items?.map(({ key }) => key) ?? []) ?? [];
@@ -64,7 +64,7 @@ export function rareKeysIn(deployment: Deployment | undefined): readonly string[
 }
 
 /** Mounts only those keys of a connection that workers need. The operator's own accounts are left out. */
-export function buildConnectionVolume(secret: string, rareKeys: readonly string[] = []): Desired<V1Volume> {
+export function buildConnectionVolume(secret: string, extraKeys: readonly string[] = []): Desired<V1Volume> {
   return {
     name: connectionVolumeName,
     projected: {
@@ -75,7 +75,7 @@ export function buildConnectionVolume(secret: string, rareKeys: readonly string[
         { secret: { name: secret, items: filesOf('prioritySeparator'), optional: true } },
         { secret: { name: secret, items: filesOf('prioritySteps'), optional: true } },
         { secret: { name: secret, items: filesOf('ca.crt'), optional: true } },
-        ...rareKeys.map((key) => ({ secret: { name: secret, items: filesOf(key), optional: true } })),
+        ...extraKeys.map((key) => ({ secret: { name: secret, items: filesOf(key), optional: true } })),
       ],
     },
   };

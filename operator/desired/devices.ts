@@ -8,13 +8,13 @@
  * their nodes by hand.
  */
 export function productLabelsOf(resource: string): readonly string[] {
-  const [maker] = resource.split('/');
-  if (maker === 'nvidia.com') return [`${resource.replace(/\.shared$/, '')}.product`];
-  const own = makersLabels.get(maker ?? '');
-  return [...(own === undefined ? [] : [own]), `${resource}.product`];
+  const [vendor] = resource.split('/');
+  if (vendor === 'nvidia.com') return [`${resource.replace(/\.shared$/, '')}.product`];
+  const vendorLabel = vendorLabels.get(vendor ?? '');
+  return [...(vendorLabel === undefined ? [] : [vendorLabel]), `${resource}.product`];
 }
 
-const makersLabels: ReadonlyMap<string, string> = new Map([
+const vendorLabels: ReadonlyMap<string, string> = new Map([
   ['amd.com', 'amd.com/gpu.product-name'],
   ['gpu.intel.com', 'gpu.intel.com/product'],
 ]);
@@ -24,8 +24,8 @@ const makersLabels: ReadonlyMap<string, string> = new Map([
  * devices, have the taint of whole GPUs.
  */
 export function taintsOf(resource: string): readonly string[] {
-  const [maker = ''] = resource.split('/');
-  return [...new Set([resource, ...(dividing.has(maker) ? [`${maker}/gpu`] : [])])];
+  const [vendor = ''] = resource.split('/');
+  return [...new Set([resource, ...(partitioningVendors.has(vendor) ? [`${vendor}/gpu`] : [])])];
 }
 
-const dividing: ReadonlySet<string> = new Set(['nvidia.com', 'amd.com']);
+const partitioningVendors: ReadonlySet<string> = new Set(['nvidia.com', 'amd.com']);

@@ -32,10 +32,10 @@ const gatedFields: readonly {
 ];
 
 /** Names the fields that the desired pods have and the stored ones lack. Undefined if there are none. */
-export function droppedFields(desired: WithPods, stored: WithPods | undefined): PoolProblem | undefined {
-  const [wanted = {}, kept = {}] = [desired, stored].map((each) => each?.spec?.template?.spec);
+export function findDroppedFields(desired: WithPods, stored: WithPods | undefined): PoolProblem | undefined {
+  const [desiredPod = {}, storedPod = {}] = [desired, stored].map((each) => each?.spec?.template?.spec);
   const texts = gatedFields
-    .filter(({ isIn }) => isIn(wanted) && !isIn(kept))
+    .filter(({ isIn }) => isIn(desiredPod) && !isIn(storedPod))
     .map(
       ({ path, gate, onSince, instead }) =>
         `the API server drops ${path}, and no pod runs without it: switch on the feature gate ${gate}, which is on by default since Kubernetes ${onSince}, or ${instead}`,

@@ -24,12 +24,12 @@ export function keepLauncher(
   desired: DesiredDeployment,
   { deployment, isWorking }: { readonly deployment?: Deployment; readonly isWorking: boolean },
 ): DesiredDeployment {
-  const own = launcherIn(desired);
-  if (own === undefined) return desired;
+  const latest = launcherIn(desired);
+  if (latest === undefined) return desired;
   const before = isWorking && deployment !== undefined ? launcherIn(deployment) : undefined;
-  const isSameElse =
+  const isOtherwiseUnchanged =
     before !== undefined && deployment?.metadata.annotations?.[podsAnnotation] === digestsOf(desired, before);
-  const chosen = isSameElse ? before : own;
+  const chosen = isOtherwiseUnchanged ? before : latest;
   const { metadata, spec } = withLauncher(desired, chosen);
   return { metadata: { ...metadata, annotations: { [podsAnnotation]: digestsOf(desired, chosen) } }, spec };
 }

@@ -19,13 +19,13 @@ export function buildResources({
 }: Pick<WorkerPoolSpec, 'accelerator' | 'resources' | 'resourceClaims'>): Desired<V1ResourceRequirements> | undefined {
   if ((accelerator ?? resources ?? resourceClaims) === undefined) return undefined;
   const devices = accelerator === undefined ? {} : { [accelerator.resource]: String(accelerator.count) };
-  const limits = { ...textOf(resources?.limits), ...devices };
-  const requests = textOf(resources?.requests);
+  const limits = { ...stringifyQuantities(resources?.limits), ...devices };
+  const requests = stringifyQuantities(resources?.requests);
   const parts = { limits, requests, claims: resourceClaims?.map(({ name }) => ({ name })) ?? [] };
   return Object.fromEntries(Object.entries(parts).filter(([, part]) => Object.keys(part).length > 0));
 }
 
-const unreachable = 'node.kubernetes.io/unreachable';
+const unreachableTaint = 'node.kubernetes.io/unreachable';
 /**
  * How long a pod tolerates an unreachable node. The tasks of an unresponsive worker are requeued after the same time,
  * and another pod must then be there to run them.
@@ -38,24 +38,24 @@ const unreachableSeconds = 60;
  */
 export function buildTolerations(spec: WorkerPoolSpec): readonly Desired<V1Toleration>[] {
   const all = withAccelerator(spec);
-  const isBorne = all.some(
-    ({ key = unreachable, effect = 'NoExecute' }) => key === unreachable && effect === 'NoExecute',
+  const isTolerated = all.some(
+    ({ key = unreachableTaint, effect = 'NoExecute' }) => key === unreachableTaint && effect === 'NoExecute',
   );
-  if (isBorne) return all;
-  const briefly = { key: unreachable, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: unreachableSeconds };
-  return [...all, briefly];
+  if (isTolerated) return all;
+  const unreachableToleration = { key: unreachableTaint, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: unreachableSeconds };
+  return [...all, unreachableToleration];
 }
 
 function withAccelerator({ accelerator, tolerations = [] }: WorkerPoolSpec): readonly Desired<V1Toleration>[] {
-  const own = tolerations.map((toleration) => ({ ...toleration }));
-  if (accelerator === undefined) return own;
-  const borne = new Set(
-    own.flatMap(({ key = '', operator, value, effect }) =>
+  const specified = tolerations.map((toleration) => ({ ...toleration }));
+  if (accelerator === undefined) return specified;
+  const tolerated = new Set(
+    specified.flatMap(({ key = '', operator, value, effect }) =>
       operator === 'Exists' && value === undefined && effect === undefined ? [key] : [],
     ),
   );
-  const missing = taintsOf(accelerator.resource).filter((key) => !borne.has(key));
-  return [...own, ...missing.map((key) => ({ key, operator: 'Exists' }))];
+  const missing = taintsOf(accelerator.resource).filter((key) => !tolerated.has(key));
+  return [...specified, ...missing.map((key) => ({ key, operator: 'Exists' }))];
 }
 
 /** The pool's own affinity, narrowed to nodes with one of the device models that the pool names. */
@@ -63,10 +63,10 @@ export function buildAffinity({ accelerator, affinity }: WorkerPoolSpec): Desire
   if (accelerator?.products === undefined) return affinity;
   const { products: values, productLabel, resource } = accelerator;
   const { nodeAffinity = {} } = affinity ?? {};
-  const own = nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [{}];
+  const specified = nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [{}];
   // A node needs to match one of these terms, not all.
   const nodeSelectorTerms = (productLabel === undefined ? productLabelsOf(resource) : [productLabel]).flatMap((key) =>
-    own.map(({ matchExpressions = [] }) => ({
+    specified.map(({ matchExpressions = [] }) => ({
       matchExpressions: [...matchExpressions, { key, operator: 'In', values }],
     })),
   );
@@ -87,6 +87,6 @@ export function buildSpread({
   return spec.topologySpreadConstraints?.map((each) => ({ labelSelector, ...each }));
 }
 
-function textOf(quantities: Readonly<Record<string, string | number>> = {}): Record<string, string> {
+function stringifyQuantities(quantities: Readonly<Record<string, string | number>> = {}): Record<string, string> {
   return Object.fromEntries(Object.entries(quantities).map(([name, quantity]) => [name, String(quantity)]));
 }

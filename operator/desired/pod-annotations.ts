@@ -2,7 +2,7 @@
 import type { PoolProblem } from '../conditions/pool-ready-facts.ts';
 
 /** Annotations that only the operator may write, whatever the administrator allows. */
-const reserved =
+const reservedAnnotation =
   /^(?:arpeggio\.dev\/.*|controller\.kubernetes\.io\/pod-deletion-cost|cluster-autoscaler\.kubernetes\.io\/safe-to-evict)$/;
 
 /**
@@ -10,31 +10,31 @@ const reserved =
  * the cluster, such as the cloud account of a pod or the containers injected into it. So the administrator lists the
  * allowed ones, as names or as prefixes followed by `*`.
  */
-export function refusedAnnotation(
+export function findForbiddenAnnotation(
   annotations: Readonly<Record<string, string>> | undefined,
   allowed: readonly string[],
 ): PoolProblem | undefined {
-  const name = Object.keys(annotations ?? {}).find((each) => reserved.test(each) || !isAllowed(each, allowed));
+  const name = Object.keys(annotations ?? {}).find((each) => reservedAnnotation.test(each) || !isAllowed(each, allowed));
   if (name === undefined) return undefined;
-  const wayOut = reserved.test(name)
+  const advice = reservedAnnotation.test(name)
     ? 'the operator writes it itself: take it from spec.podAnnotations'
     : 'take it from spec.podAnnotations, or have the administrator add it to allowedPodAnnotations of the Helm chart';
-  return { reason: 'AnnotationNotAllowed', message: `pods may not have the annotation ${name}: ${wayOut}` };
+  return { reason: 'AnnotationNotAllowed', message: `pods may not have the annotation ${name}: ${advice}` };
 }
 
 const reservedLabel = /^(?:arpeggio\.dev\/.*|app\.kubernetes\.io\/(?:name|instance|managed-by)|pod-template-hash)$/;
 
 /** Like `refusedAnnotation`, for labels. Labels give pods identities and let them pass network policies. */
-export function refusedLabel(
+export function findForbiddenLabel(
   labels: Readonly<Record<string, string>> | undefined,
   allowed: readonly string[] = [],
 ): PoolProblem | undefined {
   const name = Object.keys(labels ?? {}).find((each) => reservedLabel.test(each) || !isAllowed(each, allowed));
   if (name === undefined) return undefined;
-  const wayOut = reservedLabel.test(name)
+  const advice = reservedLabel.test(name)
     ? 'the operator writes it itself: take it from spec.podLabels'
     : 'take it from spec.podLabels, or have the administrator add it to allowedPodLabels of the Helm chart';
-  return { reason: 'LabelNotAllowed', message: `pods may not have the label ${name}: ${wayOut}` };
+  return { reason: 'LabelNotAllowed', message: `pods may not have the label ${name}: ${advice}` };
 }
 
 function isAllowed(name: string, allowed: readonly string[]): boolean {

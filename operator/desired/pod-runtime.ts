@@ -29,4 +29,4 @@ export const restrictedContainer = {
 } as const;
 
 /** The time after `drainTimeout` in which the worker requeues its unfinished tasks. */
-export const handBackSeconds = 15;
+export const requeueGraceSeconds = 15;

@@ -41,15 +41,15 @@ export function buildVolumes(
   const sized = sharedMemory === undefined ? [] : [sharedMemoryOf(String(sharedMemory))];
   const others = folders.filter(({ mountPath }) => sized.length === 0 || mountPath !== sharedMemoryPath);
   const values = valuesClaim === undefined ? [] : [buildValuesVolume(valuesClaim)];
-  const own = [temporary, ...others, ...sized, ...values].filter(({ mountPath }) => !taken.has(mountPath));
+  const builtIn = [temporary, ...others, ...sized, ...values].filter(({ mountPath }) => !taken.has(mountPath));
   return {
     volumes: [
-      ...own.map(({ volume }) => volume),
+      ...builtIn.map(({ volume }) => volume),
       buildConnectionVolume(connection, connectionKeys),
       ...volumes.map(volumeOf),
     ],
     volumeMounts: [
-      ...own.map(({ mountPath, volume }) => ({ name: volume.name, mountPath })),
+      ...builtIn.map(({ mountPath, volume }) => ({ name: volume.name, mountPath })),
       { name: connectionVolumeName, mountPath: connectionFolder, readOnly: true },
       ...volumes.map(({ name, mountPath, subPath, readOnly }) => ({
         name,

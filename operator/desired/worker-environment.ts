@@ -22,10 +22,10 @@ const reservedPrefix = 'ARPEGGIO_';
 export function buildEnvironment(
   pool: WorkerPool,
   { queueNames, drainSeconds }: EnvironmentInputs,
-  more: Readonly<Record<string, string>> = {},
+  runtimeVariables: Readonly<Record<string, string>> = {},
 ): readonly Desired<V1EnvVar>[] {
   const { metadata, spec } = pool;
-  const own: Readonly<Record<string, string>> = {
+  const operatorVariables: Readonly<Record<string, string>> = {
     ARPEGGIO_QUEUES: queueNames.join(','),
     ARPEGGIO_CONCURRENCY: String(spec.concurrency),
     ARPEGGIO_POOL: metadata.name,
@@ -39,12 +39,12 @@ export function buildEnvironment(
     ARPEGGIO_POD_UID: 'metadata.uid',
     ARPEGGIO_POD_NAMESPACE: 'metadata.namespace',
   };
-  const users = (spec.env ?? []).filter(({ name }) => !name.startsWith(reservedPrefix));
-  const named = new Set(users.map(({ name }) => name));
-  const others = Object.entries(more).filter(([name]) => !named.has(name));
+  const userVariables = (spec.env ?? []).filter(({ name }) => !name.startsWith(reservedPrefix));
+  const named = new Set(userVariables.map(({ name }) => name));
+  const others = Object.entries(runtimeVariables).filter(([name]) => !named.has(name));
   return [
-    ...[...Object.entries(own), ...others].map(([name, value]) => ({ name, value })),
+    ...[...Object.entries(operatorVariables), ...others].map(([name, value]) => ({ name, value })),
     ...Object.entries(fromPod).map(([name, fieldPath]) => ({ name, valueFrom: { fieldRef: { fieldPath } } })),
-    ...users.map((variable) => ({ ...variable })),
+    ...userVariables.map((variable) => ({ ...variable })),
   ];
 }

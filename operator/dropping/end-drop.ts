@@ -9,7 +9,7 @@ import { celeryException, encodeException } from '#core/celery/exception.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import { encodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { ChordPart, Leavings } from '#core/execution/settle.ts';
+import type { ChordPart, TaskEffects } from '#core/execution/settle.ts';
 import type { SettleContext } from '#core/execution/settle-context.ts';
 import { settleDrop, withCarriedErrbacks } from '#core/execution/settle-drop.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -19,11 +19,11 @@ import { decompressedText } from '#io/compression/decompress.ts';
 import { reportChordPart } from '#io/results/chord-report.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
-import { idsOfMessage } from '../controllers/canvas/read-canvas.ts';
+import { clientIdsOfMessage } from '../controllers/canvas/read-canvas.ts';
 import { resultsOnRedis } from '../engines/results-on-redis.ts';
-import { endsPerCall, requestCopies } from '../runs/given-ids/store-ends.ts';
+import { finalResultBatchSize, requestCopies } from '../runs/given-ids/store-ends.ts';
 
-export interface DropHome {
+export interface DropContext {
   readonly connection: OpenConnection;
   /** Undefined if the TaskQueue has been deleted. */
   readonly taskQueue: TaskQueue | undefined;
@@ -35,25 +35,25 @@ export interface DropHome {
  * Marks the dropped tasks, and whatever depends on them, as REVOKED. Idempotent: the broker retains the messages until
  * everything is stored. Throws `BrokerUnavailable` and `ResultStoreUnavailable`.
  */
-export async function endDrop(drop: Drop, home: DropHome): Promise<void> {
-  const ending = new Ending(drop.queue, home);
+export async function revokeDropped(drop: Drop, dropContext: DropContext): Promise<void> {
+  const writer = new DropResultWriter(drop.queue, dropContext);
   const [metas, parts]: [ResultMeta[], (readonly [TaskMessage, ChordPart])[]] = [[], []];
   for (const text of await drop.texts()) {
     const message = decodeTaskMessage(text, (type, body) => decompressedText(type, Buffer.from(body, 'base64')));
-    for (const id of message.ok ? idsWithin(text, home) : idsOfUnreadable(text)) metas.push(revoked(id));
+    for (const id of message.ok ? idsWithin(text, dropContext) : idsOfUnreadable(text)) metas.push(revoked(id));
     if (!message.ok) continue;
-    const { store, chordParts } = settleDrop(message.value, ending.context);
+    const { store, chordParts } = settleDrop(message.value, writer.context);
     for (const meta of store) metas.push(meta);
     for (const part of chordParts) parts.push([message.value, part]);
   }
-  await ending.store(metas);
-  for (const [message, part] of parts) await ending.report(message, part);
+  await writer.store(metas);
+  for (const [message, part] of parts) await writer.report(message, part);
   await drop.forget();
 }
 
 /** The client ids of the tasks in a sent canvas that has not started. */
-function idsWithin(text: string, { taskQueue }: DropHome): readonly string[] {
-  return taskQueue?.spec.canvases === undefined ? [] : idsOfMessage(text).ids;
+function idsWithin(text: string, { taskQueue }: DropContext): readonly string[] {
+  return taskQueue?.spec.canvases === undefined ? [] : clientIdsOfMessage(text).ids;
 }
 
 function idsOfUnreadable(text: string): readonly string[] {
@@ -65,7 +65,7 @@ function revoked(id: string): ResultMeta {
   return { id, status: 'REVOKED', resultText, dateDone: isoOf(Date.now()) };
 }
 
-class Ending {
+class DropResultWriter {
   readonly context: SettleContext = {
     nowMs: Date.now(),
     newId: randomUUID,
@@ -73,18 +73,18 @@ class Ending {
     origin: 'arpeggio',
   };
   readonly #queue: string;
-  readonly #home: DropHome;
+  readonly #dropContext: DropContext;
   readonly #chords: RedisChordCounter;
 
-  constructor(queue: string, home: DropHome) {
-    [this.#queue, this.#home] = [queue, home];
-    this.#chords = new RedisChordCounter(home.connection.results, home.connection.settings.resultKeyPrefix);
+  constructor(queue: string, dropContext: DropContext) {
+    [this.#queue, this.#dropContext] = [queue, dropContext];
+    this.#chords = new RedisChordCounter(dropContext.connection.results, dropContext.connection.settings.resultKeyPrefix);
   }
 
   async store(metas: readonly ResultMeta[]): Promise<void> {
-    const { connection, taskQueue, withOwnResults } = this.#home;
+    const { connection, taskQueue, withOwnResults } = this.#dropContext;
     const results = resultsOnRedis(connection);
-    for (const part of chunksOf(metas, endsPerCall)) {
+    for (const part of chunksOf(metas, finalResultBatchSize)) {
       // No worker ever held the task.
       const textOf = (meta: ResultMeta): string => encodeResultMeta({ ...meta, worker: undefined });
       await results.store(part.map((meta) => ({ id: meta.id, text: textOf(meta), isForWorkers: true })));
@@ -104,8 +104,8 @@ class Ending {
     await finish();
   }
 
-  async #publish({ publish, chords }: Leavings): Promise<void> {
-    const { broker, ref } = this.#home.connection;
+  async #publish({ publish, chords }: TaskEffects): Promise<void> {
+    const { broker, ref } = this.#dropContext.connection;
     for (const [groupId, { reports, nesting }] of chords) await this.#chords.expect(groupId, reports, nesting);
     if (publish.length === 0) return;
     await broker.publish(

@@ -83,13 +83,13 @@ export function engineOnRedis(
  * same server.
  */
 function addressesFrom(
-  own: OpenConnection,
+  home: OpenConnection,
   { connectionOf }: Pick<EngineOnRedisOptions, 'connectionOf'>,
 ): (destination: Destination) => QueueAddress {
   return (destination) => {
-    const { namespace, name } = own.ref;
+    const { namespace, name } = home.ref;
     const isOwn = destination.broker === name;
-    const connection = isOwn ? own : connectionOf?.({ namespace, name: destination.broker });
+    const connection = isOwn ? home : connectionOf?.({ namespace, name: destination.broker });
     if (connection === undefined)
       throw new RunStoreUnavailable(`connection ${destination.broker} is not open any more`);
     return connection.broker.addressOf(destination);

@@ -12,7 +12,7 @@ import type { RunsCache } from '../runs/ports/run-ports.ts';
 import type { engineOnRedis, EngineOnRedisOptions } from './engine-on-redis.ts';
 
 /** If an engine could not be opened, `get` tries again after this long. */
-const openAgainMs = 1_000;
+const reopenDelayMs = 1_000;
 
 /** An engine that is open, or the reason why it is not yet. */
 export type RegisteredEngine = { readonly engine: RunEngine } | { readonly waiting: string };
@@ -132,10 +132,10 @@ export class EngineRegistry {
    * engine is opened even if no Workflow needs one, for example because the Workflows were deleted. Otherwise those
    * messages would count as demand forever.
    */
-  see(connection: OpenConnection, reading: Reading): void {
+  observeDepths(connection: OpenConnection, reading: Reading): void {
     const entry = this.#engines.get(connection);
     this.#readings.set(connection, reading);
-    if (entry?.isOpen === true) show(entry.engine, reading);
+    if (entry?.isOpen === true) passReading(entry.engine, reading);
     if (entry === undefined && [...reading.held.values()].some((count) => count > 0)) this.#open(connection);
   }
 
@@ -166,20 +166,20 @@ export class EngineRegistry {
         entry.isOpen = true;
         if (this.#engines.get(connection) !== entry) return;
         const reading = this.#readings.get(connection);
-        if (reading !== undefined) show(engine, reading);
+        if (reading !== undefined) passReading(engine, reading);
         for (const listener of this.#listeners) listener(connection, engine);
       },
       (error: unknown) => {
         this.#options.log.warn({ ...connection.ref, err: error }, 'the runs of a connection could not be taken over');
         engine.close();
-        timers.after(openAgainMs, () => this.#engines.delete(connection));
+        timers.after(reopenDelayMs, () => this.#engines.delete(connection));
       },
     );
     return entry;
   }
 }
 
-function show(engine: RunEngine, reading: Reading): void {
+function passReading(engine: RunEngine, reading: Reading): void {
   const keyedFacts = keyedQueueFactsOf(reading);
   const byKey = [...keyedFacts.keys()].map((queue) => [queue, waitingForWorkers(reading, queue)] as const);
   engine.recordWaiting(byKey.length === 0 ? reading.waiting : new Map([...reading.waiting, ...byKey]), keyedFacts);

@@ -1,9 +1,9 @@
 // Forecasts the next run of each entry of a pool's Celery beat, so that pools with `startAhead` can start pods before
 // the task is sent.
-import { chanceOf } from '#core/base/chance.ts';
+import { hashFraction } from '#core/base/chance.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { queueKey, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
-import { beatCondition } from '../conditions/beat-sending.ts';
+import { beatConditionType } from '../conditions/beat-sending.ts';
 import type { PoolQueues } from '../observed/pool-queues.ts';
 
 /**
@@ -12,14 +12,14 @@ import type { PoolQueues } from '../observed/pool-queues.ts';
  */
 export function expectedOfBeat({ metadata, status = {} }: WorkerPool, queues: PoolQueues): readonly ExpectedWork[] {
   const { beat, conditions = [] } = status;
-  if (!conditions.some(({ type, status: word }) => type === beatCondition && word === 'True')) return [];
+  if (!conditions.some(({ type, status: conditionStatus }) => type === beatConditionType && conditionStatus === 'True')) return [];
   const only = queues.queueNames.length === 1 ? queues.queueNames[0] : undefined;
   return (beat?.entries ?? []).flatMap(({ name, nextRunAt, error, lastQueue: queue = only }): ExpectedWork[] => {
     if (nextRunAt === undefined || queue === undefined || error !== undefined) return [];
     return [
       {
         // The name is hashed, because it may be longer than an id.
-        id: `beat:${metadata.name}:${Math.floor(chanceOf(name) * 2 ** 32).toString(36)}@${nextRunAt}`,
+        id: `beat:${metadata.name}:${Math.floor(hashFraction(name) * 2 ** 32).toString(36)}@${nextRunAt}`,
         work: `entry ${name} of the beat of WorkerPool ${metadata.name}`,
         ...{ queue: queueKey(queues.ref.name, queue), source: 'Beat', atMs: Date.parse(nextRunAt), tasks: 1 },
       },

@@ -1,9 +1,9 @@
 // Looks up what the task result cache has for the unfinished steps of a run, and for how long. The forecast uses this
 // to avoid starting pods for steps that will be cache hits.
-import type { EntryFacts } from '#core/cache/cache-entry.ts';
-import { sourcesOf } from '#core/cache/call-sources.ts';
-import { isOfImages } from '#core/cache/entry-images.ts';
-import type { Outlook } from '#core/scaling/ahead/expected-miss.ts';
+import type { CacheEntryMetadata } from '#core/cache/cache-entry.ts';
+import { argumentSourcesOf } from '#core/cache/call-sources.ts';
+import { isProducedByImages } from '#core/cache/entry-images.ts';
+import type { CacheOutlook } from '#core/scaling/ahead/expected-miss.ts';
 import { isDone, isOver } from '#core/workflow/evaluate/element-state.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { outermostOf } from '#core/canvas/needs.ts';
@@ -17,22 +17,22 @@ const maxSteps = 100;
  * Returns the outlook of each unfinished cached step. `taskQueueOf` takes the index of a step. Throws if the cache
  * does.
  */
-export async function outlooksOf(
+export async function cacheOutlooksOf(
   view: RunView,
   { store, images }: RunsCache,
   taskQueueOf: (step: number) => string | undefined,
-): Promise<ReadonlyMap<number, Outlook>> {
-  const tasks = openTasks(view).slice(0, maxSteps);
+): Promise<ReadonlyMap<number, CacheOutlook>> {
+  const tasks = unfinishedCachedTasks(view).slice(0, maxSteps);
   const { calls } = keysOf(
     view,
-    tasks.filter((task) => isKnown(view, task)),
+    tasks.filter((task) => hasKnownArguments(view, task)),
   );
   const keys = new Map(calls.map(({ at, key }) => [at, key]));
-  const asked = tasks.map(({ at, step, policy }) => ({ task: step.task, version: policy.version, key: keys.get(at) }));
-  const answers = asked.length === 0 ? [] : await store.peek(asked);
+  const queries = tasks.map(({ at, step, policy }) => ({ task: step.task, version: policy.version, key: keys.get(at) }));
+  const entries = queries.length === 0 ? [] : await store.peek(queries);
   return new Map(
     tasks.flatMap((task, index) => {
-      const entry = answers[index];
+      const entry = entries[index];
       if (entry === 'Unknown') return [];
       const untilMs = usableUntilMs(task, entry, images?.wanted(taskQueueOf(task.at)) ?? []);
       return [[task.at, { untilMs, isExact: keys.get(task.at) !== undefined }] as const];
@@ -40,7 +40,7 @@ export async function outlooksOf(
   );
 }
 
-function openTasks({ plan, evaluation }: RunView): readonly CachedTask[] {
+function unfinishedCachedTasks({ plan, evaluation }: RunView): readonly CachedTask[] {
   return plan.steps.flatMap((step) => {
     if (step.kind !== 'Task' || step.cache === undefined) return [];
     const isOpen = !isOver(evaluation.states[outermostOf(plan, step).index] ?? 'Waiting');
@@ -49,11 +49,11 @@ function openTasks({ plan, evaluation }: RunView): readonly CachedTask[] {
 }
 
 /** Whether a step makes a single call whose arguments are all known. */
-function isKnown({ plan, evaluation }: RunView, { step }: CachedTask): boolean {
-  return step.map === -1 && sourcesOf(plan, step).every((each) => isDone(evaluation.states[each] ?? 'Waiting'));
+function hasKnownArguments({ plan, evaluation }: RunView, { step }: CachedTask): boolean {
+  return step.map === -1 && argumentSourcesOf(plan, step).every((each) => isDone(evaluation.states[each] ?? 'Waiting'));
 }
 
-function usableUntilMs({ policy }: CachedTask, entry: EntryFacts | undefined, images: readonly string[]): number {
-  if (entry === undefined || (policy.sameImage === true && !isOfImages(entry.origin, images))) return -Infinity;
+function usableUntilMs({ policy }: CachedTask, entry: CacheEntryMetadata | undefined, images: readonly string[]): number {
+  if (entry === undefined || (policy.sameImage === true && !isProducedByImages(entry.origin, images))) return -Infinity;
   return Math.min(entry.expiresAtMs, entry.storedAtMs + policy.ttlMs);
 }

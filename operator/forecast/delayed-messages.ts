@@ -1,14 +1,14 @@
 // Forecasts work from the messages that wait for their countdown or eta in the broker's schedule, so that pools with
 // `startAhead` can start pods before they become due.
-import { chanceOf } from '#core/base/chance.ts';
+import { hashFraction } from '#core/base/chance.ts';
 import { queueKey, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
 import type { UpcomingMessages } from '#io/brokers/schedule.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 
-const readAgainMs = 500;
+const pollIntervalMs = 500;
 
-interface Known {
+interface CachedReading {
   expected: readonly ExpectedWork[];
   /** `Infinity` while a read is in progress. */
   readAgainAtMs: number;
@@ -17,7 +17,7 @@ interface Known {
 /** The delayed messages of one namespace. A schedule is read only while some of its messages are due soon. */
 export class DelayedMessages {
   readonly #deps: Pick<ControllerDeps, 'connections' | 'depths' | 'nowMs' | 'log'>;
-  readonly #known = new Map<string, Known>();
+  readonly #readings = new Map<string, CachedReading>();
 
   constructor(deps: Pick<ControllerDeps, 'connections' | 'depths' | 'nowMs' | 'log'>) {
     this.#deps = deps;
@@ -28,17 +28,17 @@ export class DelayedMessages {
     const key = queueKey(ref.name, queue);
     const schedule = this.#deps.depths.get(ref)?.schedule;
     if (schedule !== undefined && (!schedule.counts.has(queue) || schedule.nextInMs > withinMs)) {
-      this.#known.delete(key);
+      this.#readings.delete(key);
       return [];
     }
-    const known = this.#known.get(key) ?? { expected: [], readAgainAtMs: -Infinity };
-    this.#known.set(key, known);
+    const known = this.#readings.get(key) ?? { expected: [], readAgainAtMs: -Infinity };
+    this.#readings.set(key, known);
     if (schedule !== undefined && this.#deps.nowMs() >= known.readAgainAtMs)
       void this.#read(ref, queue, withinMs, known);
     return known.expected;
   }
 
-  async #read(ref: ConnectionRef, queue: string, withinMs: number, known: Known): Promise<void> {
+  async #read(ref: ConnectionRef, queue: string, withinMs: number, known: CachedReading): Promise<void> {
     const { connections, nowMs, log } = this.#deps;
     const state = connections.get(ref);
     if (state.state !== 'Ready') return;
@@ -49,7 +49,7 @@ export class DelayedMessages {
     } catch (err) {
       log.debug({ ...ref, queue, err }, 'the times of delayed messages could not be read; trying again');
     } finally {
-      known.readAgainAtMs = nowMs() + readAgainMs;
+      known.readAgainAtMs = nowMs() + pollIntervalMs;
     }
   }
 }
@@ -58,9 +58,9 @@ export class DelayedMessages {
 function expectedOf(upcoming: UpcomingMessages, ref: ConnectionRef, queue: string, nowMs: number): ExpectedWork[] {
   const bySecond = Map.groupBy(upcoming.dueAtMs, (dueAtMs) => Math.floor(dueAtMs / 1_000));
   // The queue's name is hashed, because it may be longer than an id.
-  const mark = Math.floor(chanceOf(queue) * 2 ** 32).toString(36);
+  const queueHash = Math.floor(hashFraction(queue) * 2 ** 32).toString(36);
   return [...bySecond].map(([second, times]) => ({
-    id: `eta:${mark}@${second}`,
+    id: `eta:${queueHash}@${second}`,
     work: `${times.length === 1 ? 'a delayed message' : `${times.length} delayed messages`} of queue ${queue}`,
     ...{ queue: queueKey(ref.name, queue), source: 'DelayedMessage', tasks: times.length },
     atMs: nowMs + Math.min(...times) - upcoming.nowMs,

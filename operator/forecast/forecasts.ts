@@ -91,9 +91,9 @@ class NamespaceForecast {
   readonly #messages: DelayedMessages;
   readonly #beats = new WeakMap<WorkerPool, readonly ExpectedWork[]>();
   /** The forecasters cover only the queues that `names` lists. */
-  #makers: { readonly names: string; readonly runs: RunForecasts; readonly schedules: ScheduleForecasts } | undefined;
+  #forecasters: { readonly names: string; readonly runs: RunForecasts; readonly schedules: ScheduleForecasts } | undefined;
   /** By pool key: the upcoming work of which the pool was last notified. */
-  #near: ReadonlyMap<string, readonly ExpectedWork[]> = new Map();
+  #upcoming: ReadonlyMap<string, readonly ExpectedWork[]> = new Map();
 
   constructor(namespace: string, deps: Deps) {
     this.#namespace = namespace;
@@ -107,7 +107,7 @@ class NamespaceForecast {
     const served = pools.map((pool) => ({ pool, queues: this.#queuesOf(pool) }));
     const queues = new Map(served.flatMap((each) => each.queues.map((queue) => [queue.key, queue] as const)));
     const withinMs = pools.reduce((max, pool) => Math.max(max, startAheadMsOf(pool)), 0);
-    const { runs, schedules } = this.#makersFor(new Set(queues.keys()));
+    const { runs, schedules } = this.#forecastersFor(new Set(queues.keys()));
     const forecasts = [
       ...this.#deps.engines.driversIn(this.#namespace).map((driver) => runs.of(driver, nowMs)),
       ...schedules.all(nowMs, nowMs + withinMs),
@@ -120,20 +120,20 @@ class NamespaceForecast {
     const ending = forecasts.flatMap((forecast) => forecast.ending);
     this.expected = Map.groupBy(all, ({ queue }) => queue);
     this.ending = Map.groupBy(ending, ({ queue }) => queue);
-    const before = this.#near;
-    const nearOf = ({ pool, queues: own }: (typeof served)[number]): readonly ExpectedWork[] =>
+    const before = this.#upcoming;
+    const upcomingOf = ({ pool, queues: own }: (typeof served)[number]): readonly ExpectedWork[] =>
       own.flatMap(({ key }) => this.expected.get(key) ?? []).filter(({ atMs }) => atMs <= nowMs + startAheadMsOf(pool));
-    this.#near = new Map(served.map((each) => [keyOf(each.pool), nearOf(each)]));
-    return pools.filter((pool) => !isSame(before.get(keyOf(pool)), this.#near.get(keyOf(pool))));
+    this.#upcoming = new Map(served.map((each) => [keyOf(each.pool), upcomingOf(each)]));
+    return pools.filter((pool) => !isSame(before.get(keyOf(pool)), this.#upcoming.get(keyOf(pool))));
   }
 
-  #makersFor(queues: ReadonlySet<string>): { readonly runs: RunForecasts; readonly schedules: ScheduleForecasts } {
+  #forecastersFor(queues: ReadonlySet<string>): { readonly runs: RunForecasts; readonly schedules: ScheduleForecasts } {
     const names = [...queues].sort().join('\n');
-    if (this.#makers?.names !== names) {
+    if (this.#forecasters?.names !== names) {
       const runs = new RunForecasts(queues, this.#deps.history);
-      this.#makers = { names, runs, schedules: new ScheduleForecasts(this.#namespace, queues, this.#deps) };
+      this.#forecasters = { names, runs, schedules: new ScheduleForecasts(this.#namespace, queues, this.#deps) };
     }
-    return this.#makers;
+    return this.#forecasters;
   }
 
   #servedBy(pool: WorkerPool): PoolQueues | undefined {

@@ -1,8 +1,8 @@
 // Caches the forecast of each live run, for pools with `startAhead`. Computing a forecast scans all tasks of a run, so
 // it is repeated only when the run has changed or the forecast has expired.
-import { alikeOf } from '#core/canvas/alike.ts';
+import { routingRepresentativesOf } from '#core/canvas/alike.ts';
 import { stepTimesIn, type PastTimes } from '#core/history/expected-end.ts';
-import type { Outlook } from '#core/scaling/ahead/expected-miss.ts';
+import type { CacheOutlook } from '#core/scaling/ahead/expected-miss.ts';
 import { noForecast, queueKey, type Forecast } from '#core/scaling/ahead/expected-work.ts';
 import { forecastRun, type RunForecast } from '#core/scaling/ahead/forecast-run.ts';
 import { slotBytes, tickMs } from '#core/workflow/state/slots.ts';
@@ -10,7 +10,7 @@ import type { RunHistory } from '../history/run-history.ts';
 import type { RunDriver } from '../runs/driver/run-driver.ts';
 import { isPaused } from '../runs/ports/paused-run.ts';
 import type { LiveRun } from '../runs/run/live-run.ts';
-import { outlooksOf } from './cache-outlooks.ts';
+import { cacheOutlooksOf } from './cache-outlooks.ts';
 
 /** The maximum age of a cached forecast, after which a changed route or deadline shows in it. */
 const maxAgeMs = 30_000;
@@ -25,16 +25,16 @@ const slotsPerMs = 20;
  */
 const cacheQueryIntervalMs = 2_000;
 
-interface Known extends RunForecast {
+interface CachedForecast extends RunForecast {
   readonly rev: number;
   readonly pastRuns: number;
   readonly madeAtMs: number;
-  readonly outlooks: Asked['outlooks'];
+  readonly outlooks: OutlookQuery['outlooks'];
 }
 
 /** The latest response of the result cache for a run, and when it was last queried. */
-interface Asked {
-  outlooks?: ReadonlyMap<number, Outlook> | undefined;
+interface OutlookQuery {
+  outlooks?: ReadonlyMap<number, CacheOutlook> | undefined;
   atMs: number;
   rev: number;
 }
@@ -43,8 +43,8 @@ interface Asked {
 export class RunForecasts {
   readonly #queues: ReadonlySet<string>;
   readonly #history: RunHistory;
-  readonly #known = new WeakMap<RunDriver, Known>();
-  readonly #asked = new WeakMap<LiveRun, Asked>();
+  readonly #forecasts = new WeakMap<RunDriver, CachedForecast>();
+  readonly #cacheQueries = new WeakMap<LiveRun, OutlookQuery>();
 
   constructor(queues: ReadonlySet<string>, history: RunHistory) {
     this.#queues = queues;
@@ -53,17 +53,17 @@ export class RunForecasts {
 
   of(driver: RunDriver, nowMs: number): Forecast {
     const { run } = driver;
-    if (!driver.isGoingOn || run.settings.cancel || run.view.state.cancelled !== '' || isPaused(run)) return noForecast;
+    if (!driver.isActive || run.settings.cancel || run.view.state.cancelled !== '' || isPaused(run)) return noForecast;
     const past = this.#history.pastOf(run.key.uid);
-    const known = this.#known.get(driver);
-    const outlooks = this.#asked.get(run)?.outlooks;
+    const known = this.#forecasts.get(driver);
+    const outlooks = this.#cacheQueries.get(run)?.outlooks;
     if (known !== undefined && isFresh(known, run, { nowMs, pastRuns: past.length, outlooks })) return known;
-    const made = { ...this.#make(run, past, nowMs), rev: run.rev, pastRuns: past.length, madeAtMs: nowMs, outlooks };
-    this.#known.set(driver, made);
+    const made = { ...this.#compute(run, past, nowMs), rev: run.rev, pastRuns: past.length, madeAtMs: nowMs, outlooks };
+    this.#forecasts.set(driver, made);
     return made;
   }
 
-  #make(run: LiveRun, past: readonly PastTimes[], nowMs: number): RunForecast {
+  #compute(run: LiveRun, past: readonly PastTimes[], nowMs: number): RunForecast {
     const { plan, state, evaluation } = run.view;
     const queueOf = this.#queuesOf(run);
     const isConcerned = plan.steps.some(
@@ -89,36 +89,36 @@ export class RunForecasts {
    * Returns the latest response, and starts a new query if one is due. The next refresh of the forecast gets its
    * response.
    */
-  #outlooksOf(run: LiveRun, nowMs: number): Asked['outlooks'] {
+  #outlooksOf(run: LiveRun, nowMs: number): OutlookQuery['outlooks'] {
     if (run.cache === undefined || run.settings.noCache === true) return undefined;
-    const asked = this.#asked.get(run) ?? { atMs: -Infinity, rev: -1 };
-    this.#asked.set(run, asked);
-    if (nowMs - asked.atMs < (asked.rev === run.rev ? maxAgeMs : cacheQueryIntervalMs)) return asked.outlooks;
-    [asked.atMs, asked.rev] = [nowMs, run.rev];
+    const query = this.#cacheQueries.get(run) ?? { atMs: -Infinity, rev: -1 };
+    this.#cacheQueries.set(run, query);
+    if (nowMs - query.atMs < (query.rev === run.rev ? maxAgeMs : cacheQueryIntervalMs)) return query.outlooks;
+    [query.atMs, query.rev] = [nowMs, run.rev];
     // Errors are ignored, because the run itself reports an unavailable cache.
-    void outlooksOf(run.view, run.cache.ofEngine, (step) => run.routeOf(step)?.taskQueue)
+    void cacheOutlooksOf(run.view, run.cache.ofEngine, (step) => run.routeOf(step)?.taskQueue)
       .catch(() => undefined)
-      .then((outlooks) => (asked.outlooks = outlooks));
-    return asked.outlooks;
+      .then((outlooks) => (query.outlooks = outlooks));
+    return query.outlooks;
   }
 
   /** Tasks that are routed alike share one route lookup. */
   #queuesOf(run: LiveRun): (slot: number) => string | undefined {
-    const [alike, found] = [alikeOf(run.plan), new Map<number, string | undefined>()];
+    const [alike, found] = [routingRepresentativesOf(run.plan), new Map<number, string | undefined>()];
     return (slot) => {
       const step = run.plan.steps[slot];
-      const way = step?.kind === 'Task' && step.retry?.escalateTo === undefined ? (alike[slot] ?? slot) : slot;
-      if (!found.has(way)) {
+      const routingClass = step?.kind === 'Task' && step.retry?.escalateTo === undefined ? (alike[slot] ?? slot) : slot;
+      if (!found.has(routingClass)) {
         const route = run.routeOf(slot);
         const queue = route === undefined ? '' : queueKey(route.broker, route.queue);
-        found.set(way, this.#queues.has(queue) ? queue : undefined);
+        found.set(routingClass, this.#queues.has(queue) ? queue : undefined);
       }
-      return found.get(way);
+      return found.get(routingClass);
     };
   }
 }
 
-function isFresh(known: Known, run: LiveRun, now: Pick<Known, 'pastRuns' | 'outlooks'> & { nowMs: number }): boolean {
+function isFresh(known: CachedForecast, run: LiveRun, now: Pick<CachedForecast, 'pastRuns' | 'outlooks'> & { nowMs: number }): boolean {
   const [{ rev, madeAtMs, staleAtMs }, { nowMs }] = [known, now];
   if (known.pastRuns !== now.pastRuns || known.outlooks !== now.outlooks) return false;
   const ageMs = nowMs - madeAtMs;

@@ -27,7 +27,7 @@ import type { EngineRegistry } from '../engines/engine-registry.ts';
 import type { RunHistory } from '../history/run-history.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import { routedQueueOf } from '../observed/routed-queue.ts';
-import { outlooksOf } from './cache-outlooks.ts';
+import { cacheOutlooksOf } from './cache-outlooks.ts';
 
 /**
  * Maximum number of runs that are compiled per refresh, so that many schedules with the same time do not block the
@@ -44,7 +44,7 @@ interface Sources {
   readonly log: Log;
 }
 
-interface Known {
+interface CachedForecast {
   readonly schedule: CronWorkflow;
   forecast: Forecast;
   readonly madeAtMs: number;
@@ -63,7 +63,7 @@ export class ScheduleForecasts {
   readonly #queues: ReadonlySet<string>;
   readonly #sources: Sources;
   /** By the UID of the schedule. */
-  #known = new Map<string, Known>();
+  #forecasts = new Map<string, CachedForecast>();
 
   constructor(namespace: string, queues: ReadonlySet<string>, sources: Sources) {
     this.#namespace = namespace;
@@ -74,8 +74,8 @@ export class ScheduleForecasts {
   /** Returns the forecasts of the runs that are due before `untilMs`. */
   all(nowMs: number, untilMs: number): readonly Forecast[] {
     const { cronWorkflows, taskQueues } = this.#sources.reflectors;
-    const before = this.#known;
-    this.#known = new Map();
+    const before = this.#forecasts;
+    this.#forecasts = new Map();
     let routes: RouteTable | undefined;
     let plansLeft = maxPlansPerRefresh;
     for (const schedule of cronWorkflows.group(this.#namespace)) {
@@ -85,15 +85,15 @@ export class ScheduleForecasts {
         plansLeft -= 1;
         routes ??= buildRouteTable(taskQueues.group(this.#namespace).map(routedQueueOf));
         known = { schedule, forecast: known?.forecast ?? noForecast, madeAtMs: nowMs };
-        this.#make(schedule, routes, known);
+        this.#compute(schedule, routes, known);
       }
-      if (known !== undefined) this.#known.set(schedule.metadata.uid, known);
+      if (known !== undefined) this.#forecasts.set(schedule.metadata.uid, known);
     }
-    return [...this.#known.values()].map(({ forecast }) => forecast);
+    return [...this.#forecasts.values()].map(({ forecast }) => forecast);
   }
 
   /** Sets the forecast asynchronously, once the timings of earlier runs have been read. */
-  #make(schedule: CronWorkflow, routes: RouteTable, known: Known): void {
+  #compute(schedule: CronWorkflow, routes: RouteTable, known: CachedForecast): void {
     const next = this.#nextRunOf(schedule);
     const queues = next?.plan.steps.map((step) => routeOf(step, next.spec, routes)) ?? [];
     const keys = queues.map((queue) => (queue === undefined ? '' : queueKey(queue.connection, queue.queueName)));
@@ -110,7 +110,7 @@ export class ScheduleForecasts {
     const cache = usesCache(next.plan) ? engines.cacheOf(home) : undefined;
     Promise.all([
       history.pastOfPlan(home, next.plan),
-      cache && outlooksOf(viewBefore(next), cache, (step) => queues[step]?.name),
+      cache && cacheOutlooksOf(initialViewOf(next), cache, (step) => queues[step]?.name),
     ])
       .then(set)
       .catch((err: unknown) => log.warn({ ...home, err }, 'the work of a schedule could not be foreseen'));
@@ -131,7 +131,7 @@ export class ScheduleForecasts {
   }
 }
 
-function isFresh(known: Known | undefined, schedule: CronWorkflow, nowMs: number): boolean {
+function isFresh(known: CachedForecast | undefined, schedule: CronWorkflow, nowMs: number): boolean {
   return known?.schedule === schedule && nowMs - known.madeAtMs <= maxAgeMs;
 }
 
@@ -152,7 +152,7 @@ function routeOf(step: Plan['steps'][number], spec: WorkflowSpec, routes: RouteT
   return found.ok ? found.value : undefined;
 }
 
-function viewBefore({ plan, dueAtMs }: NextRun): RunView {
+function initialViewOf({ plan, dueAtMs }: NextRun): RunView {
   const state = initialState(dueAtMs);
   const evaluation = evaluate(plan, state, { nowTicks: 0, judge: () => 'Holds' });
   return { plan, state, evaluation, payloadLimits: defaultPayloadLimits };

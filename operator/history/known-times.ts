@@ -3,16 +3,16 @@
 // memory.
 import type { PastTimes } from '#core/history/expected-end.ts';
 
-interface KnownRun {
+interface TrackedRun {
   readonly shape: string;
   /** When the milestones of this run ended. */
   readonly ends: Map<number, number>;
 }
 
 /** Maps each live run to the timings of earlier runs with its shape. */
-export class KnownTimes {
+export class PastTimesCache {
   readonly #shapes = new Map<string, { past: readonly PastTimes[]; runs: number }>();
-  readonly #runs = new Map<string, KnownRun>();
+  readonly #runs = new Map<string, TrackedRun>();
 
   has(uid: string): boolean {
     return this.#runs.has(uid);

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import type { Log } from '#core/base/log.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import { comparableTo, expectedSeconds, pastTimesOf, reachedBy, type PastTimes } from '#core/history/expected-end.ts';
+import { comparablePastTimes, expectedSeconds, pastTimesOf, lastMilestoneOf, type PastTimes } from '#core/history/expected-end.ts';
 import { pastDetails, pastSummary, type EndedRun } from '#core/history/past-run.ts';
 import { shapeOf } from '#core/history/run-shape.ts';
 import { stepTimesOf } from '#core/history/step-times.ts';
@@ -16,7 +16,7 @@ import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type {
   addPastRuns,
-  HistoryBounds,
+  HistoryLimits,
   HistoryLocation,
   NewPastRun,
   readPastTimes,
@@ -27,13 +27,13 @@ import { connectionKeyOf, type ConnectionRef, type ConnectionState } from '../co
 import { readNamespaceUid } from '../observed/namespace-uids.ts';
 import type { RunDriver } from '../runs/driver/run-driver.ts';
 import { reportOf } from '../runs/driver/run-report.ts';
-import { KnownTimes } from './known-times.ts';
+import { PastTimesCache } from './known-times.ts';
 
 export interface RunHistoryOptions {
   readonly client: KubeClient;
   readonly connections: { get(ref: ConnectionRef): ConnectionState };
   readonly store: { readonly add: typeof addPastRuns; readonly times: typeof readPastTimes };
-  readonly bounds: HistoryBounds;
+  readonly bounds: HistoryLimits;
   /** Whether runs are to be copied to PostgreSQL (`maintenance/copy-past-runs.ts`). */
   readonly areCopied: boolean;
   /** Whether the runs of a namespace record the timings of all their steps, for `startAhead`. Default: no. */
@@ -50,24 +50,24 @@ export interface EndedWorkflow extends Omit<EndedRun, 'times'> {
  * Maximum number of runs with the same steps whose timings are recorded per second. Only those of the last ten are
  * retained anyway.
  */
-const TIMED_A_SECOND = 10;
+const MAX_TIMED_PER_SECOND = 10;
 
 /**
  * How long the UID of a namespace is cached. Nobody deletes a namespace, recreates it and ends a run in it faster than
  * this.
  */
-const UID_MS = 5_000;
+const UID_CACHE_TTL_MS = 5_000;
 
 /** A run whose record cannot be written ends without one after this time. */
-const GIVE_UP_MS = 15_000;
+const WRITE_TIMEOUT_MS = 15_000;
 
 /** A failure to write the history delays the end of a run for a limited time, and never fails it. */
 export class RunHistory {
   readonly #options: RunHistoryOptions;
   readonly #uids = new Map<string, { readonly uid: Promise<string>; readonly atMs: number }>();
-  readonly #past = new KnownTimes();
+  readonly #past = new PastTimesCache();
   /** Runs with the same steps that begin together share one read. */
-  readonly #readings = new Map<string, Promise<readonly PastTimes[]>>();
+  readonly #pendingReads = new Map<string, Promise<readonly PastTimes[]>>();
   readonly #failingSinceMs = new Map<string, number>();
   #timed = { second: 0, counts: new Map<string, number>() };
 
@@ -104,10 +104,10 @@ export class RunHistory {
   expectedEnd({ run }: RunDriver): string | undefined {
     const { view, identity, begunAtMs, settings } = run;
     const { past, ends } = this.#past.of(identity.uid) ?? { past: [] };
-    const goesOn = view.evaluation.stage === 'Running' && view.state.cancelled === '' && !settings.suspended;
-    if (past.length === 0 || !goesOn || identity.round > 0) return undefined;
-    const reached = reachedBy(view, new TaskTimes(view.plan, view.state, []), ends);
-    const seconds = expectedSeconds(comparableTo(view, past), reached, (this.#options.nowMs() - begunAtMs) / 1_000);
+    const isRunning = view.evaluation.stage === 'Running' && view.state.cancelled === '' && !settings.suspended;
+    if (past.length === 0 || !isRunning || identity.round > 0) return undefined;
+    const reached = lastMilestoneOf(view, new TaskTimes(view.plan, view.state, []), ends);
+    const seconds = expectedSeconds(comparablePastTimes(view, past), reached, (this.#options.nowMs() - begunAtMs) / 1_000);
     if (seconds === undefined) return undefined;
     const atMs = Math.floor(begunAtMs / 1_000 + seconds) * 1_000;
     return atMs > this.#options.nowMs() ? new Date(atMs).toISOString().replace(/\.\d+Z$/, 'Z') : undefined;
@@ -129,7 +129,7 @@ export class RunHistory {
     } catch (error) {
       const sinceMs = this.#failingSinceMs.get(uid) ?? nowMs();
       this.#failingSinceMs.set(uid, sinceMs);
-      if (mayHelpToWait(error, nowMs() - sinceMs)) return 'Later';
+      if (isWorthRetrying(error, nowMs() - sinceMs)) return 'Later';
       log.warn({ err: error, namespace, workflow: name }, 'the run ends without a record in the history');
     }
     return 'Done';
@@ -148,7 +148,7 @@ export class RunHistory {
       // A store uses the namespace's name as its UID if the operator may not read the namespace.
       await this.#store(await this.#locationOf(ref, namespaceUid === namespace ? '' : namespaceUid), runs);
     } catch (error) {
-      if (mayHelpToWait(error, 0)) throw error;
+      if (isWorthRetrying(error, 0)) throw error;
       this.#options.log.warn({ err: error, namespace, runs: runs.length }, 'runs end without a record in the history');
     }
   }
@@ -195,7 +195,7 @@ export class RunHistory {
     if (second !== this.#timed.second) this.#timed = { second, counts: new Map() };
     const count = this.#timed.counts.get(key) ?? 0;
     this.#timed.counts.set(key, count + 1);
-    return count < TIMED_A_SECOND ? digestOf(view.plan) : undefined;
+    return count < MAX_TIMED_PER_SECOND ? digestOf(view.plan) : undefined;
   }
 
   async #read(ref: ConnectionRef, shape: string): Promise<readonly PastTimes[] | undefined> {
@@ -203,8 +203,8 @@ export class RunHistory {
     if (location === undefined) return undefined;
     const key = `${connectionKeyOf(ref)} ${shape}`;
     const reading =
-      this.#readings.get(key) ?? this.#options.store.times(location, shape).finally(() => this.#readings.delete(key));
-    this.#readings.set(key, reading);
+      this.#pendingReads.get(key) ?? this.#options.store.times(location, shape).finally(() => this.#pendingReads.delete(key));
+    this.#pendingReads.set(key, reading);
     return reading;
   }
 
@@ -219,7 +219,7 @@ export class RunHistory {
 
   #uidOf(namespace: string): Promise<string> {
     const nowMs = this.#options.nowMs();
-    for (const [key, { atMs }] of this.#uids) if (nowMs - atMs > UID_MS) this.#uids.delete(key);
+    for (const [key, { atMs }] of this.#uids) if (nowMs - atMs > UID_CACHE_TTL_MS) this.#uids.delete(key);
     const known = this.#uids.get(namespace) ?? { uid: readNamespaceUid(this.#options.client, namespace), atMs: nowMs };
     this.#uids.set(namespace, known);
     // A failure is not cached, so the next caller tries again.
@@ -232,9 +232,9 @@ export class RunHistory {
  * Whether the end of a run should be delayed until its record can be written. Waiting does not fix missing permissions,
  * and a full Redis needs its runs to end.
  */
-export function mayHelpToWait(error: unknown, failingForMs: number): boolean {
+export function isWorthRetrying(error: unknown, failingForMs: number): boolean {
   const isRefused = error instanceof BrokerUnavailable && (error.isForbidden || error.isRefusal);
-  return !isRefused && !isRedisFull(error) && failingForMs < GIVE_UP_MS;
+  return !isRefused && !isRedisFull(error) && failingForMs < WRITE_TIMEOUT_MS;
 }
 
 function digestOf(plan: Plan): string | undefined {

@@ -1,14 +1,14 @@
 // Background job that replies to workers that claimed a task which they have not registered: may another worker of the
 // queue know it? This happens during a rollout, when new tasks arrive while old workers still run, and when pools with
 // different images share a queue.
-import { whereKnown } from '#core/routing/where-known.ts';
-import type { TaskAnswer } from '#io/brokers/task-places.ts';
-import type { AskedTask } from '#io/brokers/broker-depths.ts';
+import { taskAvailabilityOf } from '#core/routing/where-known.ts';
+import type { TaskLocationReply } from '#io/brokers/task-places.ts';
+import type { UnknownTaskReport } from '#io/brokers/broker-depths.ts';
 import { workerGroupsOn } from '../observed/crews.ts';
 import type { Job } from './job.ts';
 
 /** Queries about the same task belong to one inquiry if they follow one another within this time. */
-const sameWithinMs = 5_000;
+const maxInquiryGapMs = 5_000;
 
 /** The workers' queries about one task of a queue. Times are those of the Redis server. */
 interface Inquiry {
@@ -26,13 +26,13 @@ export const answerUnknownTasks: Job = ({ reflectors, config }) => ({
     let inquiries: ReadonlyMap<string, Inquiry> | undefined;
     return {
       see: ({ reading }) => {
-        const asked = reading?.unknown ?? [];
-        inquiries = asked.length === 0 ? undefined : inquiriesOf(asked, inquiries);
+        const queries = reading?.unknown ?? [];
+        inquiries = queries.length === 0 ? undefined : inquiriesOf(queries, inquiries);
         if (inquiries === undefined) return;
         const answers = answersTo(inquiries, workerGroupsOn(ref, { reflectors, defaultImage: config.workerImage }));
         if (answers.length === 0) return;
         // A worker that gets no reply queries again.
-        void attempt({ message: 'could not answer where a task is known' }, () => broker.answerWhereKnown(answers));
+        void attempt({ message: 'could not answer where a task is known' }, () => broker.storeTaskLocations(answers));
       },
     };
   },
@@ -41,12 +41,12 @@ export const answerUnknownTasks: Job = ({ reflectors, config }) => ({
 function answersTo(
   inquiries: ReadonlyMap<string, Inquiry>,
   workerGroupsOf: ReturnType<typeof workerGroupsOn>,
-): readonly TaskAnswer[] {
-  const answers: TaskAnswer[] = [];
+): readonly TaskLocationReply[] {
+  const answers: TaskLocationReply[] = [];
   for (const inquiry of inquiries.values()) {
     const { latestAtMs, beganAtMs, answeredAtMs, queue, task } = inquiry;
     if (latestAtMs <= answeredAtMs) continue;
-    const place = whereKnown(workerGroupsOf(inquiry), latestAtMs - beganAtMs);
+    const place = taskAvailabilityOf(workerGroupsOf(inquiry), latestAtMs - beganAtMs);
     if (place === undefined) continue;
     inquiry.answeredAtMs = latestAtMs;
     answers.push({ queue, task, place, atMs: latestAtMs });
@@ -55,11 +55,11 @@ function answersTo(
 }
 
 function inquiriesOf(
-  asked: readonly AskedTask[],
+  queries: readonly UnknownTaskReport[],
   before: ReadonlyMap<string, Inquiry> | undefined,
 ): ReadonlyMap<string, Inquiry> {
   const inquiries = new Map<string, Inquiry>();
-  for (const { queue, task, podUid, atMs } of asked) {
+  for (const { queue, task, podUid, atMs } of queries) {
     const key = `${queue}\n${task}`;
     const inquiry = inquiries.get(key) ?? { queue, task, refusedBy: new Set(), ...timesOf(before?.get(key), atMs) };
     inquiry.refusedBy.add(podUid);
@@ -68,7 +68,7 @@ function inquiriesOf(
   }
   for (const [key, inquiry] of inquiries) {
     const known = before?.get(key);
-    if (known === undefined || inquiry.latestAtMs - known.latestAtMs > sameWithinMs)
+    if (known === undefined || inquiry.latestAtMs - known.latestAtMs > maxInquiryGapMs)
       inquiry.beganAtMs = inquiry.latestAtMs;
   }
   return inquiries;

@@ -1,6 +1,6 @@
 // Background job that health-checks each connection's store for large values, so that wrong credentials are reported
 // before a result is lost.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { ValueIndex } from '#io/values/redis/value-books.ts';
@@ -9,12 +9,12 @@ import type { Job } from './job.ts';
 
 const checkIntervalMs = 5 * 60_000;
 /** The interval between checks while the store is failing. */
-const soonMs = 15_000;
+const failingCheckIntervalMs = 15_000;
 /**
  * No Workflow has this UID, so deleting its values removes nothing. The attempt still needs the account, the bucket and
  * the permission to list it.
  */
-const noRun = 'arpeggio-looks-at-the-store';
+const probeRunUid = 'arpeggio-looks-at-the-store';
 
 /** How often the workers' report about a volume is read. */
 const volumeCheckIntervalMs = 5_000;
@@ -24,14 +24,14 @@ const maxCharacters = 500;
  * Probes an object store directly. The operator does not mount volumes, so for a volume it reads what workers have
  * reported.
  */
-export const checkValueStore: Job = ({ config, valueStoreTroubles }) => ({
+export const checkValueStore: Job = ({ config, valueStoreProblems }) => ({
   onConnection: ({ connection, note }) => {
     const store = objectStoreOf(connection, config);
     if (store !== undefined) {
       const run = async (): Promise<number> => {
-        const trouble = await store.removeRun(noRun).then(() => undefined, errorText);
-        note(valueStoreTroubles, trouble);
-        return trouble === undefined ? checkIntervalMs : soonMs;
+        const trouble = await store.removeRun(probeRunUid).then(() => undefined, errorText);
+        note(valueStoreProblems, trouble);
+        return trouble === undefined ? checkIntervalMs : failingCheckIntervalMs;
       };
       return { run, runsImmediately: true };
     }
@@ -40,8 +40,8 @@ export const checkValueStore: Job = ({ config, valueStoreTroubles }) => ({
     const valueIndex = new ValueIndex(connection.results, resultKeyPrefix);
     const run = async (): Promise<void> => {
       // An unreachable Redis is already reported in the state of the connection.
-      const text = await valueIndex.trouble().catch(() => undefined);
-      note(valueStoreTroubles, text && cutText(plainLine(text), maxCharacters));
+      const text = await valueIndex.volumeError().catch(() => undefined);
+      note(valueStoreProblems, text && truncateText(plainLine(text), maxCharacters));
     };
     return { run, everyMs: volumeCheckIntervalMs, runsImmediately: true };
   },

@@ -5,7 +5,7 @@ import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { droppedRunSeconds } from '#io/runs/run-keys.ts';
-import type { RunEnd, RunRetention } from '#io/runs/redis/retention/run-retention.ts';
+import type { EndedRunStatus, RunRetention } from '#io/runs/redis/retention/run-retention.ts';
 import { ignoredResultsOf, ignoresResult, sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
@@ -50,11 +50,11 @@ class RunCollector {
   readonly #retention: RunRetention;
   readonly #deps: JobDeps;
   /** Since when each run's Workflow is known to be deleted, by the run's UID. */
-  readonly #goneSinceMs = new Map<string, number>();
+  readonly #deletedSinceMs = new Map<string, number>();
   /** Where the clients of deleted canvases expect the outcome, by the run's UID. */
   readonly #clientResultIds = new Map<string, string>();
   /** The ends of CanvasRuns that the operator no longer has in memory. */
-  readonly #settled = new Map<string, RunEnd>();
+  readonly #settled = new Map<string, EndedRunStatus>();
   #hasIndexedPastRuns = false;
 
   constructor(scope: JobScope, retention: RunRetention, deps: JobDeps) {
@@ -64,7 +64,7 @@ class RunCollector {
   }
 
   onWorkflowDeleted(workflow: Workflow): void {
-    this.#goneSinceMs.set(runUidOf(workflow), this.#deps.timers.nowMs());
+    this.#deletedSinceMs.set(runUidOf(workflow), this.#deps.timers.nowMs());
     const isUnread = ignoresResult(workflow) && workflow.status?.state === 'Succeeded';
     const resultId = isUnread ? undefined : sentCanvasOf(workflow)?.taskId;
     if (resultId !== undefined) this.#clientResultIds.set(runUidOf(workflow), resultId);
@@ -82,14 +82,14 @@ class RunCollector {
     // The Workflows are read after the index, so the Workflow of a run that has just begun is among them.
     const workflows = reflectors.workflows.group(this.#scope.connection.ref.namespace);
     const listed = new Set(workflows.map(runUidOf));
-    const orphans = await objectless.without(
+    const orphans = await objectless.selectUnknownUids(
       [...index.keys()].filter((uid) => !listed.has(uid)),
       'Any',
     );
     const dueBeforeMs = timers.nowMs() - graceMs;
-    const due = [...this.#goneSinceMs].flatMap(([uid, sinceMs]) => (sinceMs <= dueBeforeMs ? uid : []));
+    const due = [...this.#deletedSinceMs].flatMap(([uid, sinceMs]) => (sinceMs <= dueBeforeMs ? uid : []));
     for (const uid of due.filter((each) => !orphans.has(each))) {
-      this.#goneSinceMs.delete(uid);
+      this.#deletedSinceMs.delete(uid);
       this.#clientResultIds.delete(uid);
     }
     await this.#forEach(
@@ -97,7 +97,7 @@ class RunCollector {
       (uid) => this.#retention.delete(uid, this.#clientResultIds.get(uid)),
     );
     await this.#compact(workflows, index);
-    await this.#confirmGone([...orphans].filter((uid) => !this.#goneSinceMs.has(uid)));
+    await this.#confirmDeleted([...orphans].filter((uid) => !this.#deletedSinceMs.has(uid)));
     if (this.#hasIndexedPastRuns) return;
     await this.#retention.indexPastRuns(this.#deps.nowMs());
     this.#hasIndexedPastRuns = true;
@@ -108,17 +108,17 @@ class RunCollector {
    * Confirms with the API server that these runs have no Workflow. The watch has not reported a deletion, and it may
    * not have seen a new Workflow yet.
    */
-  async #confirmGone(uids: readonly string[]): Promise<void> {
+  async #confirmDeleted(uids: readonly string[]): Promise<void> {
     if (uids.length === 0) return;
     const { reflectors, timers } = this.#deps;
     // CanvasRuns are dropped all the time. Their state is about to expire, so they need no request to the API server.
-    const leftMs = await this.#retention.stateLeftMs(uids);
-    const isInDoubt = leftMs.some((ms) => ms > droppedRunSeconds * 1_000);
-    const workflows = isInDoubt ? await reflectors.workflows.listAfresh([this.#scope.connection.ref.namespace]) : [];
+    const remainingMs = await this.#retention.stateTtlsMs(uids);
+    const mayHaveLostData = remainingMs.some((ms) => ms > droppedRunSeconds * 1_000);
+    const workflows = mayHaveLostData ? await reflectors.workflows.listUncached([this.#scope.connection.ref.namespace]) : [];
     const existing = new Set(workflows.map(runUidOf));
-    const gone = uids.filter((uid) => !existing.has(uid));
-    for (const uid of gone) this.#goneSinceMs.set(uid, timers.nowMs());
-    if (gone.length > 0) this.#scope.runWithin(2 * graceMs);
+    const deleted = uids.filter((uid) => !existing.has(uid));
+    for (const uid of deleted) this.#deletedSinceMs.set(uid, timers.nowMs());
+    if (deleted.length > 0) this.#scope.runWithin(2 * graceMs);
   }
 
   async #compact(workflows: readonly Workflow[], index: ReadonlyMap<string, string>): Promise<void> {
@@ -132,7 +132,7 @@ class RunCollector {
   }
 
   /** Undefined unless the run has ended, and its home is this connection. */
-  #endOf(workflow: Workflow): RunEnd | undefined {
+  #endOf(workflow: Workflow): EndedRunStatus | undefined {
     const { home, rev, state } = workflow.status ?? {};
     if (isLive(workflow) || rev === undefined || home?.connection !== this.#scope.connection.ref.name) return undefined;
     return { rev, hasSucceeded: state === 'Succeeded', ignoredIds: ignoredResultsOf(workflow) };

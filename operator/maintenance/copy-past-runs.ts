@@ -26,7 +26,7 @@ export const copyPastRuns: Job = (deps) => {
 
 /** Copies from one connection at a time, because they share the PostgreSQL. */
 export function copyTo(postgres: Postgres, { connections, config, log, nowMs, term }: JobDeps): Work {
-  let [isPrepared, isAway, droppedAtMs] = [false, false, 0];
+  let [isPrepared, isUnavailable, droppedAtMs] = [false, false, 0];
   const run = async (): Promise<void> => {
     try {
       if (!isPrepared) await postgres.prepare();
@@ -38,11 +38,11 @@ export function copyTo(postgres: Postgres, { connections, config, log, nowMs, te
         droppedAtMs = nowMs();
         await dropOld(postgres, nowMs() - config.history.maxAgeMs, term);
       }
-      if (isAway) log.info({}, 'PostgreSQL takes past runs again');
-      isAway = false;
+      if (isUnavailable) log.info({}, 'PostgreSQL takes past runs again');
+      isUnavailable = false;
     } catch (error) {
-      if (!isAway) log.warn({ why: errorText(error) }, 'PostgreSQL does not take past runs; they wait in Redis');
-      isAway = true;
+      if (!isUnavailable) log.warn({ why: errorText(error) }, 'PostgreSQL does not take past runs; they wait in Redis');
+      isUnavailable = true;
     }
   };
   return { everyMs: COPY_INTERVAL_MS, runsImmediately: true, run, close: () => postgres.close() };

@@ -5,7 +5,7 @@ import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { isCacheFolder, runOfFolder } from '#core/celery/large-value.ts';
 import { nameOf } from '#io/kube/object.ts';
-import { afterlifeSeconds } from '#io/runs/run-keys.ts';
+import { endedRunTtlSeconds } from '#io/runs/run-keys.ts';
 import { readReservations } from '#io/runs/redis/retention/reservations.ts';
 import { IndexedValueStore, ValueIndex } from '#io/values/redis/value-books.ts';
 import { CachedValues } from '#io/cache/redis/cached-values.ts';
@@ -18,9 +18,9 @@ const checkIntervalMs = 5 * 60_000;
  * Delay between the deletion of a Workflow and the scan. A scan may list all Workflows, so deletions that come close
  * together share one.
  */
-const gatherMs = 5_000;
+const debounceMs = 5_000;
 /** How soon to recheck a run whose state is about to be deleted. Its results may then turn out to have expired. */
-const collectedMs = 10_000;
+const recheckDelayMs = 10_000;
 
 /**
  * A run's values are stale when its Workflow is deleted and its results have expired, or when it ended so long ago that
@@ -29,7 +29,7 @@ const collectedMs = 10_000;
  */
 export const deleteStaleValues: Job = (deps, scopesIn) => ({
   close: deps.reflectors.workflows.subscribe(({ key, object }) => {
-    if (object === undefined) for (const scope of scopesIn(nameOf(key).namespace)) scope.runWithin(gatherMs);
+    if (object === undefined) for (const scope of scopesIn(nameOf(key).namespace)) scope.runWithin(debounceMs);
   }),
   onConnection: (scope) => (scope.connection.settings.values === undefined ? undefined : deleteOn(scope, deps)),
 });
@@ -55,11 +55,11 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
       if (!hasState) continue;
       const sinceMs = waitingSinceMs.get(run) ?? nowMs();
       stillWaiting.set(run, sinceMs);
-      if (nowMs() - sinceMs < 6 * collectedMs) runWithin(collectedMs);
+      if (nowMs() - sinceMs < 6 * recheckDelayMs) runWithin(recheckDelayMs);
     }
     const unread = orphans.filter((run) => !reserved.has(run));
     // The watch cache may lack a Workflow that has just been created, or that another operator drives.
-    return unread.length === 0 ? [] : notNeededBy(await deps.reflectors.workflows.listAfresh(), unread, nowMs());
+    return unread.length === 0 ? [] : notNeededBy(await deps.reflectors.workflows.listUncached(), unread, nowMs());
   };
   const scan = async (): Promise<void> => {
     const folders = await valueIndex.runs();
@@ -67,15 +67,15 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
     for (const folder of await staleFolders(cached, folders, staleAmong)) {
       if (isCacheFolder(folder)) await cached.forget(folder);
       // The operator does not mount users' volumes. The next worker that runs deletes the values there.
-      await (store?.removeRun(folder) ?? valueIndex.leaveToWorkers(folder));
+      await (store?.removeRun(folder) ?? valueIndex.requestDeletion(folder));
     }
     // The next step reads the users of every cached value, so the extra scans that follow deleted Workflows skip it.
-    if (nowMs() - usersAtMs < checkIntervalMs - gatherMs) return;
+    if (nowMs() - usersAtMs < checkIntervalMs - debounceMs) return;
     usersAtMs = nowMs();
     await cached.dropStaleUsers(folders.filter(isCacheFolder), staleAmong);
   };
   const message = 'large values that nobody needs could not be deleted; trying again in some minutes';
-  runWithin(gatherMs);
+  runWithin(debounceMs);
   return {
     run: async () => {
       await scan().catch((error: unknown) => log.warn({ ...connection.ref, error: errorText(error) }, message));
@@ -104,12 +104,12 @@ async function withoutListedOwner(
   runs: readonly string[],
   { reflectors, objectless, nowMs }: JobDeps,
 ): Promise<readonly string[]> {
-  return [...(await objectless.without(notNeededBy(reflectors.workflows.list(), runs, nowMs()), 'Any'))];
+  return [...(await objectless.selectUnknownUids(notNeededBy(reflectors.workflows.list(), runs, nowMs()), 'Any'))];
 }
 
 function notNeededBy(workflows: readonly Workflow[], runs: readonly string[], nowMs: number): readonly string[] {
   const isNeeded = (workflow: Workflow): boolean =>
-    isLive(workflow) || !(nowMs - Date.parse(workflow.status?.finishedAt ?? '') > afterlifeSeconds * 1_000);
+    isLive(workflow) || !(nowMs - Date.parse(workflow.status?.finishedAt ?? '') > endedRunTtlSeconds * 1_000);
   const needed = new Set(workflows.filter(isNeeded).map(runUidOf));
   return runs.filter((run) => !needed.has(run));
 }

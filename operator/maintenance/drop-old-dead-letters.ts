@@ -28,7 +28,7 @@ async function dropFrom({ broker }: OpenConnection, queue: TaskQueue, nowMs: num
   const { deadLetters } = queue.spec;
   if (deadLetters === undefined) return 0;
   const { maxKept: most = limits.deadLetters, ttl = '' } = deadLetters;
-  const lifeMs = parseDurationMs(ttl);
-  const sinceMs = lifeMs === undefined ? undefined : nowMs - lifeMs;
+  const ttlMs = parseDurationMs(ttl);
+  const sinceMs = ttlMs === undefined ? undefined : nowMs - ttlMs;
   return broker.contentsOf(wireNameOf(queue)).dead.dropOld({ most, sinceMs });
 }

@@ -7,7 +7,7 @@ import { isNodeLost } from '../observed/lost-node.ts';
 import type { Pod } from '../observed/observed-objects.ts';
 import { isEndedPod } from '../observed/pod-facts.ts';
 import { podUidGroup } from '../observed/reflectors.ts';
-import type { SilentWorker } from '../observed/silent-worker.ts';
+import type { UnresponsiveWorker } from '../observed/silent-worker.ts';
 import { isWorkerDown } from '../observed/worker-end.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 
@@ -26,19 +26,19 @@ interface Watch {
   readonly sinceClockMs: number;
   lookedAtMs: number;
   lostSinceMs?: number | undefined;
-  shown?: SilentWorker;
+  shown?: UnresponsiveWorker;
 }
 
 /**
  * Kubernetes keeps the pods of a vanished node until somebody deletes the node. This job requeues their messages
  * earlier: when node and worker have both been unresponsive for a minute.
  */
-export const findSilentWorkers: Job = (deps) => ({
+export const findUnresponsiveWorkers: Job = (deps) => ({
   onConnection: (scope) => {
     const { timers, nowMs: clockMs, silent } = deps;
     // Keyed by pod UID.
     const watches = new Map<string, Watch>();
-    const show = (): void => {
+    const report = (): void => {
       const shown = [...watches.values()].flatMap((watch) => watch.shown ?? []);
       scope.note(silent, shown.length === 0 ? undefined : shown);
     };
@@ -53,15 +53,15 @@ export const findSilentWorkers: Job = (deps) => ({
       watch.lookedAtMs = nowMs;
       const message = 'could not find out about a silent worker; trying again';
       void scope.attempt({ message, about: podLocationOf(pod) }, async () => {
-        if (await examine(pod, watch, scope, deps)) show();
+        if (await examine(pod, watch, scope, deps)) report();
       });
     };
     return {
       see: ({ reading }) => {
         // A worker renews its lease by writing to Redis. While Redis refuses writes, an expired lease proves nothing.
-        const pods = silentPodsIn(scope.takesWrites() ? reading : undefined, scope, deps);
+        const pods = unresponsivePodsIn(scope.takesWrites() ? reading : undefined, scope, deps);
         for (const [uid, { shown }] of watches)
-          if (!pods.has(uid) && watches.delete(uid) && shown !== undefined) show();
+          if (!pods.has(uid) && watches.delete(uid) && shown !== undefined) report();
         for (const [uid, pod] of pods) check(uid, pod, timers.nowMs());
       },
     };
@@ -72,15 +72,15 @@ export const findSilentWorkers: Job = (deps) => ({
  * The running pods that hold messages and have no lease, by UID. `returnLostMessages` handles workers that have ended.
  * Pods of other namespaces that share this Redis are examined through their own connections.
  */
-function silentPodsIn(
+function unresponsivePodsIn(
   reading: DepthReading | undefined,
   { connection }: JobScope,
   { reflectors }: JobDeps,
 ): ReadonlyMap<string, Pod> {
-  const speaking = new Set(reading?.leases.map(({ podUid }) => podUid));
+  const responsive = new Set(reading?.leases.map(({ podUid }) => podUid));
   const pods = new Map<string, Pod>();
   for (const { podUid } of reading?.taken ?? []) {
-    const [pod] = speaking.has(podUid) ? [] : reflectors.pods.group(podUidGroup(podUid));
+    const [pod] = responsive.has(podUid) ? [] : reflectors.pods.group(podUidGroup(podUid));
     if (pod?.metadata.namespace === connection.ref.namespace && !isEndedPod(pod) && !isWorkerDown(pod))
       pods.set(podUid, pod);
   }
@@ -101,8 +101,8 @@ async function examine(
   watch.lostSinceMs = isNodeLost(pod) ? (watch.lostSinceMs ?? timers.nowMs()) : undefined;
   const atMs = requeueTimeOf(watch);
   if (atMs !== undefined && atMs <= timers.nowMs()) {
-    await broker.keepEnds(uid, containerEndsOf(pod, true));
-    const messages = await broker.takeBack(uid);
+    await broker.recordContainerEnds(uid, containerEndsOf(pod, true));
+    const messages = await broker.requeueFromUnresponsive(uid);
     log.warn({ ...who, messages }, 'handed back what a worker held that vanished with its node');
     return false;
   }
@@ -112,7 +112,7 @@ async function examine(
   takeOverRuns(taskIds, who.namespace, objectless);
   const [before, clockAtMs] = [watch.shown, atMs === undefined ? undefined : sinceClockMs + atMs - sinceMs];
   watch.shown = { pod: who.pod, node: who.node, sinceMs: sinceClockMs, givenUpAtMs: clockAtMs, taskIds };
-  return !isAlike(before, watch.shown);
+  return !isSameReport(before, watch.shown);
 }
 
 /**
@@ -128,7 +128,7 @@ function requeueTimeOf({ sinceMs, lostSinceMs }: Watch): number | undefined {
   return lostSinceMs === undefined ? undefined : Math.max(sinceMs, lostSinceMs) + requeueAfterMs;
 }
 
-function isAlike(before: SilentWorker | undefined, now: SilentWorker): boolean {
+function isSameReport(before: UnresponsiveWorker | undefined, now: UnresponsiveWorker): boolean {
   return before?.givenUpAtMs === now.givenUpAtMs && before?.taskIds.join() === now.taskIds.join();
 }
 

@@ -1,7 +1,7 @@
 // Background job that reads the attempt events that workers append to Redis when a task starts or ends, and aggregates
 // them into counts, failure groups and costs.
 import { AttemptAggregator } from '../attempts/attempt-folder.ts';
-import { ObservedAttempts } from '../attempts/observed-attempts.ts';
+import { AttemptClusterFacts } from '../attempts/observed-attempts.ts';
 import { resultsLocationOf, type OpenConnection } from '../connections/connection-state.ts';
 import type { Job } from './job.ts';
 
@@ -16,7 +16,7 @@ const everyMs = 1_000;
  * it.
  */
 export const aggregateAttempts: Job = (deps) => {
-  const observed = new ObservedAttempts(deps.reflectors, deps.depths, deps.nowMs);
+  const observed = new AttemptClusterFacts(deps.reflectors, deps.depths, deps.nowMs);
   const connectionsByLocation = new Map<string, Set<OpenConnection>>();
   return {
     close: observed.close,

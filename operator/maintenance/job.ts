@@ -5,12 +5,12 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { FindingSink } from '../connections/connection-board.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
-import type { CostParts } from '../cost/open-costs.ts';
+import type { CostTrackers } from '../cost/open-costs.ts';
 import type { DepthChange } from '../depths/depths.ts';
 import type { RememberedQueues } from './remembered-queues.ts';
 
 /** The dependencies that jobs get for one term as leader. */
-export type JobDeps = ControllerDeps & CostParts & { readonly remembered: RememberedQueues };
+export type JobDeps = ControllerDeps & CostTrackers & { readonly remembered: RememberedQueues };
 
 /**
  * Work that a leader does in the background. The function is called once per term, and returns what to run for the term
@@ -62,7 +62,7 @@ export interface JobScope {
   /** Schedules the next pass to run after this delay at the latest. */
   readonly runWithin: (delayMs: number) => void;
   /** Publishes a finding of the job to the controllers. It is cleared when the connection closes. */
-  readonly note: <T>(board: FindingSink<T>, found: T | undefined) => void;
+  readonly note: <T>(sink: FindingSink<T>, finding: T | undefined) => void;
   /** Runs an action and logs its failure. Does nothing while an action with the same `key` is under way. */
   readonly attempt: (failure: Failure & { readonly key?: string }, action: () => Promise<unknown>) => Promise<void>;
 }

@@ -5,12 +5,12 @@ import { copyPastRuns } from './copy-past-runs.ts';
 import { countKeyedMessages } from './count-keyed-messages.ts';
 import { deleteStaleValues } from './delete-stale-values.ts';
 import { dropOldDeadLetters } from './drop-old-dead-letters.ts';
-import { findSilentWorkers } from './find-silent-workers.ts';
+import { findUnresponsiveWorkers } from './find-silent-workers.ts';
 import { finishDrops } from './finish-drops.ts';
 import { aggregateAttempts } from './fold-records.ts';
 import type { Job } from './job.ts';
-import { keepDeathCauses } from './keep-death-causes.ts';
-import { keepEngine } from './keep-engine.ts';
+import { recordDeathCauses } from './keep-death-causes.ts';
+import { maintainEngine } from './keep-engine.ts';
 import { keepKeysAlive } from './keep-keys-alive.ts';
 import { findStalledQueues, readDepths } from './read-depths.ts';
 import { readQueueFacts } from './read-queue-facts.ts';
@@ -18,8 +18,8 @@ import { readdressStalled } from './readdress-stalled.ts';
 import { recordTrends } from './record-trends.ts';
 import { releaseDueMessages } from './release-due-messages.ts';
 import { rememberQueues } from './remember-queues.ts';
-import { returnLostMessages } from './return-lost-messages.ts';
-import { stopUnwantedTasks } from './stop-unwanted-tasks.ts';
+import { requeueLostMessages } from './return-lost-messages.ts';
+import { stopTasksOfDeletedNamespaces } from './stop-unwanted-tasks.ts';
 import { storeRevokes } from './store-revokes.ts';
 import { maintainKeyedQueues } from './tend-lines.ts';
 import { trimRecords } from './trim-records.ts';
@@ -32,12 +32,12 @@ import { watchRedisMemory } from './watch-redis-memory.ts';
  */
 export const jobs = {
   readDepths,
-  keepEngine,
+  keepEngine: maintainEngine,
   findStalledQueues,
-  keepDeathCauses,
-  returnLostMessages,
-  findSilentWorkers,
-  stopUnwantedTasks,
+  keepDeathCauses: recordDeathCauses,
+  returnLostMessages: requeueLostMessages,
+  findSilentWorkers: findUnresponsiveWorkers,
+  stopUnwantedTasks: stopTasksOfDeletedNamespaces,
   answerUnknownTasks,
   readdressStalled,
   releaseDueMessages,

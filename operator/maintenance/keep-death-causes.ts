@@ -1,14 +1,14 @@
 // Background job that copies the reason why a worker's container died, such as an OOM kill, from the pod's status to
 // Redis. The worker that finally fails the task reads it there. Only the kubelet knows the reason, and it is lost with
 // the pod.
-import { EndedContainers } from '../observed/ended-containers.ts';
+import { TerminationHistory } from '../observed/ended-containers.ts';
 import type { Job, JobScope } from './job.ts';
 
 /** Watches for ended containers, and writes their causes to every connection of the pod's namespace. */
-export const keepDeathCauses: Job = (deps, scopesIn) => {
+export const recordDeathCauses: Job = (deps, scopesIn) => {
   // For each connection, the UIDs of the pods whose container deaths have not been written yet.
   const unwritten = new WeakMap<JobScope, Set<string>>();
-  const ended = new EndedContainers(deps.reflectors.pods, (podUid, namespace) => {
+  const ended = new TerminationHistory(deps.reflectors.pods, (podUid, namespace) => {
     for (const scope of scopesIn(namespace)) {
       unwritten.get(scope)?.add(podUid);
       scope.runWithin(0);
@@ -24,7 +24,7 @@ export const keepDeathCauses: Job = (deps, scopesIn) => {
         for (const podUid of pods) {
           if (scope.hasEnded()) return;
           pods.delete(podUid);
-          await broker.keepEnds(podUid, ended.of(podUid)).catch((error: unknown) => {
+          await broker.recordContainerEnds(podUid, ended.of(podUid)).catch((error: unknown) => {
             pods.add(podUid);
             throw error;
           });

@@ -9,11 +9,11 @@ import { wireNamesOf } from '../observed/routed-queue.ts';
 import type { Job, JobDeps } from './job.ts';
 
 /** With more connections than this, idle ones are polled less often, but at least once a second. */
-const freeConnections = 10;
+const maxFullRateConnections = 10;
 /**
  * An idle connection with more queues than this is also polled less often, because a reading costs time for each queue.
  */
-const freeQueues = 250;
+const maxFullRateQueues = 250;
 const idleAfterMs = 5_000;
 /**
  * Delay until the next reading after new messages arrive in a keyed queue. By then `tendLines` has sorted the first of
@@ -38,7 +38,7 @@ export const readDepths: Job = (deps) => {
       open += 1;
       const isIdle = (): boolean => timers.nowMs() - changedAtMs > idleAfterMs;
       const intervalMs = (): number => {
-        const load = Math.max(open / freeConnections, (depths.get(ref)?.waiting.size ?? 0) / freeQueues);
+        const load = Math.max(open / maxFullRateConnections, (depths.get(ref)?.waiting.size ?? 0) / maxFullRateQueues);
         return ports.pollIntervalMs * (isIdle() ? Math.min(4, Math.max(1, load)) : 1);
       };
       const run = async (): Promise<number> => {

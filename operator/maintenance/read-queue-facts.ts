@@ -9,7 +9,7 @@ import type { Job } from './job.ts';
 /** Queue settings rarely change, and no work waits for them. */
 const pollIntervalMs = 10_000;
 /** The interval while a queue is missing that the operator is about to create. */
-const soonMs = 1_000;
+const missingQueuePollIntervalMs = 1_000;
 
 /** Does nothing on a connection whose broker has no `readQueueFacts`. */
 export const readQueueFacts: Job = ({ reflectors, depths, brokerFacts }) => ({
@@ -21,7 +21,7 @@ export const readQueueFacts: Job = ({ reflectors, depths, brokerFacts }) => ({
       try {
         const queues = await read(names);
         note(brokerFacts, { queues, elsewhere: countElsewhere(queues, depths.get(ref)) });
-        return names.every((name) => queues.has(name)) ? pollIntervalMs : soonMs;
+        return names.every((name) => queues.has(name)) ? pollIntervalMs : missingQueuePollIntervalMs;
       } catch (error) {
         note(brokerFacts, { unavailable: errorText(error) });
         return pollIntervalMs;

@@ -5,7 +5,7 @@ import {
   queueMeasures,
   samplePool,
   sampleQueue,
-  summarise,
+  aggregateSamples,
   type Measure,
   type Sample,
 } from '#core/trends/measures.ts';
@@ -15,15 +15,15 @@ import { servingGroup } from '../observed/object-groups.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 
 /** The samples of one minute, by the UIDs of the objects. */
-type Gathered = Map<string, { readonly measures: readonly Measure[]; readonly samples: Sample[] }>;
+type MinuteSamples = Map<string, { readonly measures: readonly Measure[]; readonly samples: Sample[] }>;
 
 /** Nothing is stored while a connection does not work, so its charts have a gap. */
 export const recordTrends: Job = (deps) => ({
   onConnection: (scope) => {
     const trends = new TrendStore(scope.connection);
-    let recording: { readonly minute: number; readonly gathered: Gathered } | undefined;
-    const store = (minute: number, gathered: Gathered): Promise<void> => {
-      const samples = new Map([...gathered].map(([uid, each]) => [uid, summarise(each.samples, each.measures)]));
+    let recording: { readonly minute: number; readonly gathered: MinuteSamples } | undefined;
+    const store = (minute: number, gathered: MinuteSamples): Promise<void> => {
+      const samples = new Map([...gathered].map(([uid, each]) => [uid, aggregateSamples(each.samples, each.measures)]));
       const message = 'a minute of the charts could not be stored';
       return scope.attempt({ message }, () => trends.add({ minute, samples }));
     };
@@ -41,7 +41,7 @@ export const recordTrends: Job = (deps) => ({
   },
 });
 
-function gather(gathered: Gathered, scope: JobScope, { reflectors, nowMs }: JobDeps): void {
+function gather(gathered: MinuteSamples, scope: JobScope, { reflectors, nowMs }: JobDeps): void {
   const addSample = (uid: string, measures: readonly Measure[], sample: Sample): void => {
     const known = gathered.get(uid);
     if (known === undefined) gathered.set(uid, { measures, samples: [sample] });

@@ -3,7 +3,7 @@
 import type { Job } from './job.ts';
 import { queuesConfigMapName } from './remembered-queues.ts';
 
-const AFTER_FAILURE_MS = 10_000;
+const RETRY_DELAY_MS = 10_000;
 
 /** Synchronizes the ConfigMap every second, and backs off after a failure. */
 export const rememberQueues: Job = (deps) => {
@@ -12,13 +12,13 @@ export const rememberQueues: Job = (deps) => {
   let hasWarned = false;
   const run = async (): Promise<number | undefined> => {
     try {
-      await remembered.keep(deps, term);
+      await remembered.sync(deps, term);
       hasWarned = false;
       return undefined;
     } catch (err) {
       if (!hasWarned) log.warn({ err }, message);
       hasWarned = true;
-      return AFTER_FAILURE_MS;
+      return RETRY_DELAY_MS;
     }
   };
   return { everyMs: 1_000, runsImmediately: true, run, close: share.onGain((namespaces) => remembered.gain(namespaces)) };

@@ -20,7 +20,7 @@ interface ConfigMap extends KubeObject {
 
 type Rows = readonly (readonly [key: string, lines: string])[];
 
-export interface RememberingParts {
+export interface RememberedQueuesDeps {
   readonly share: Partition;
   readonly client: KubeClient;
   readonly config: Pick<Config, 'namespace' | 'leaseName' | 'watchNamespaces'>;
@@ -28,7 +28,7 @@ export interface RememberingParts {
   readonly reflectors: Pick<Reflectors, 'taskQueues'>;
 }
 
-interface Remembered {
+interface ConnectionQueues {
   readonly ref: ConnectionRef;
   /** Wire names. The caller removes a queue once it has no TaskQueue and no messages. */
   readonly queues: Set<string>;
@@ -41,13 +41,13 @@ interface Remembered {
  * queues are empty.
  */
 export class RememberedQueues {
-  readonly #entries = new Map<string, Remembered>();
+  readonly #entries = new Map<string, ConnectionQueues>();
   /** The namespaces that the term has gained since it read the ConfigMap. */
   readonly #gained = new Set<string>();
   /** This operator's part of the ConfigMap. Undefined before the first read, and empty while it is unknown. */
   #stored: string | undefined;
 
-  of(ref: ConnectionRef): Remembered {
+  of(ref: ConnectionRef): ConnectionQueues {
     const entry = this.#entries.get(connectionKeyOf(ref)) ?? { ref, queues: new Set(), retired: new Set() };
     this.#entries.set(connectionKeyOf(ref), entry);
     return entry;
@@ -61,27 +61,27 @@ export class RememberedQueues {
    * Loads what earlier operators stored in the ConfigMap, and stores what has changed. All operators use one ConfigMap,
    * and each changes only the keys of its own namespaces.
    */
-  async keep(parts: RememberingParts, signal: AbortSignal): Promise<void> {
-    if (this.#gained.size > 0 || textOf(this.#collectRows(parts)) !== this.#stored) await this.#agree(parts, signal);
+  async sync(deps: RememberedQueuesDeps, signal: AbortSignal): Promise<void> {
+    if (this.#gained.size > 0 || textOf(this.#collectRows(deps)) !== this.#stored) await this.#syncConfigMap(deps, signal);
   }
 
   /**
    * Reads the ConfigMap, and writes it if this operator's part differs. If another operator wrote first, the next call
    * tries again.
    */
-  async #agree(parts: RememberingParts, signal: AbortSignal): Promise<void> {
-    const known = await readObject<ConfigMap>(parts.client, resources.configMaps, queuesConfigMapName(parts.config));
+  async #syncConfigMap(deps: RememberedQueuesDeps, signal: AbortSignal): Promise<void> {
+    const known = await readObject<ConfigMap>(deps.client, resources.configMaps, queuesConfigMapName(deps.config));
     if (signal.aborted) return;
     const stored = Object.entries(known?.data ?? {});
-    this.#load(stored, parts);
-    const own = this.#collectRows(parts);
-    const rows = [...stored.filter(([key]) => !parts.share.has(refOf(key).namespace)), ...own];
+    this.#load(stored, deps);
+    const own = this.#collectRows(deps);
+    const rows = [...stored.filter(([key]) => !deps.share.has(refOf(key).namespace)), ...own];
     this.#stored = '';
-    if (textOf(rows) === textOf(stored) || (await isStored(parts, known, rows))) this.#stored = textOf(own);
+    if (textOf(rows) === textOf(stored) || (await tryWriteConfigMap(deps, known, rows))) this.#stored = textOf(own);
   }
 
   /** Loads the rows of the namespaces that this term has not read yet. */
-  #load(rows: Rows, { share, config }: RememberingParts): void {
+  #load(rows: Rows, { share, config }: RememberedQueuesDeps): void {
     const isFirst = this.#stored === undefined;
     for (const [key, lines] of rows) {
       const ref = refOf(key);
@@ -94,7 +94,7 @@ export class RememberedQueues {
   }
 
   /** Adds the current TaskQueues, keeps connections without a TaskQueue open, and returns the rows to store. */
-  #collectRows({ reflectors, connections, config, share }: RememberingParts): Rows {
+  #collectRows({ reflectors, connections, config, share }: RememberedQueuesDeps): Rows {
     for (const queue of reflectors.taskQueues.list()) {
       const { namespace } = queue.metadata;
       if (share.has(namespace)) this.of({ namespace, name: queue.spec.connection }).queues.add(wireNameOf(queue));
@@ -119,17 +119,17 @@ function textOf(rows: Rows): string {
   return JSON.stringify(rows.toSorted(([one], [other]) => (one < other ? -1 : 1)));
 }
 
-function isWatched(namespace: string, { watchNamespaces }: RememberingParts['config']): boolean {
+function isWatched(namespace: string, { watchNamespaces }: RememberedQueuesDeps['config']): boolean {
   return watchNamespaces.length === 0 || watchNamespaces.includes(namespace);
 }
 
-export function queuesConfigMapName({ namespace, leaseName }: RememberingParts['config']): ObjectName {
+export function queuesConfigMapName({ namespace, leaseName }: RememberedQueuesDeps['config']): ObjectName {
   return { namespace, name: `${leaseName}-queues` };
 }
 
 /** Replaces the known version of the ConfigMap. False if another operator wrote first. */
-async function isStored(
-  { client, config }: RememberingParts,
+async function tryWriteConfigMap(
+  { client, config }: RememberedQueuesDeps,
   known: ConfigMap | undefined,
   rows: Rows,
 ): Promise<boolean> {

@@ -4,12 +4,12 @@ import { defined } from '#core/base/defined.ts';
 import { keyRulesOf } from '#core/resources/key-rules-of.ts';
 import type { WorkerEnd } from '#io/brokers/broker.ts';
 import type { Pod } from '../observed/observed-objects.ts';
-import { isEndedPod, workerOf } from '../observed/pod-facts.ts';
+import { isEndedPod, workerContainerOf } from '../observed/pod-facts.ts';
 import { podUidGroup } from '../observed/reflectors.ts';
 import { isWorkerDown, workerEndOf } from '../observed/worker-end.ts';
 import type { ConnectionWork, Job, JobDeps, JobScope } from './job.ts';
 
-interface GonePod {
+interface DeadWorker {
   readonly uid: string;
   readonly end: WorkerEnd;
   /** The incarnation of the dead worker, if its pod lives on. Only this incarnation and earlier ones are dead. */
@@ -17,7 +17,7 @@ interface GonePod {
 }
 
 /** How long to wait for an unknown pod to appear, because the watch may not have reported it yet. */
-const unknownForMs = 3_000;
+const unknownPodGraceMs = 3_000;
 /**
  * How long a worker may outlive its pod. The kubelet lets the containers of a force-deleted pod run for two seconds
  * after it notices the deletion.
@@ -36,27 +36,27 @@ const maxRememberedEnds = 10_000;
  * Arpeggio's own worker requeues what an earlier process of its pod held. A Celery worker cannot, so its messages are
  * requeued here as soon as its container has restarted.
  */
-export const returnLostMessages: Job = (deps, scopesIn) => {
+export const requeueLostMessages: Job = (deps, scopesIn) => {
   // How the pods that the cluster no longer lists have ended, oldest first. The broker may have been unreachable at the
   // time.
   const ends = new Map<string, WorkerEnd>();
   const waits = new Set<() => void>();
-  const retireWhenSafe = (pod: Pod, gone: GonePod, scope: JobScope): void => {
-    if (!mayBreakMutex(pod, scope)) return void retire(gone, scope, deps);
+  const retireWhenSafe = (pod: Pod, dead: DeadWorker, scope: JobScope): void => {
+    if (!mayBreakMutex(pod, scope)) return void retire(dead, scope, deps);
     const stop = deps.timers.after(outlivesPodMs, () => {
       waits.delete(stop);
-      if (!scope.hasEnded()) void retire(gone, scope, deps);
+      if (!scope.hasEnded()) void retire(dead, scope, deps);
     });
     waits.add(stop);
   };
   const unsubscribe = deps.reflectors.pods.subscribe(({ object, previous }) => {
     const pod = object ?? previous;
     if (pod?.metadata.uid === undefined || (object !== undefined && !isEndedPod(object))) return;
-    const gone = { uid: pod.metadata.uid, end: workerEndOf(pod) };
-    const [oldest] = ends.set(gone.uid, gone.end).keys();
+    const dead = { uid: pod.metadata.uid, end: workerEndOf(pod) };
+    const [oldest] = ends.set(dead.uid, dead.end).keys();
     if (ends.size > maxRememberedEnds && oldest !== undefined) ends.delete(oldest);
     // A pod serves one connection of its namespace. Which one is no longer known, so all are tried; there are few.
-    for (const scope of scopesIn(pod.metadata.namespace ?? '')) retireWhenSafe(pod, gone, scope);
+    for (const scope of scopesIn(pod.metadata.namespace ?? '')) retireWhenSafe(pod, dead, scope);
   });
   const close = (): void => {
     unsubscribe();
@@ -74,7 +74,7 @@ function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, dep
     const sinceMs = unknownSinceMs.get(incarnation) ?? nowMs;
     unknownSinceMs.delete(incarnation);
     if (mayWork(pod)) return;
-    if (nowMs - sinceMs <= unknownForMs) return void unknownSinceMs.set(incarnation, sinceMs);
+    if (nowMs - sinceMs <= unknownPodGraceMs) return void unknownSinceMs.set(incarnation, sinceMs);
     // If nobody saw how a pod ended, its worker counts as `Died`, because a task may have caused it.
     const end = pod === undefined ? (ends.get(uid) ?? 'Died') : workerEndOf(pod);
     const upTo = pod === undefined || isEndedPod(pod) ? undefined : Number(incarnation.slice(uid.length + 1));
@@ -97,7 +97,7 @@ function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, dep
 }
 
 /** Requeues the messages of a dead worker. After a failure, later readings find the remaining messages. */
-function retire({ uid, end, upTo }: GonePod, { connection, attempt }: JobScope, deps: JobDeps): Promise<void> {
+function retire({ uid, end, upTo }: DeadWorker, { connection, attempt }: JobScope, deps: JobDeps): Promise<void> {
   const message = 'could not return the tasks of a worker that is gone; trying again';
   return attempt({ key: uid, level: 'warn', message, about: { podUid: uid } }, async () => {
     const moved = await connection.broker.retire(uid, end, upTo);
@@ -109,7 +109,7 @@ function retire({ uid, end, upTo }: GonePod, { connection, attempt }: JobScope, 
 
 /** Whether the worker of a deleted pod may still be running a task that must not run twice concurrently. */
 function mayBreakMutex(pod: Pod, scope: JobScope): boolean {
-  const wasRunning = !isEndedPod(pod) && workerOf(pod)?.state?.running !== undefined;
+  const wasRunning = !isEndedPod(pod) && workerContainerOf(pod)?.state?.running !== undefined;
   return wasRunning && scope.queues().some(({ spec }) => keyRulesOf(spec) !== undefined);
 }
 

@@ -26,7 +26,7 @@ interface Instance {
 }
 
 /** The job instances of one open connection. */
-interface Served {
+interface ConnectionJobs {
   readonly connection: OpenConnection;
   readonly instances: Instance[];
   /** The sinks in which these jobs have recorded findings. They are cleared when the connection closes. */
@@ -37,7 +37,7 @@ class JobRunner {
   readonly #deps: JobDeps;
   readonly #begunAtMs: number;
   readonly #starters = new Map<string, (scope: JobScope) => ConnectionWork | undefined>();
-  readonly #served = new Map<string, Served>();
+  readonly #byConnection = new Map<string, ConnectionJobs>();
 
   constructor(deps: JobDeps) {
     this.#deps = deps;
@@ -47,9 +47,9 @@ class JobRunner {
   start(jobs: Jobs): void {
     const { connections, depths, term } = this.#deps;
     const stops = [
-      connections.subscribe((ref) => this.#follow(ref)),
+      connections.subscribe((ref) => this.#onConnectionChange(ref)),
       depths.subscribe((change) => {
-        for (const { job, work } of this.#served.get(connectionKeyOf(change.ref))?.instances ?? [])
+        for (const { job, work } of this.#byConnection.get(connectionKeyOf(change.ref))?.instances ?? [])
           if (work.see !== undefined) this.#guarded(job, change.ref, () => work.see?.(change));
       }),
     ];
@@ -64,31 +64,31 @@ class JobRunner {
     term.addEventListener('abort', () => {
       for (const stop of stops) stop();
       // The findings are not cleared, because controllers may be in the middle of a reconciliation.
-      for (const { instances } of this.#served.values()) instances.forEach(end);
-      this.#served.clear();
+      for (const { instances } of this.#byConnection.values()) instances.forEach(end);
+      this.#byConnection.clear();
     });
   }
 
   #scopesOf(job: string, namespace: string): readonly JobScope[] {
-    return [...this.#served.values()]
+    return [...this.#byConnection.values()]
       .filter(({ connection }) => connection.ref.namespace === namespace)
       .flatMap(({ instances }) => instances.find((each) => each.job === job)?.scope ?? []);
   }
 
-  #follow(ref: ConnectionRef): void {
+  #onConnectionChange(ref: ConnectionRef): void {
     const [key, state] = [connectionKeyOf(ref), this.#deps.connections.get(ref)];
-    const [known, connection] = [this.#served.get(key), state.state === 'Ready' ? state.connection : undefined];
+    const [known, connection] = [this.#byConnection.get(key), state.state === 'Ready' ? state.connection : undefined];
     if (known?.connection === connection) return;
-    this.#served.delete(key);
+    this.#byConnection.delete(key);
     known?.instances.forEach(end);
-    for (const board of known?.boards ?? []) board.record(ref, undefined);
+    for (const sink of known?.boards ?? []) sink.record(ref, undefined);
     if (connection === undefined) return;
-    const served: Served = { connection, instances: [], boards: new Set() };
-    this.#served.set(key, served);
+    const served: ConnectionJobs = { connection, instances: [], boards: new Set() };
+    this.#byConnection.set(key, served);
     for (const [job, start] of this.#starters) this.#guarded(job, ref, () => this.#add(job, start, served));
   }
 
-  #add(job: string, start: (scope: JobScope) => ConnectionWork | undefined, served: Served): void {
+  #add(job: string, start: (scope: JobScope) => ConnectionWork | undefined, served: ConnectionJobs): void {
     const timer = this.#timerOf(job, served.connection.ref, () => work ?? {});
     const scope = this.#scopeOn(served, timer);
     const work = start(scope);
@@ -97,21 +97,21 @@ class JobRunner {
     this.#begin(work, timer);
   }
 
-  #scopeOn(served: Served, timer: DueTimer): JobScope {
+  #scopeOn(served: ConnectionJobs, timer: DueTimer): JobScope {
     const { connections, reflectors } = this.#deps;
     const { connection, boards } = served;
     const { ref } = connection;
     const [key, busy] = [connectionKeyOf(ref), new Set<string>()];
-    const hasEnded = (): boolean => this.#served.get(key) !== served;
+    const hasEnded = (): boolean => this.#byConnection.get(key) !== served;
     return {
       ...{ connection, hasEnded },
       queues: () => queuesOf(reflectors, ref),
       takesWrites: () => failureOf(connections.get(ref)) === undefined,
       runWithin: (delayMs) => timer.within(delayMs),
-      note: (board, found) => {
+      note: (sink, finding) => {
         if (hasEnded()) return;
-        boards.add(board);
-        board.record(ref, found);
+        boards.add(sink);
+        sink.record(ref, finding);
       },
       attempt: async ({ key: what, ...failure }, action) => {
         if (what !== undefined && busy.has(what)) return;

@@ -18,7 +18,7 @@ const checkIntervalMs = 5_000;
  * The engine cancels the runs. This job repeats the stop request to workers that missed it. Messages of other clients
  * are requeued.
  */
-export const stopUnwantedTasks: Job = (deps) => ({
+export const stopTasksOfDeletedNamespaces: Job = (deps) => ({
   onConnection: ({ connection, attempt }) => {
     const { reflectors, timers } = deps;
     const message = 'could not stop what runs in a namespace that goes; trying again';
@@ -26,10 +26,10 @@ export const stopUnwantedTasks: Job = (deps) => ({
     return {
       see: ({ reading }) => {
         const holders = [...new Set(reading?.taken?.map(({ podUid }) => podUid))];
-        const going = holders.filter((uid) => reflectors.pods.group(podUidGroup(uid)).some(isAskedToGo));
-        if (going.length === 0 || timers.nowMs() - checkedAtMs < checkIntervalMs) return;
+        const terminating = holders.filter((uid) => reflectors.pods.group(podUidGroup(uid)).some(isTerminating));
+        if (terminating.length === 0 || timers.nowMs() - checkedAtMs < checkIntervalMs) return;
         checkedAtMs = timers.nowMs();
-        void attempt({ message }, () => stop(connection, going, deps));
+        void attempt({ message }, () => stop(connection, terminating, deps));
       },
     };
   },
@@ -47,7 +47,7 @@ async function stop({ ref, broker }: OpenConnection, podUids: readonly string[],
     const held = await broker.heldIds(podUid);
     const unwanted = await unwantedOf(namespace, held, deps);
     if (unwanted.size > 0) await broker.revoke(unwanted);
-    else if (held.length > 0) await broker.takeBack(podUid);
+    else if (held.length > 0) await broker.requeueFromUnresponsive(podUid);
   };
   await Promise.all(podUids.map(stopIn));
 }
@@ -77,6 +77,6 @@ async function unwantedOf(
   );
 }
 
-function isAskedToGo(pod: Pod): boolean {
+function isTerminating(pod: Pod): boolean {
   return pod.metadata.deletionTimestamp !== undefined && !isEndedPod(pod);
 }

@@ -4,7 +4,7 @@
 import { failureOf } from '../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { keyedQueues } from '../depths/keyed-queues.ts';
-import { namesakeGroup } from '../observed/object-groups.ts';
+import { queueNameGroup } from '../observed/object-groups.ts';
 import { isServedByPool } from '../observed/unserved-queues.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 
@@ -17,7 +17,7 @@ const MAX_INTERVAL_MS = 1_000;
  * The shortest interval between two passes without remaining work. Workers sustain a fast rate limit by themselves; the
  * operator only has to notice in time to start a pod.
  */
-const SOONEST_MS = 100;
+const MIN_INTERVAL_MS = 100;
 /**
  * Redis serves no other client while it sorts a batch. So each batch is followed by a pause of the same length, up to
  * this limit.
@@ -25,7 +25,7 @@ const SOONEST_MS = 100;
 const MAX_PAUSE_MS = 10;
 const QUEUE_CONCURRENCY = 8;
 /** After this many consecutive failures, the TaskQueue reports the problem. */
-const MANY_FAILURES = 5;
+const FAILURE_THRESHOLD = 5;
 
 const failures = {
   tend: 'the messages of a queue with perKey or unique could not be sorted or returned; trying again',
@@ -35,14 +35,14 @@ const failures = {
 /** Maintains the keyed queues of each connection, and removes the rules that no TaskQueue needs any more. */
 export const maintainKeyedQueues: Job = (deps) => ({
   onConnection: (scope) => {
-    const tender = new KeyedQueueMaintainer(scope, deps);
+    const maintainer = new KeyedQueueMaintainer(scope, deps);
     return {
-      run: () => tender.run(),
+      run: () => maintainer.run(),
       see: ({ reading }) => {
         if (reading === undefined) return;
-        tender.see(reading);
-        const left = [...(reading.linedQueues ?? [])].filter((queue) => isLeft(queue, reading, scope, deps));
-        const none = new Map(left.map((queue) => [queue, undefined]));
+        maintainer.onReading(reading);
+        const orphaned = [...(reading.linedQueues ?? [])].filter((queue) => hasOrphanedRules(queue, reading, scope, deps));
+        const none = new Map(orphaned.map((queue) => [queue, undefined]));
         if (none.size > 0) void scope.attempt(failures.dropRules, () => scope.connection.broker.setRules(none));
       },
     };
@@ -53,9 +53,9 @@ export const maintainKeyedQueues: Job = (deps) => ({
  * Whether a queue has key rules that no TaskQueue needs. Nobody else removes them if it was the last TaskQueue of its
  * connection and was deleted while no operator ran, or if it has moved to another connection.
  */
-function isLeft(queue: string, reading: DepthReading, { connection }: JobScope, deps: JobDeps): boolean {
+function hasOrphanedRules(queue: string, reading: DepthReading, { connection }: JobScope, deps: JobDeps): boolean {
   if (reading.waiting.has(queue) || !keyedQueues(reading).has(queue)) return false;
-  const namesakes = deps.reflectors.taskQueues.group(namesakeGroup(queue));
+  const namesakes = deps.reflectors.taskQueues.group(queueNameGroup(queue));
   return namesakes.every(({ metadata: { namespace }, spec }) => {
     const state = deps.connections.get({ namespace, name: spec.connection });
     if (state.state === 'Ready') return state.connection.rulesLocation !== connection.rulesLocation;
@@ -64,7 +64,7 @@ function isLeft(queue: string, reading: DepthReading, { connection }: JobScope, 
   });
 }
 
-interface Tended {
+interface QueueProgress {
   dueAtMs: number;
   hasWorkLeft: boolean;
   /** The number of failures since the last success. */
@@ -74,22 +74,22 @@ interface Tended {
 class KeyedQueueMaintainer {
   readonly #scope: JobScope;
   readonly #deps: JobDeps;
-  readonly #queues = new Map<string, Tended>();
+  readonly #queues = new Map<string, QueueProgress>();
 
   constructor(scope: JobScope, deps: JobDeps) {
     [this.#scope, this.#deps] = [scope, deps];
   }
 
-  see(reading: DepthReading): void {
-    const wanted = this.#wantedIn(reading);
+  onReading(reading: DepthReading): void {
+    const wanted = this.#queuesToMaintain(reading);
     for (const [queue, { hasWorkLeft }] of this.#queues) {
       // The last messages may have left the per-key queues and still be on their way to RabbitMQ.
       const isReturning = hasWorkLeft && !keyedQueues(reading).has(queue);
       if (!wanted.has(queue) && !isReturning) this.#queues.delete(queue);
     }
-    for (const queue of wanted) this.#want(queue, reading.lines?.get(queue)?.unsorted);
+    for (const queue of wanted) this.#schedule(queue, reading.lines?.get(queue)?.unsorted);
     if (this.#queues.size > 0) this.#scope.runWithin(this.#nextInMs());
-    const failing = [...this.#queues].flatMap(([queue, { failed }]) => (failed >= MANY_FAILURES ? queue : []));
+    const failing = [...this.#queues].flatMap(([queue, { failed }]) => (failed >= FAILURE_THRESHOLD ? queue : []));
     this.#scope.note(this.#deps.depths.untended, failing.length === 0 ? undefined : new Set(failing));
   }
 
@@ -97,7 +97,7 @@ class KeyedQueueMaintainer {
     const nowMs = this.#deps.timers.nowMs();
     const due = [...this.#queues].filter(([, { dueAtMs }]) => dueAtMs <= nowMs);
     const first = due.toSorted(([, one], [, other]) => one.dueAtMs - other.dueAtMs).slice(0, QUEUE_CONCURRENCY);
-    await Promise.all(first.map(([queue, tended]) => this.#tend(queue, tended)));
+    await Promise.all(first.map(([queue, progress]) => this.#maintain(queue, progress)));
     return this.#nextInMs();
   }
 
@@ -105,7 +105,7 @@ class KeyedQueueMaintainer {
    * The queues that need maintenance. Only queues served by WorkerPools are sorted, because users' own Celery workers
    * cannot read per-key queues and would lose their messages to them.
    */
-  #wantedIn(reading: DepthReading): ReadonlySet<string> {
+  #queuesToMaintain(reading: DepthReading): ReadonlySet<string> {
     const [{ ref }, keyed] = [this.#scope.connection, keyedQueues(reading)];
     return new Set([
       ...[...keyed.keys()].filter((queueName) => isServedByPool(this.#deps.reflectors, { ref, queueName })),
@@ -113,23 +113,23 @@ class KeyedQueueMaintainer {
     ]);
   }
 
-  #want(queue: string, unsorted = 0): void {
-    const [tended, nowMs] = [this.#queues.get(queue), this.#deps.timers.nowMs()];
-    if (tended === undefined) this.#queues.set(queue, { dueAtMs: nowMs, hasWorkLeft: false, failed: 0 });
-    else if (unsorted > 0 && !tended.hasWorkLeft && tended.failed === 0) tended.dueAtMs = nowMs;
+  #schedule(queue: string, unsorted = 0): void {
+    const [progress, nowMs] = [this.#queues.get(queue), this.#deps.timers.nowMs()];
+    if (progress === undefined) this.#queues.set(queue, { dueAtMs: nowMs, hasWorkLeft: false, failed: 0 });
+    else if (unsorted > 0 && !progress.hasWorkLeft && progress.failed === 0) progress.dueAtMs = nowMs;
   }
 
-  async #tend(queue: string, tended: Tended): Promise<void> {
+  async #maintain(queue: string, progress: QueueProgress): Promise<void> {
     const [{ timers, log }, { broker, ref }] = [this.#deps, this.#scope.connection];
     const begunAtMs = timers.nowMs();
     try {
       const { hasWorkLeft, nextInMs = MAX_INTERVAL_MS } = await broker.maintainKeyQueues(queue);
       const pauseMs = Math.min(MAX_PAUSE_MS, Math.max(1, timers.nowMs() - begunAtMs));
-      const waitMs = hasWorkLeft ? pauseMs : Math.min(MAX_INTERVAL_MS, Math.max(SOONEST_MS, nextInMs));
-      Object.assign(tended, { dueAtMs: timers.nowMs() + waitMs, hasWorkLeft, failed: 0 });
+      const waitMs = hasWorkLeft ? pauseMs : Math.min(MAX_INTERVAL_MS, Math.max(MIN_INTERVAL_MS, nextInMs));
+      Object.assign(progress, { dueAtMs: timers.nowMs() + waitMs, hasWorkLeft, failed: 0 });
     } catch (err) {
-      if (tended.failed === 0 && !this.#scope.hasEnded()) log.warn({ ...ref, queue, err }, failures.tend);
-      Object.assign(tended, { dueAtMs: timers.nowMs() + MAX_INTERVAL_MS, failed: tended.failed + 1 });
+      if (progress.failed === 0 && !this.#scope.hasEnded()) log.warn({ ...ref, queue, err }, failures.tend);
+      Object.assign(progress, { dueAtMs: timers.nowMs() + MAX_INTERVAL_MS, failed: progress.failed + 1 });
     }
   }
 

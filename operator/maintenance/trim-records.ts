@@ -1,6 +1,6 @@
 // Applies `records.maxAge` to the records that workers write: logs, and the names of recent runs. The operator trims attempts,
 // costs and past runs as it writes them.
-import { KeptLogs } from '#io/logs/kept-logs.ts';
+import { TaskLogStore } from '#io/logs/kept-logs.ts';
 import { forgetRunNames } from '#io/objectless/redis/redis-objectless-store.ts';
 import { tombstoneSeconds } from '#io/runs/run-keys.ts';
 import { runOwnerOf } from '../engines/retention-on-redis.ts';
@@ -17,7 +17,7 @@ export const trimRecords: Job = ({ config: { recordsMaxAgeMs: maxAgeMs }, nowMs 
         everyMs: 15_000,
         failure: { message: 'records beyond records.maxAge could not be deleted; trying again' },
         run: async () => {
-          await new KeptLogs(client, prefix, ref.namespace).deleteOlderThan(maxAgeMs);
+          await new TaskLogStore(client, prefix, ref.namespace).deleteOlderThan(maxAgeMs);
           await forgetRunNames(place, nowMs() - Math.max(maxAgeMs, tombstoneSeconds * 1_000));
         },
       };

@@ -8,14 +8,14 @@ import { readClusterObject } from '#io/kube/verbs.ts';
 import type { Job, JobDeps } from './job.ts';
 
 /** How long the data API may be unreachable. This is enough time to replace a pod. */
-const AWAY_MS = 30_000;
+const UNREACHABLE_GRACE_MS = 30_000;
 
 /** Checks the registration periodically. The data API registers itself again when it is back. */
 export const unregisterLostDataApi: Job = (deps) => ({
   everyMs: 15_000,
   failure: { message: 'no look at the data API was possible' },
   run: async () => {
-    await removeUnreachable(deps, AWAY_MS).catch((error: unknown) => {
+    await removeUnreachable(deps, UNREACHABLE_GRACE_MS).catch((error: unknown) => {
       // An installation without the data API does not permit the operator to read the APIService.
       if (!isKubeError(error, 'Forbidden')) throw error;
     });
@@ -25,11 +25,11 @@ export const unregisterLostDataApi: Job = (deps) => ({
 /** Removes the registration if the data API has been unreachable for `graceMs`. Resolves to whether it did. */
 export async function removeUnreachable(
   { client, log, nowMs }: Pick<JobDeps, 'client' | 'log' | 'nowMs'>,
-  awayMs: number,
+  graceMs: number,
 ): Promise<boolean> {
   const found = await readClusterObject<ApiService>(client, resources.apiServices, dataApiRegistration);
   const unreachable = unreachableSince(found);
-  if (found === undefined || unreachable === undefined || !(nowMs() - unreachable.atMs >= awayMs)) return false;
+  if (found === undefined || unreachable === undefined || !(nowMs() - unreachable.atMs >= graceMs)) return false;
   const { uid, resourceVersion } = found.metadata;
   await client.call({
     method: 'DELETE',

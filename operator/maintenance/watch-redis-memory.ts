@@ -1,7 +1,7 @@
 // Background job that polls the memory use of each connection's Redis servers, for metrics and for the
 // RedisMemoryAvailable condition of TaskQueues.
 import type { Redis } from 'ioredis';
-import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
+import { formatRedisServer, type RedisAddress } from '#core/connection/redis-address.ts';
 import { isMemoryLow, nextMemoryState, type ServerMemory } from '#core/connection/redis-memory.ts';
 import { isReportOutdated, judgeRedisMemory, type ReportedMemory } from '../conditions/redis-memory-available.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
@@ -23,7 +23,7 @@ export const watchRedisMemory: Job = ({ depths, timers, ports: { readMemory }, r
     const run = async (): Promise<void> => {
       servers = await Promise.all(
         serversOf(connection).map(async ([address, client], index) => ({
-          server: serverText(address),
+          server: formatRedisServer(address),
           state: nextMemoryState(servers[index]?.state, await readMemory(client), timers.nowMs()),
         })),
       );

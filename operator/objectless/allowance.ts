@@ -2,22 +2,22 @@
  * A token bucket rate limiter. The defaults limit the Workflows that the operator creates unrequested for failed
  * CanvasRuns, so that a burst of failures does not flood the API server.
  */
-export class Allowance {
+export class TokenBucket {
   readonly #burst: number;
   readonly #perSecond: number;
-  #left: number;
+  #tokens: number;
   #atMs: number | undefined;
 
   constructor(burst = 100, perSecond = 1) {
-    [this.#burst, this.#perSecond, this.#left] = [burst, perSecond, burst];
+    [this.#burst, this.#perSecond, this.#tokens] = [burst, perSecond, burst];
   }
 
   /** Takes a token. Returns false if none is available. */
   take(nowMs: number): boolean {
-    this.#left = Math.min(this.#burst, this.#left + ((nowMs - (this.#atMs ?? nowMs)) / 1_000) * this.#perSecond);
+    this.#tokens = Math.min(this.#burst, this.#tokens + ((nowMs - (this.#atMs ?? nowMs)) / 1_000) * this.#perSecond);
     this.#atMs = nowMs;
-    if (this.#left < 1) return false;
-    this.#left -= 1;
+    if (this.#tokens < 1) return false;
+    this.#tokens -= 1;
     return true;
   }
 }

@@ -2,10 +2,10 @@
 // to a Workflow. The requests wait in Redis, where `ConnectionRuns` polls them.
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
-import type { Asked, CanvasRunStore } from '#io/objectless/objectless-store.ts';
+import type { PendingRunRequest, CanvasRunStore } from '#io/objectless/objectless-store.ts';
 import type { RunAudit } from '../sent-canvases/run-audit.ts';
 import { cancel, promote } from '../sent-canvases/take-over.ts';
-import { askedSpec, withSpec, withWanted } from './changed-run.ts';
+import { specPatchForRequest, withSpec, withPromotionRequested } from './changed-run.ts';
 import type { LiveCanvasRuns } from './live-shelf.ts';
 import type { CanvasRunOptions } from './objectless-options.ts';
 
@@ -18,20 +18,20 @@ interface RequestContext extends Pick<CanvasRunOptions, 'client' | 'reflectors'>
 }
 
 /** Handles the pending requests. If one run has several, a call handles only the first. */
-export async function answerRequests(asked: readonly Asked[], context: RequestContext): Promise<void> {
-  const firsts = new Map(asked.toReversed().map((each) => [each.name, each]));
-  const answers = await Promise.allSettled([...firsts.values()].map((each) => answer(each, context)));
-  for (const each of answers) if (each.status === 'rejected') throw each.reason;
+export async function handleRunRequests(requests: readonly PendingRunRequest[], context: RequestContext): Promise<void> {
+  const firsts = new Map(requests.toReversed().map((each) => [each.name, each]));
+  const outcomes = await Promise.allSettled([...firsts.values()].map((each) => handleRequest(each, context)));
+  for (const each of outcomes) if (each.status === 'rejected') throw each.reason;
 }
 
-async function answer({ name, request }: Asked, context: RequestContext): Promise<void> {
+async function handleRequest({ name, request }: PendingRunRequest, context: RequestContext): Promise<void> {
   const { shelf, store, audit } = context;
   const wasLive = shelf.runs.has(name);
   // A takeover carries the change to the engine. The next poll marks the request as handled.
   const change = { Cancel: cancel, Workflow: promote, Retry: undefined }[request];
   if (!wasLive && (await audit?.takeOver(name, change)) === true) return;
   const ended = wasLive ? undefined : await store.read(name);
-  if (!wasLive && ended === undefined) await passToWorkflow({ name, request }, context);
+  if (!wasLive && ended === undefined) await applyToWorkflow({ name, request }, context);
   let isDone = true;
   const changing = shelf.change(name, (live) => {
     const run = live ?? ended;
@@ -40,17 +40,17 @@ async function answer({ name, request }: Asked, context: RequestContext): Promis
     isDone = run === undefined ? !wasLive : request === 'Workflow' || run.objectless.isWanted !== true;
     if (run === undefined || run.objectless.isWanted === true) return undefined;
     const is = live === undefined ? 'Restore' : 'Change';
-    if (request === 'Workflow') return { is, run: withWanted(run, true) };
-    const patch = askedSpec(run, request);
+    if (request === 'Workflow') return { is, run: withPromotionRequested(run, true) };
+    const patch = specPatchForRequest(run, request);
     return patch && { is, run: withSpec(run, patch) };
   });
   await Promise.all([changing, shelf.change(name, () => (isDone ? { is: 'Answer', name, request } : undefined))]);
 }
 
 /** Applies the request to the run's Workflow, if the run was promoted after the request was made. */
-async function passToWorkflow({ name, request }: Asked, { namespace, reflectors, client }: RequestContext): Promise<void> {
+async function applyToWorkflow({ name, request }: PendingRunRequest, { namespace, reflectors, client }: RequestContext): Promise<void> {
   const workflow = reflectors.workflows.get(`${namespace}/${name}`);
   if (workflow?.status?.runUid === undefined || request === 'Workflow') return;
-  const patch = askedSpec(workflow, request);
+  const patch = specPatchForRequest(workflow, request);
   if (patch !== undefined) await patchSpec(client, resources.workflows, workflow, patch);
 }

@@ -29,7 +29,7 @@ export function withSpec(run: StoredCanvasRun, patch: object): StoredCanvasRun {
   return changed(run, { spec: { ...(run.spec as object), ...patch } });
 }
 
-export function withWanted(run: StoredCanvasRun, isWanted: boolean): StoredCanvasRun {
+export function withPromotionRequested(run: StoredCanvasRun, isWanted: boolean): StoredCanvasRun {
   return changed(run, { objectless: { ...run.objectless, isWanted } });
 }
 
@@ -43,7 +43,7 @@ export function withRefusal(run: StoredCanvasRun, why: string): StoredCanvasRun 
 }
 
 /** The spec patch that carries out a cancel or retry request. Undefined if there is nothing to do. */
-export function askedSpec(workflow: Workflow, request: Exclude<CanvasRunRequest, 'Workflow'>): object | undefined {
+export function specPatchForRequest(workflow: Workflow, request: Exclude<CanvasRunRequest, 'Workflow'>): object | undefined {
   const { cancel, retryFailed } = settingsOf(workflow);
   if (request === 'Cancel') return isLive(workflow) && !cancel ? { cancel: true } : undefined;
   const again = { cancel: false, retryFailed: retryFailed + 1 };

@@ -12,16 +12,16 @@ import { isLive, ttlMsOf } from '../controllers/workflow/workflow-settings.ts';
 import { queuesOf } from '../observed/routed-queue.ts';
 import { CanvasStarter } from '../sent-canvases/canvas-starter.ts';
 import { RunAudit, type AuditOptions } from '../sent-canvases/run-audit.ts';
-import { Allowance } from './allowance.ts';
-import { answerRequests } from './answer-requests.ts';
-import { withWanted } from './changed-run.ts';
-import { HandOvers } from './hand-overs.ts';
+import { TokenBucket } from './allowance.ts';
+import { handleRunRequests } from './answer-requests.ts';
+import { withPromotionRequested } from './changed-run.ts';
+import { Promotions } from './hand-overs.ts';
 import { LiveCanvasRuns } from './live-shelf.ts';
 import { maxFinishedOf } from './object-places.ts';
 import type { CanvasRunOptions } from './objectless-options.ts';
-import { newCanvasRunUid, tagOf } from './objectless-uid.ts';
-import { RunSearch } from './run-search.ts';
-import { WorkflowGrants } from './workflow-grants.ts';
+import { newCanvasRunUid, connectionTagOf } from './objectless-uid.ts';
+import { PromotedRunSearch } from './run-search.ts';
+import { PromotionPolicy } from './workflow-grants.ts';
 
 const checkIntervalMs = 500;
 const pollsBetweenTrims = 4;
@@ -41,15 +41,15 @@ export class ConnectionRuns {
   readonly ref: ConnectionRef;
   readonly tag: string;
   readonly shelf: LiveCanvasRuns;
-  readonly handOvers: HandOvers;
-  readonly search: RunSearch;
+  readonly handOvers: Promotions;
+  readonly search: PromotedRunSearch;
   readonly #options: CanvasRunOptions;
   readonly #listener: ConnectionListener;
-  readonly #grants: WorkflowGrants;
+  readonly #grants: PromotionPolicy;
   /**
    * Rate-limits the promotion of failed runs. Long runs have a separate bucket, so that neither kind starves the other.
    */
-  readonly #failedAllowance = new Allowance();
+  readonly #failedRunLimiter = new TokenBucket();
   #connection: OpenConnection | undefined;
   #namespaceUid: string | undefined;
   #isLoaded = false;
@@ -66,7 +66,7 @@ export class ConnectionRuns {
 
   constructor(ref: ConnectionRef, options: CanvasRunOptions, listener: ConnectionListener) {
     this.ref = ref;
-    this.tag = tagOf(ref);
+    this.tag = connectionTagOf(ref);
     this.#options = options;
     this.#listener = listener;
     const onChange = (change: Change<StoredCanvasRun>): void => {
@@ -74,9 +74,9 @@ export class ConnectionRuns {
       listener.onChange(change);
     };
     this.shelf = new LiveCanvasRuns({ ...options, newRevision: () => this.newUid(), onChange });
-    this.handOvers = new HandOvers(this.shelf, options, () => this.#hasReleased || (this.audit?.counts.live ?? 0) > 0);
-    this.search = new RunSearch(this.shelf, options.timers, listener.onLoaded);
-    this.#grants = new WorkflowGrants(ref, options, this);
+    this.handOvers = new Promotions(this.shelf, options, () => this.#hasReleased || (this.audit?.counts.live ?? 0) > 0);
+    this.search = new PromotedRunSearch(this.shelf, options.timers, listener.onLoaded);
+    this.#grants = new PromotionPolicy(ref, options, this);
   }
 
   get isLoaded(): boolean {
@@ -84,8 +84,8 @@ export class ConnectionRuns {
   }
 
   /** Whether everything is loaded that is needed to accept new canvases. */
-  get isWhole(): boolean {
-    return this.#isLoaded && (this.#driven !== undefined || !this.#takesCanvases());
+  get canAcceptCanvases(): boolean {
+    return this.#isLoaded && (this.#driven !== undefined || !this.#hasCanvasQueue());
   }
 
   /** Undefined until the connection's engine is open, and if the connection has no canvases. */
@@ -121,8 +121,8 @@ export class ConnectionRuns {
     const { nowMs, timers } = this.#options;
     await this.shelf.change(name, (run) => {
       if (run === undefined || isLive(run) || run.objectless.isWanted === true) return undefined;
-      if (hasFailed(run) && !this.handOvers.areRefused && this.#failedAllowance.take(timers.nowMs()))
-        return { is: 'Change', run: withWanted(run, true) };
+      if (hasFailed(run) && !this.handOvers.areRefused && this.#failedRunLimiter.take(timers.nowMs()))
+        return { is: 'Change', run: withPromotionRequested(run, true) };
       return { is: 'End', run, expiresAtMs: nowMs() + (ttlMsOf(run) ?? 0) };
     });
   }
@@ -142,9 +142,9 @@ export class ConnectionRuns {
     this.#stop();
     try {
       this.#grants.promoteDue(this.audit);
-      this.handOvers.goOn();
+      this.handOvers.startDue();
       const store = this.shelf.store ?? (await this.#open());
-      if (store !== undefined) await this.#attend(store);
+      if (store !== undefined) await this.#reconcile(store);
       this.#isFailing = false;
     } catch (error) {
       const message = 'could not look after the runs without an object; trying again';
@@ -173,11 +173,11 @@ export class ConnectionRuns {
     const queues = queuesOf(this.#options.reflectors, this.ref);
     if (queues.length === 0 && this.#isFailing && this.#isLoaded && this.shelf.runs.size === 0) return false;
     return (
-      !this.#hasPolled || this.shelf.revision !== '' || this.#hasRecords || this.#hasReleased || this.#takesCanvases()
+      !this.#hasPolled || this.shelf.revision !== '' || this.#hasRecords || this.#hasReleased || this.#hasCanvasQueue()
     );
   }
 
-  #takesCanvases(): boolean {
+  #hasCanvasQueue(): boolean {
     return queuesOf(this.#options.reflectors, this.ref).some(({ spec }) => spec.canvases !== undefined);
   }
 
@@ -193,28 +193,28 @@ export class ConnectionRuns {
     return store;
   }
 
-  async #attend(store: CanvasRunStore): Promise<void> {
+  async #reconcile(store: CanvasRunStore): Promise<void> {
     const { shelf, ref } = this;
     if (!this.#isLoaded) {
-      await shelf.agree();
+      await shelf.sync();
       this.#isLoaded = true;
       this.#listener.onLoaded();
     }
     await shelf.removeAbandoned();
     if (!this.#isUsed()) return;
     const { revision, hasRecords, hasReleased, asked, owed } = await store.poll();
-    if (revision !== shelf.revision) await shelf.agree();
-    if (shelf.revision !== '') await this.#tidy(store);
+    if (revision !== shelf.revision) await shelf.sync();
+    if (shelf.revision !== '') await this.#cleanUp(store);
     [this.#hasRecords, this.#hasReleased, this.#hasPolled] = [hasRecords, hasReleased, true];
     if (!(await this.#runAudit(store))) return;
     const { audit } = this;
-    await answerRequests(asked, { ...this.#options, namespace: ref.namespace, shelf, store, audit });
-    await this.#grants.payEnded(owed, store, audit);
+    await handleRunRequests(asked, { ...this.#options, namespace: ref.namespace, shelf, store, audit });
+    await this.#grants.promoteEnded(owed, store, audit);
   }
 
   /** Returns false while runs outside the engine may exist but the audit cannot start yet. */
   async #runAudit(store: CanvasRunStore): Promise<boolean> {
-    if (!this.#hasRecords && !this.#hasReleased && !this.#takesCanvases()) return true;
+    if (!this.#hasRecords && !this.#hasReleased && !this.#hasCanvasQueue()) return true;
     const audit = await this.#openAudit(store);
     if (audit === undefined) return false;
     if (this.#hasRecords || audit.counts.live > 0) await audit.scan();
@@ -249,10 +249,10 @@ export class ConnectionRuns {
     this.#driven = undefined;
   }
 
-  async #tidy(store: CanvasRunStore): Promise<void> {
+  async #cleanUp(store: CanvasRunStore): Promise<void> {
     this.#polls += 1;
     if (this.#polls % pollsBetweenTrims === 0) await this.#trim(store);
-    if (this.#polls % pollsBetweenSweeps === 1) await this.#sweepApart(store);
+    if (this.#polls % pollsBetweenSweeps === 1) await this.#sweepOffloaded(store);
   }
 
   async #trim(store: CanvasRunStore): Promise<void> {
@@ -266,13 +266,13 @@ export class ConnectionRuns {
    * Deletes offloaded canvases that belong to neither a CanvasRun nor a Workflow. A promoted run is removed from the
    * store only after its Workflow owns it, so it is always found in one of the two.
    */
-  async #sweepApart(store: CanvasRunStore): Promise<void> {
+  async #sweepOffloaded(store: CanvasRunStore): Promise<void> {
     const { workflows } = this.#options.reflectors;
-    const left = new Set(await store.apartUids());
-    for (const workflow of left.size === 0 ? [] : workflows.list()) left.delete(runUidOf(workflow));
-    for (const uid of left.size === 0 ? [] : await store.uids()) left.delete(uid);
-    for (const workflow of left.size === 0 ? [] : await workflows.listAfresh()) left.delete(runUidOf(workflow));
-    await Promise.all([...left].map((uid) => store.removeApart(uid)));
+    const orphans = new Set(await store.offloadedUids());
+    for (const workflow of orphans.size === 0 ? [] : workflows.list()) orphans.delete(runUidOf(workflow));
+    for (const uid of orphans.size === 0 ? [] : await store.uids()) orphans.delete(uid);
+    for (const workflow of orphans.size === 0 ? [] : await workflows.listUncached()) orphans.delete(runUidOf(workflow));
+    await Promise.all([...orphans].map((uid) => store.removeOffloadedCanvas(uid)));
   }
 }
 

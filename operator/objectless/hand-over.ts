@@ -12,25 +12,25 @@ import { patchStatus } from '#io/kube/status.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
 import { WorkflowEvents } from '../controllers/workflow/workflow-events.ts';
 
-export interface HandOverDeps {
+export interface PromotionDeps {
   readonly client: KubeClient;
   readonly events: Pick<EventRecorder, 'recordEvent'>;
 }
 
-export type MadeWorkflow =
+export type WorkflowCreation =
   | { readonly is: 'Made'; readonly workflow: Workflow }
   /** The run continues without a Workflow. */
   | { readonly is: 'Refused'; readonly why: string }
   | { readonly is: 'NamespaceGone' };
 
 /** Creates the Workflow of a run, or finds the one that an earlier attempt created. Throws `KubeError`. */
-export async function makeWorkflow(run: StoredCanvasRun, { client }: HandOverDeps): Promise<MadeWorkflow> {
+export async function createWorkflowForRun(run: StoredCanvasRun, { client }: PromotionDeps): Promise<WorkflowCreation> {
   const { apiVersion, kind, spec, objectless } = run;
   const { name, namespace, uid, labels = {} } = run.metadata;
   const annotations = { ...run.metadata.annotations, [promotedRunAnnotation]: `${objectless.connection}/${uid}` };
-  const wanted = { apiVersion, kind, metadata: { name, namespace, labels, annotations }, spec };
+  const manifest = { apiVersion, kind, metadata: { name, namespace, labels, annotations }, spec };
   try {
-    return { is: 'Made', workflow: await createObject<Workflow>(client, resources.workflows, wanted) };
+    return { is: 'Made', workflow: await createObject<Workflow>(client, resources.workflows, manifest) };
   } catch (error) {
     if (!isKubeError(error) || error.retryable) throw error;
     if (error.isNamespaceGoing || error.code === 'NotFound') return { is: 'NamespaceGone' };
@@ -42,10 +42,10 @@ export async function makeWorkflow(run: StoredCanvasRun, { client }: HandOverDep
 }
 
 /** Writes the run's status to its Workflow. From this write on, the Workflow owns the run. Throws `KubeError`. */
-export async function passRunTo(workflow: Workflow, run: StoredCanvasRun, deps: HandOverDeps): Promise<void> {
+export async function transferRunTo(workflow: Workflow, run: StoredCanvasRun, deps: PromotionDeps): Promise<void> {
   const runUid = run.metadata.uid;
   if (workflow.status?.runUid === runUid) return;
-  const status = { ...ofFirstGeneration(run), runUid };
+  const status = { ...statusAtFirstGeneration(run), runUid };
   await patchStatus(deps.client, resources.workflows, workflow, status);
   recordCanvasWarnings({ resource: resources.workflows, regarding: workflow }, run.objectless.notes, deps);
   new WorkflowEvents(deps.events).recordChange(workflow, status);
@@ -55,7 +55,7 @@ export async function passRunTo(workflow: Workflow, run: StoredCanvasRun, deps: 
 export function recordCanvasWarnings(
   at: Pick<KubeEventInput, 'resource' | 'regarding'>,
   warnings: readonly string[],
-  { events }: HandOverDeps,
+  { events }: PromotionDeps,
 ): void {
   for (const warning of warnings)
     events.recordEvent({
@@ -65,7 +65,7 @@ export function recordCanvasWarnings(
 }
 
 /** Adapts the run's status to a new object, which starts at generation 1 however often the run was changed before. */
-function ofFirstGeneration({ status, metadata }: StoredCanvasRun): Workflow['status'] {
+function statusAtFirstGeneration({ status, metadata }: StoredCanvasRun): Workflow['status'] {
   if (status === undefined) return undefined;
   const observedGeneration = Number(status.observedGeneration === metadata.generation);
   const conditions = withGitOpsCondition(status.conditions ?? []).map((condition) => ({

@@ -16,11 +16,11 @@ const maxAttempts = 3;
  * Computes a write from the run's state at the time of the write. It may be called more than once. Undefined writes
  * nothing.
  */
-export type Step = (run: StoredCanvasRun | undefined) => CanvasRunWrite | undefined;
+export type RunUpdate = (run: StoredCanvasRun | undefined) => CanvasRunWrite | undefined;
 
-interface Pending {
+interface PendingUpdate {
   readonly name: string;
-  readonly step: Step;
+  readonly step: RunUpdate;
   readonly done: PromiseWithResolvers<boolean>;
 }
 
@@ -39,7 +39,7 @@ export interface LiveCanvasRunsOptions {
 export class LiveCanvasRuns {
   readonly #options: LiveCanvasRunsOptions;
   readonly #runs = new Map<string, StoredCanvasRun>();
-  readonly #pending: Pending[] = [];
+  readonly #pending: PendingUpdate[] = [];
   /** The UIDs of abandoned runs whose deletion Redis has not confirmed, by name. */
   readonly #abandoned = new Map<string, string>();
   /** Undefined while the connection is not open. */
@@ -61,7 +61,7 @@ export class LiveCanvasRuns {
   }
 
   /** Resolves to whether a write was made. Rejects when the store fails: the write may then appear later. */
-  change(name: string, step: Step): Promise<boolean> {
+  change(name: string, step: RunUpdate): Promise<boolean> {
     const done = Promise.withResolvers<boolean>();
     this.#pending.push({ name, step, done });
     if (!this.#isWriting) void this.#writeAll();
@@ -69,7 +69,7 @@ export class LiveCanvasRuns {
   }
 
   /** Resolves when earlier changes are written, and memory and Redis have the same runs. */
-  async agree(): Promise<void> {
+  async sync(): Promise<void> {
     await this.change('', () => undefined);
   }
 
@@ -105,7 +105,7 @@ export class LiveCanvasRuns {
     this.#isWriting = false;
   }
 
-  async #write(batch: readonly Pending[]): Promise<void> {
+  async #write(batch: readonly PendingUpdate[]): Promise<void> {
     const { store } = this;
     if (store === undefined) throw new Error('the connection that keeps the run is not open');
     for (let tries = 0; tries < maxAttempts; tries += 1) {
@@ -115,14 +115,14 @@ export class LiveCanvasRuns {
       const refused = await this.#send(store, writes);
       if (refused === undefined) continue;
       const made = new Set(writes.filter((_, at) => !refused.includes(at)));
-      for (const write of made) this.#follow(write);
+      for (const write of made) this.#applyWrite(write);
       batch.forEach(({ done }, at) => done.resolve(decided[at] !== undefined && made.has(decided[at])));
       return;
     }
     throw new Error('another operator changes the runs without an object');
   }
 
-  #decide(batch: readonly Pending[]): readonly (CanvasRunWrite | undefined)[] {
+  #decide(batch: readonly PendingUpdate[]): readonly (CanvasRunWrite | undefined)[] {
     const drafts = new Map<string, StoredCanvasRun | undefined>();
     return batch.map(({ name, step }) => {
       const write = step(drafts.has(name) ? drafts.get(name) : this.#runs.get(name));
@@ -137,10 +137,10 @@ export class LiveCanvasRuns {
     const from = this.#revision ?? '';
     if (writes.length === 0) return (await store.poll()).revision === from ? [] : undefined;
     const to = newRevision();
-    const answer = await store.write({ from, to, nowMs: nowMs(), writes });
-    if (answer === 'Outdated') return undefined;
+    const reply = await store.write({ from, to, nowMs: nowMs(), writes });
+    if (reply === 'Outdated') return undefined;
     this.#revision = to;
-    return answer.refused;
+    return reply.refused;
   }
 
   /** Gives memory and Redis the runs that each lacks. Returns false if the store has changed again in the meantime. */
@@ -164,7 +164,7 @@ export class LiveCanvasRuns {
     }
   }
 
-  #follow(write: CanvasRunWrite): void {
+  #applyWrite(write: CanvasRunWrite): void {
     if (write.is !== 'Answer')
       this.#install(write.is === 'Remove' ? write.name : write.run.metadata.name, liveAfter(write));
   }

@@ -7,7 +7,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 
 /** How many Workflows of a canvas queue are live, and how many of those are not just waiting for a countdown or eta. */
-export interface LiveObjects {
+export interface LiveWorkflowCounts {
   readonly live: number;
   readonly running: number;
 }
@@ -21,7 +21,7 @@ export function isRunning(workflow: Workflow): boolean {
  * How many more runs of the queue may get a Workflow that nobody requested. The limit protects etcd, and never delays a
  * canvas.
  */
-export function remainingWorkflowQuota({ spec: { canvases = {} } }: TaskQueue, { live, running }: LiveObjects): number {
+export function remainingWorkflowQuota({ spec: { canvases = {} } }: TaskQueue, { live, running }: LiveWorkflowCounts): number {
   const { maxRunning, workflowAfter } = canvases;
   if (maxRunning !== undefined) return Math.min(maxRunning - running, limits.runningCanvases - live);
   return (workflowAfter === undefined ? canvasDefaults.maxRunning : canvasDefaults.maxRunningObjectless) - live;
@@ -29,8 +29,8 @@ export function remainingWorkflowQuota({ spec: { canvases = {} } }: TaskQueue, {
 
 /** How many succeeded CanvasRuns a connection with these TaskQueues retains. */
 export function maxFinishedOf(queues: readonly TaskQueue[]): number {
-  const bounds = queues.flatMap(({ spec: { canvases } }) =>
+  const queueLimits = queues.flatMap(({ spec: { canvases } }) =>
     canvases === undefined ? [] : [canvases.maxFinished ?? canvasDefaults.maxFinished],
   );
-  return bounds.length === 0 ? canvasDefaults.maxFinished : bounds.reduce((sum, each) => sum + each);
+  return queueLimits.length === 0 ? canvasDefaults.maxFinished : queueLimits.reduce((sum, each) => sum + each);
 }

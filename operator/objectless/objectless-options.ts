@@ -9,9 +9,9 @@ import type { OpenConnection } from '../connections/connection-state.ts';
 import type { EngineRegistry } from '../engines/engine-registry.ts';
 import type { RunHistory } from '../history/run-history.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
-import type { HandOverDeps } from './hand-over.ts';
+import type { PromotionDeps } from './hand-over.ts';
 
-export interface CanvasRunOptions extends HandOverDeps {
+export interface CanvasRunOptions extends PromotionDeps {
   readonly reflectors: Pick<Reflectors, 'workflows' | 'taskQueues' | 'workerPools'>;
   readonly connections: Pick<ConnectionRegistry, 'get' | 'subscribe'>;
   readonly engines: Pick<EngineRegistry, 'engines' | 'get' | 'onOpen'>;

@@ -18,13 +18,13 @@ import { ConnectionRuns } from './connection-runs.ts';
 import type { LiveCanvasRuns } from './live-shelf.ts';
 import { newRunOf, type NewRun } from './new-run.ts';
 import type { CanvasRunOptions } from './objectless-options.ts';
-import { tagIn, tagOf } from './objectless-uid.ts';
+import { connectionTagIn, connectionTagOf } from './objectless-uid.ts';
 
 /**
  * Each connection may always have `runs` CanvasRuns in the engine. Beyond that, all connections share a quarter of the
  * operator's memory, at `bytesOfRun` per run.
  */
-const engineBounds = { runs: 1_000, bytesOfRun: 32 * 1024 };
+const engineLimits = { runs: 1_000, bytesOfRun: 32 * 1024 };
 
 /** The live CanvasRuns of all connections, for one term as leader. */
 export class CanvasRunRegistry {
@@ -64,7 +64,7 @@ export class CanvasRunRegistry {
   workflowAt(key: string): Workflow | undefined {
     const connectionRuns = this.#connectionByRun.get(key);
     const run = connectionRuns?.shelf.runs.get(nameOf(key).name);
-    if (run !== undefined && connectionRuns?.handOvers.hasPassed(run) === false) return run;
+    if (run !== undefined && connectionRuns?.handOvers.isPromoted(run) === false) return run;
     const object = this.#options.reflectors.workflows.get(key);
     return object !== undefined && this.#mayAwaitRun(object) ? undefined : object;
   }
@@ -80,7 +80,7 @@ export class CanvasRunRegistry {
   }
 
   /** Whether a run with this name, live or ended, was sent to this queue. Rejects when the store fails. */
-  async knows({ metadata: { namespace }, spec }: TaskQueue, name: string): Promise<boolean> {
+  async hasRunNamed({ metadata: { namespace }, spec }: TaskQueue, name: string): Promise<boolean> {
     const { store } = this.#connect({ namespace, name: spec.connection }).shelf;
     if (store === undefined) throw new Error(`connection ${spec.connection} is not open`);
     const [[record], run] = await Promise.all([store.records.read([name]), store.read(name)]);
@@ -93,8 +93,8 @@ export class CanvasRunRegistry {
   }
 
   /** Whether a live run that was sent to this queue, and is not in the engine, was promised a Workflow. */
-  owesRecords({ metadata: { namespace, name }, spec }: TaskQueue): boolean {
-    return this.#connections.get(connectionKeyOf({ namespace, name: spec.connection }))?.audit?.owes(name) === true;
+  hasPromisedRecords({ metadata: { namespace, name }, spec }: TaskQueue): boolean {
+    return this.#connections.get(connectionKeyOf({ namespace, name: spec.connection }))?.audit?.hasPromisedRuns(name) === true;
   }
 
   smallCounts(): readonly SmallRunCounts[] {
@@ -107,7 +107,7 @@ export class CanvasRunRegistry {
 
   /** When a live worker-driven run was sent, if it has lasted for long enough to be inspected. */
   sentAtMs(run48: string, namespace: string): number | undefined {
-    return this.#in(namespace).flatMap(({ audit }) => audit?.inspector.watchOf(run48)?.sentAtMs ?? [])[0];
+    return this.#in(namespace).flatMap(({ audit }) => audit?.inspector.trackedRunOf(run48)?.sentAtMs ?? [])[0];
   }
 
   /** Starts the takeover of the run with this 48-bit id in the background, if the run is worker-driven. */
@@ -137,7 +137,7 @@ export class CanvasRunRegistry {
 
   /** Whether the live runs of a connection are loaded, so that canvases may be accepted. */
   isLoaded(ref: ConnectionRef): boolean {
-    return this.#connect(ref).isWhole;
+    return this.#connect(ref).canAcceptCanvases;
   }
 
   onLoaded(listener: (ref: ConnectionRef) => void): () => void {
@@ -183,10 +183,10 @@ export class CanvasRunRegistry {
   }
 
   /** Reads the offloaded canvas of a Workflow. Undefined if it has none. Rejects while the store is unreachable. */
-  async apartOf(workflow: Workflow): Promise<string | undefined> {
+  async offloadedCanvasOf(workflow: Workflow): Promise<string | undefined> {
     const { namespace } = workflow.metadata;
     const name = isStoredCanvasRun(workflow) ? workflow.objectless.connection : promotionOriginOf(workflow)?.connection;
-    if (name === undefined || tagIn(runUidOf(workflow)) === undefined) return undefined;
+    if (name === undefined || connectionTagIn(runUidOf(workflow)) === undefined) return undefined;
     const { store } = this.#connect({ namespace, name }).shelf;
     if (store === undefined) throw new Error(`connection ${name}, which keeps the canvas, is not open`);
     return store.apart(runUidOf(workflow));
@@ -196,11 +196,11 @@ export class CanvasRunRegistry {
    * Selects the UIDs that certainly belong to no live CanvasRun (`Live`), or to no CanvasRun at all (`Any`). List the
    * Workflows after this call, because a run may be promoted in the meantime.
    */
-  async without(uids: readonly string[], kind: 'Live' | 'Any'): Promise<ReadonlySet<string>> {
+  async selectUnknownUids(uids: readonly string[], kind: 'Live' | 'Any'): Promise<ReadonlySet<string>> {
     const unknown = new Set<string>();
-    for (const [tag, tagged] of Map.groupBy(uids, tagIn)) {
-      const kept = tag === undefined ? new Set<string>() : await this.#keptUnder(tag, tagged, kind);
-      for (const uid of tagged) if (kept?.has(uid) === false) unknown.add(uid);
+    for (const [tag, tagged] of Map.groupBy(uids, connectionTagIn)) {
+      const retained = tag === undefined ? new Set<string>() : await this.#retainedUidsOfTag(tag, tagged, kind);
+      for (const uid of tagged) if (retained?.has(uid) === false) unknown.add(uid);
     }
     return unknown;
   }
@@ -217,7 +217,7 @@ export class CanvasRunRegistry {
   }
 
   /** The UIDs of the runs that the connection with this tag retains. Undefined if that cannot be determined. */
-  async #keptUnder(
+  async #retainedUidsOfTag(
     tag: string,
     uids: readonly string[],
     kind: 'Live' | 'Any',
@@ -227,14 +227,14 @@ export class CanvasRunRegistry {
     if (shelf === undefined || store === undefined) {
       const isNamed = this.#options.reflectors.taskQueues
         .list()
-        .some(({ metadata: { namespace }, spec }) => tagOf({ namespace, name: spec.connection }) === tag);
+        .some(({ metadata: { namespace }, spec }) => connectionTagOf({ namespace, name: spec.connection }) === tag);
       return isNamed ? undefined : new Set(liveUidsOf(shelf));
     }
     try {
       // The query may name tens of thousands of ended runs. Only the UIDs that are not stored need the slower check.
       const stored = new Set(kind === 'Any' ? await store.uids() : []);
       const others = uids.filter((uid) => !stored.has(uid));
-      return others.length === 0 ? stored : await keptIn(shelf, store, others, kind);
+      return others.length === 0 ? stored : await retainedUidsIn(shelf, store, others, kind);
     } catch {
       // A failing store must not block the garbage collection of other namespaces' runs.
       return undefined;
@@ -255,7 +255,7 @@ export class CanvasRunRegistry {
     const origin = object.status === undefined ? promotionOriginOf(object) : undefined;
     if (origin === undefined) return false;
     const ref = { namespace: object.metadata.namespace, name: origin.connection };
-    const connectionRuns = tagIn(origin.uid) === tagOf(ref) ? this.#connect(ref) : undefined;
+    const connectionRuns = connectionTagIn(origin.uid) === connectionTagOf(ref) ? this.#connect(ref) : undefined;
     return connectionRuns !== undefined && !(connectionRuns.isLoaded && connectionRuns.search.isDone(object.metadata.uid));
   }
 
@@ -272,9 +272,9 @@ export class CanvasRunRegistry {
           for (const listener of this.#loadListeners) listener(ref);
         },
         hasCapacity: (more) =>
-          connectionRuns.shelf.runs.size + more <= engineBounds.runs ||
+          connectionRuns.shelf.runs.size + more <= engineLimits.runs ||
           (connectionRuns.shelf.runs.size + more <= limits.runningCanvases &&
-            (this.size + more) * engineBounds.bytesOfRun <= this.#options.config.memoryBytes / 4),
+            (this.size + more) * engineLimits.bytesOfRun <= this.#options.config.memoryBytes / 4),
       });
     if (!this.#connections.has(connectionKeyOf(ref)))
       this.#byNamespace.set(ref.namespace, [...this.#in(ref.namespace), connectionRuns]);
@@ -289,7 +289,7 @@ function liveUidsOf(shelf: LiveCanvasRuns | undefined): readonly string[] {
   return [...(shelf?.runs.values() ?? [])].map(({ metadata }) => metadata.uid);
 }
 
-async function keptIn(
+async function retainedUidsIn(
   shelf: LiveCanvasRuns,
   store: CanvasRunStore,
   uids: readonly string[],
@@ -298,6 +298,6 @@ async function keptIn(
   // The records are read first, because the engine may take a run over in the meantime.
   const recorded = (await store.records.read(uids.map(run48Of))).flatMap((record) => record?.uid ?? []);
   const needsStored = kind === 'Any' || (await store.poll()).hasReleased;
-  await shelf.agree();
+  await shelf.sync();
   return new Set([...recorded, ...liveUidsOf(shelf), ...(needsStored ? await store.uids() : [])]);
 }

@@ -8,7 +8,7 @@ import { connectionKeyOf, type ConnectionRef } from '../connections/connection-s
  * The last eight digits of the UIDs of all of a connection's runs. Namespaces may share a Redis, so garbage collection
  * needs to know whose run a UID is.
  */
-export function tagOf(ref: ConnectionRef): string {
+export function connectionTagOf(ref: ConnectionRef): string {
   return createHash('sha256').update(connectionKeyOf(ref)).digest('hex').slice(0, 8);
 }
 
@@ -22,6 +22,6 @@ export function newCanvasRunUid(tag: string, chance: () => number): string {
 }
 
 /** The connection tag in a CanvasRun's UID. Undefined for the UID of a Kubernetes object. */
-export function tagIn(uid: string): string | undefined {
+export function connectionTagIn(uid: string): string | undefined {
   return uid.slice(14, 18) === mark ? uid.slice(-8) : undefined;
 }

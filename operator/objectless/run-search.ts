@@ -4,18 +4,18 @@
 import type { Timers } from '#core/base/timers.ts';
 import type { LiveCanvasRuns } from './live-shelf.ts';
 
-const againMs = 500;
+const retryDelayMs = 500;
 
 /** Tracks the Workflows for which the live runs have been reloaded. */
-export class RunSearch {
-  readonly #liveRuns: Pick<LiveCanvasRuns, 'agree' | 'store'>;
+export class PromotedRunSearch {
+  readonly #liveRuns: Pick<LiveCanvasRuns, 'sync' | 'store'>;
   readonly #timers: Pick<Timers, 'after'>;
   readonly #onSearched: () => void;
   readonly #searched = new Set<string>();
-  #wanted = new Set<string>();
+  #pending = new Set<string>();
   #isSearching = false;
 
-  constructor(liveRuns: Pick<LiveCanvasRuns, 'agree' | 'store'>, timers: Pick<Timers, 'after'>, onSearched: () => void) {
+  constructor(liveRuns: Pick<LiveCanvasRuns, 'sync' | 'store'>, timers: Pick<Timers, 'after'>, onSearched: () => void) {
     [this.#liveRuns, this.#timers, this.#onSearched] = [liveRuns, timers, onSearched];
   }
 
@@ -25,19 +25,19 @@ export class RunSearch {
    */
   isDone(uid: string): boolean {
     if (this.#searched.has(uid) || this.#liveRuns.store === undefined) return true;
-    this.#wanted.add(uid);
+    this.#pending.add(uid);
     if (!this.#isSearching) void this.#search();
     return false;
   }
 
   async #search(): Promise<void> {
-    const uids = this.#wanted;
-    [this.#wanted, this.#isSearching] = [new Set(), true];
+    const uids = this.#pending;
+    [this.#pending, this.#isSearching] = [new Set(), true];
     try {
-      await this.#liveRuns.agree();
+      await this.#liveRuns.sync();
       for (const uid of uids) this.#searched.add(uid);
     } catch {
-      await new Promise<void>((resolve) => void this.#timers.after(againMs, resolve));
+      await new Promise<void>((resolve) => void this.#timers.after(retryDelayMs, resolve));
     }
     this.#isSearching = false;
     this.#onSearched();

@@ -8,7 +8,7 @@ import { readNamespaceUid } from '../observed/namespace-uids.ts';
  * Creates the Redis store of a connection's CanvasRuns (runs that have no Workflow object). Its keys contain the
  * namespace's UID, or its name if the operator may not read namespaces.
  */
-export async function storeOnRedis(
+export async function canvasRunStoreOnRedis(
   kube: KubeClient,
   { ref, results, settings, brokerClient }: OpenConnection,
 ): Promise<CanvasRunStore> {

@@ -3,43 +3,43 @@
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { slotBytes, slotStates, type Slots } from '#core/workflow/state/slots.ts';
 
-interface Timed {
+interface SampledRun {
   readonly run: StoredCanvasRun;
   readonly slots: Slots | undefined;
 }
 
-interface Worked {
+interface RunningTime {
   readonly ms: number;
   /** When a task of the run was last seen running. */
   readonly runningAtMs: number;
 }
 
-const fewRuns = 1_000;
+const minPruneSize = 1_000;
 
 /** Time in a queue and countdowns do not count. A new leader counts from zero. */
-export class WorkedTimes {
-  readonly #worked = new Map<string, Worked>();
+export class RunningTimes {
+  readonly #times = new Map<string, RunningTime>();
   #sampledAtMs = -Infinity;
-  #pruneFrom = fewRuns;
+  #pruneFrom = minPruneSize;
 
   /** Takes one sample, and returns the runs that have been running for long enough. */
-  sample<T extends Timed>(runs: readonly T[], nowMs: number): T[] {
+  sample<T extends SampledRun>(runs: readonly T[], nowMs: number): T[] {
     const before = this.#sampledAtMs;
     this.#sampledAtMs = nowMs;
     const long = runs.filter(({ run: { metadata, objectless }, slots }) => {
-      const { ms: earlierMs = 0, runningAtMs } = this.#worked.get(metadata.uid) ?? {};
+      const { ms: earlierMs = 0, runningAtMs } = this.#times.get(metadata.uid) ?? {};
       const isRunning = hasRunning(slots);
       const ms = isRunning && runningAtMs === before ? earlierMs + nowMs - before : earlierMs;
-      if (isRunning) this.#worked.set(metadata.uid, { ms, runningAtMs: nowMs });
+      if (isRunning) this.#times.set(metadata.uid, { ms, runningAtMs: nowMs });
       return ms > 0 && ms >= (objectless.workflowAfterMs ?? 0);
     });
-    if (this.#worked.size >= this.#pruneFrom) this.#prune(new Set(runs.map(({ run }) => run.metadata.uid)));
+    if (this.#times.size >= this.#pruneFrom) this.#prune(new Set(runs.map(({ run }) => run.metadata.uid)));
     return long;
   }
 
   #prune(seen: ReadonlySet<string>): void {
-    for (const uid of this.#worked.keys()) if (!seen.has(uid)) this.#worked.delete(uid);
-    this.#pruneFrom = Math.max(fewRuns, this.#worked.size * 2);
+    for (const uid of this.#times.keys()) if (!seen.has(uid)) this.#times.delete(uid);
+    this.#pruneFrom = Math.max(minPruneSize, this.#times.size * 2);
   }
 }
 

@@ -9,12 +9,12 @@ import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import { queuesOf } from '../observed/routed-queue.ts';
 import type { RunAudit } from '../sent-canvases/run-audit.ts';
 import { promote } from '../sent-canvases/take-over.ts';
-import { Allowance } from './allowance.ts';
-import type { HandOvers } from './hand-overs.ts';
+import { TokenBucket } from './allowance.ts';
+import type { Promotions } from './hand-overs.ts';
 import type { LiveCanvasRuns } from './live-shelf.ts';
 import { remainingWorkflowQuota, isRunning } from './object-places.ts';
 import type { CanvasRunOptions } from './objectless-options.ts';
-import { WorkedTimes } from './worked-times.ts';
+import { RunningTimes } from './worked-times.ts';
 
 /** Returns whether a queue may have another Workflow, and reserves `taken` of its quota. */
 type ReserveQuota = (queue: string, taken: number) => boolean;
@@ -27,22 +27,22 @@ interface Candidate {
 }
 
 /** The automatic promotions of one connection. */
-export class WorkflowGrants {
+export class PromotionPolicy {
   readonly #ref: ConnectionRef;
   readonly #options: CanvasRunOptions;
   readonly #liveRuns: LiveCanvasRuns;
-  readonly #handOvers: HandOvers;
-  readonly #worked = new WorkedTimes();
-  readonly #allowance = new Allowance();
+  readonly #promotions: Promotions;
+  readonly #runningTimes = new RunningTimes();
+  readonly #rateLimiter = new TokenBucket();
   /** The worker-driven runs that are being promoted, each with its TaskQueue. */
-  readonly #leaving = new Map<string, string>();
+  readonly #promoting = new Map<string, string>();
 
   constructor(
     ref: ConnectionRef,
     options: CanvasRunOptions,
-    { shelf, handOvers }: { shelf: LiveCanvasRuns; handOvers: HandOvers },
+    { shelf, handOvers }: { shelf: LiveCanvasRuns; handOvers: Promotions },
   ) {
-    [this.#ref, this.#options, this.#liveRuns, this.#handOvers] = [ref, options, shelf, handOvers];
+    [this.#ref, this.#options, this.#liveRuns, this.#promotions] = [ref, options, shelf, handOvers];
   }
 
   /**
@@ -52,24 +52,24 @@ export class WorkflowGrants {
    */
   promoteDue(audit: RunAudit | undefined): void {
     const { reflectors } = this.#options;
-    const unwanted = [...this.#liveRuns.runs.values()].filter(({ objectless }) => objectless.isWanted !== true);
-    const isLeft = unwanted.length > 0 && queuesOf(reflectors, this.#ref).length === 0;
-    const goingOn = unwanted.filter(({ status }) => status?.finishedAt === undefined);
-    const long = this.#long(goingOn, audit);
-    if (this.#handOvers.areRefused) return;
+    const unpromoted = [...this.#liveRuns.runs.values()].filter(({ objectless }) => objectless.isWanted !== true);
+    const hasNoTaskQueue = unpromoted.length > 0 && queuesOf(reflectors, this.#ref).length === 0;
+    const unfinished = unpromoted.filter(({ status }) => status?.finishedAt === undefined);
+    const long = this.#longRuns(unfinished, audit);
+    if (this.#promotions.areRefused) return;
     const reserveQuota = this.#newQuotaTracker();
-    this.#allow(isLeft ? unwanted.map((run) => this.#candidateOf(run)) : long, reserveQuota);
-    for (const run of goingOn)
+    this.#promoteWithinLimits(hasNoTaskQueue ? unpromoted.map((run) => this.#candidateOf(run)) : long, reserveQuota);
+    for (const run of unfinished)
       if (run.objectless.isOwed === true && reserveQuota(queueOf(run), 1)) this.#candidateOf(run).want();
-    if (audit !== undefined) this.#payOwed(audit, reserveQuota);
+    if (audit !== undefined) this.#promotePromised(audit, reserveQuota);
   }
 
   /**
    * Promotes runs that ended without the Workflow that they were promised. They do not count against the queue's limit.
    */
-  async payEnded(names: readonly string[], store: CanvasRunStore, audit: RunAudit | undefined): Promise<void> {
-    const capacity = this.#handOvers.areRefused ? 0 : promisedBatchSize - this.#handOvers.size;
-    const pay = async (name: string): Promise<void> => {
+  async promoteEnded(names: readonly string[], store: CanvasRunStore, audit: RunAudit | undefined): Promise<void> {
+    const capacity = this.#promotions.areRefused ? 0 : promisedBatchSize - this.#promotions.size;
+    const promoteOne = async (name: string): Promise<void> => {
       if ((await audit?.takeOver(name, promote)) === true) return;
       const ended = await store.read(name);
       // An older release that does not know promised runs may have dropped this one.
@@ -78,18 +78,18 @@ export class WorkflowGrants {
       const run = promote({ ...ended, objectless: { ...ended.objectless, toldRev: ended.status?.rev } });
       await this.#liveRuns.change(name, (live) => (live ? undefined : { is: 'Restore', run }));
     };
-    await Promise.all(names.slice(0, Math.max(0, capacity)).map(pay));
+    await Promise.all(names.slice(0, Math.max(0, capacity)).map(promoteOne));
   }
 
-  #allow(candidates: readonly Candidate[], reserveQuota: ReserveQuota): void {
+  #promoteWithinLimits(candidates: readonly Candidate[], reserveQuota: ReserveQuota): void {
     for (const { queue, want } of candidates) {
       if (!reserveQuota(queue, 0)) continue;
-      if (!this.#allowance.take(this.#options.timers.nowMs())) return;
+      if (!this.#rateLimiter.take(this.#options.timers.nowMs())) return;
       if (reserveQuota(queue, 1)) want();
     }
   }
 
-  #long(runs: readonly StoredCanvasRun[], audit: RunAudit | undefined): readonly Candidate[] {
+  #longRuns(runs: readonly StoredCanvasRun[], audit: RunAudit | undefined): readonly Candidate[] {
     const timed = runs
       .filter(({ objectless }) => objectless.isOwed !== true)
       .map((run) => ({ run, slots: this.#slotsOf(run.metadata.uid), ...this.#candidateOf(run) }));
@@ -97,18 +97,18 @@ export class WorkflowGrants {
       queue: watch.taskQueue,
       want: () => audit?.inspector.longRuns.delete(watch) === true && this.#promote(watch.name, watch.taskQueue, audit),
     }));
-    return [...this.#worked.sample(timed, this.#options.timers.nowMs()), ...driven];
+    return [...this.#runningTimes.sample(timed, this.#options.timers.nowMs()), ...driven];
   }
 
-  #payOwed(audit: RunAudit, reserveQuota: ReserveQuota): void {
+  #promotePromised(audit: RunAudit, reserveQuota: ReserveQuota): void {
     for (const [queue, names] of audit.owed)
-      for (const name of names) if (!this.#leaving.has(name) && reserveQuota(queue, 1)) this.#promote(name, queue, audit);
+      for (const name of names) if (!this.#promoting.has(name) && reserveQuota(queue, 1)) this.#promote(name, queue, audit);
   }
 
   /** After a failure the audit finds the run again. */
   #promote(name: string, queue: string, audit: RunAudit): void {
-    this.#leaving.set(name, queue);
-    const done = (): unknown => this.#leaving.delete(name);
+    this.#promoting.set(name, queue);
+    const done = (): unknown => this.#promoting.delete(name);
     audit.takeOver(name, promote).then(done, done);
   }
 
@@ -124,22 +124,22 @@ export class WorkflowGrants {
   #newQuotaTracker(): ReserveQuota {
     const free = new Map<string, number>();
     return (queue, taken) => {
-      const remaining = free.get(queue) ?? this.#freeIn(queue);
+      const remaining = free.get(queue) ?? this.#remainingQuotaOf(queue);
       free.set(queue, remaining - taken);
       return remaining > 0;
     };
   }
 
-  #freeIn(name: string): number {
+  #remainingQuotaOf(name: string): number {
     const [{ taskQueues, workflows }, { namespace }] = [this.#options.reflectors, this.#ref];
     const queue = taskQueues.get(`${namespace}/${name}`);
     if (queue === undefined) return Infinity;
     const coming = [...this.#liveRuns.runs.values()].filter(({ objectless }) => objectless.isWanted === true);
     const all = [...coming, ...workflows.expected.list(), ...workflows.group(namespace)];
-    const own = all.filter((each) => isLive(each) && each.metadata.namespace === namespace && queueOf(each) === name);
-    const live = [...new Map(own.map((each) => [each.metadata.name, each])).values()];
-    const leaving = [...this.#leaving.values()].filter((each) => each === name).length;
-    return remainingWorkflowQuota(queue, { live: live.length, running: live.filter(isRunning).length }) - leaving;
+    const ofQueue = all.filter((each) => isLive(each) && each.metadata.namespace === namespace && queueOf(each) === name);
+    const live = [...new Map(ofQueue.map((each) => [each.metadata.name, each])).values()];
+    const promoting = [...this.#promoting.values()].filter((each) => each === name).length;
+    return remainingWorkflowQuota(queue, { live: live.length, running: live.filter(isRunning).length }) - promoting;
   }
 
   #slotsOf(uid: string): Slots | undefined {

@@ -5,7 +5,7 @@
 const requestTtlMs = 15_000;
 
 /** The pools with a pending request for a pod. */
-export class AskedPools {
+export class ProbedPools {
   readonly #requests = new Map<string, NodeJS.Timeout>();
   readonly #listeners = new Set<(key: string) => void>();
 
@@ -15,17 +15,17 @@ export class AskedPools {
   }
 
   /** Requests a pod, or renews the request. Call it repeatedly while the pod is needed. */
-  ask(key: string): void {
+  requestPod(key: string): void {
     const known = this.#requests.get(key);
     if (known !== undefined) {
       known.refresh();
       return;
     }
-    const end = (): void => {
+    const expire = (): void => {
       this.#requests.delete(key);
       this.#notify(key);
     };
-    this.#requests.set(key, setTimeout(end, requestTtlMs).unref());
+    this.#requests.set(key, setTimeout(expire, requestTtlMs).unref());
     this.#notify(key);
   }
 

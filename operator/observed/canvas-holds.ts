@@ -1,32 +1,32 @@
 // An observable map of which limit, if any, keeps canvases waiting in each canvas queue. Canvas intake writes it, and
 // the TaskQueue controller reads it for the `TakesCanvases` condition.
-import type { CanvasBound } from '#core/resources/takes-canvases-reasons.ts';
+import type { CanvasLimitReason } from '#core/resources/takes-canvases-reasons.ts';
 
 /** The state of one canvas queue's limits. */
-export interface CanvasHold {
+export interface CanvasQueueLimitState {
   /** The limit that the queue has reached. */
-  readonly bound: CanvasBound | undefined;
+  readonly bound: CanvasLimitReason | undefined;
   /** Whether some of its messages could not be searched for child canvases, which running tasks have sent. */
-  readonly isUnsearched: boolean;
+  readonly isSearchIncomplete: boolean;
   /** Waiting messages that the broker has delivered to the operator, and therefore does not count. */
   readonly handedOut: number;
 }
 
 /** The state of each canvas queue, by the key of its TaskQueue. */
-export class CanvasHolds {
-  readonly #holds = new Map<string, CanvasHold>();
+export class CanvasQueueLimits {
+  readonly #states = new Map<string, CanvasQueueLimitState>();
   readonly #listeners = new Set<(key: string) => void>();
 
   /** Undefined until the runs of the queue have been counted. */
-  get(key: string): CanvasHold | undefined {
-    return this.#holds.get(key);
+  get(key: string): CanvasQueueLimitState | undefined {
+    return this.#states.get(key);
   }
 
-  set(key: string, hold: CanvasHold | undefined): void {
-    const known = this.#holds.get(key);
-    if (hold === undefined) this.#holds.delete(key);
-    else this.#holds.set(key, hold);
-    if (JSON.stringify(hold) !== JSON.stringify(known)) for (const listener of this.#listeners) listener(key);
+  set(key: string, state: CanvasQueueLimitState | undefined): void {
+    const known = this.#states.get(key);
+    if (state === undefined) this.#states.delete(key);
+    else this.#states.set(key, state);
+    if (JSON.stringify(state) !== JSON.stringify(known)) for (const listener of this.#listeners) listener(key);
   }
 
   subscribe(listener: (key: string) => void): () => void {

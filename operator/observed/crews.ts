@@ -1,9 +1,9 @@
 // Groups the workers of a queue by pod template, since pods of one template have the same tasks. When a worker does not
 // know a task, the operator compares these groups to decide whether another one may know it.
-import { type WorkerGroup, mayKnow } from '#core/routing/where-known.ts';
+import { type WorkerGroup, mayKnowTask } from '#core/routing/where-known.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
-import type { AskedTask } from '#io/brokers/broker-depths.ts';
+import type { UnknownTaskReport } from '#io/brokers/broker-depths.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import type { Deployment, Pod } from './observed-objects.ts';
 import { isLivePod } from './pod-facts.ts';
@@ -17,14 +17,14 @@ export interface WorkerGroupDeps {
 }
 
 /** A query about the workers of a queue, by its broker name. */
-export interface AskedQueue {
+export interface WorkerGroupQuery {
   readonly queue: string;
   /** UIDs of the pods whose workers do not know the task in question. */
   readonly refusedBy: ReadonlySet<string>;
 }
 
 /** Pods from the same template, whose workers therefore know the same tasks. */
-interface Team extends Omit<WorkerGroup, 'hasRefused'> {
+interface PodGroup extends Omit<WorkerGroup, 'hasRefused'> {
   readonly podUids: readonly string[];
 }
 
@@ -32,26 +32,26 @@ interface Team extends Omit<WorkerGroup, 'hasRefused'> {
  * Returns a function that lists the worker groups of a queue, including those that its pools are about to start. It is
  * a snapshot: it examines each queue once, and can be called any number of times.
  */
-export function workerGroupsOn(ref: ConnectionRef, deps: WorkerGroupDeps): (asked: AskedQueue) => readonly WorkerGroup[] {
-  const known = new Map<string, readonly Team[]>();
+export function workerGroupsOn(ref: ConnectionRef, deps: WorkerGroupDeps): (asked: WorkerGroupQuery) => readonly WorkerGroup[] {
+  const known = new Map<string, readonly PodGroup[]>();
   return ({ queue, refusedBy }) => {
-    const teams = known.get(queue) ?? teamsOf(ref, queue, deps);
-    known.set(queue, teams);
-    return teams.map(({ pool, image, podUids }) => {
+    const podGroups = known.get(queue) ?? podGroupsOf(ref, queue, deps);
+    known.set(queue, podGroups);
+    return podGroups.map(({ pool, image, podUids }) => {
       return { pool, image, hasRefused: podUids.some((uid) => refusedBy.has(uid)) };
     });
   };
 }
 
-function teamsOf(ref: ConnectionRef, queue: string, { reflectors, defaultImage }: WorkerGroupDeps): readonly Team[] {
+function podGroupsOf(ref: ConnectionRef, queue: string, { reflectors, defaultImage }: WorkerGroupDeps): readonly PodGroup[] {
   const { workerPools, deployments, pods } = reflectors;
   return workerPools.group(ref.namespace).flatMap((pool) => {
     const isServing = queuesServed(pool, ref, reflectors).includes(queue);
     if (!isServing || pool.metadata.deletionTimestamp !== undefined) return [];
     const key = keyOf(pool);
-    const there = teamsThere(key, pods.group(key));
-    if (!canHavePods(pool) || (there.length > 0 && !isTurning(pool, deployments.get(key)))) return there;
-    return [...there, { pool: key, image: pool.spec.image ?? defaultImage, podUids: [] }];
+    const existing = existingPodGroups(key, pods.group(key));
+    if (!canHavePods(pool) || (existing.length > 0 && !isSpecPending(pool, deployments.get(key)))) return existing;
+    return [...existing, { pool: key, image: pool.spec.image ?? defaultImage, podUids: [] }];
   });
 }
 
@@ -66,29 +66,29 @@ export function queuesServed(
 }
 
 /** Whether this pool's workers may know a task that other workers of one of its queues have reported as unknown. */
-export function isAskedFor(
+export function mayKnowUnknownTask(
   pool: WorkerPool,
-  { ref, asked }: { readonly ref: ConnectionRef; readonly asked: readonly AskedTask[] },
+  { ref, asked }: { readonly ref: ConnectionRef; readonly asked: readonly UnknownTaskReport[] },
   deps: WorkerGroupDeps,
 ): boolean {
   const key = keyOf(pool);
   const served = new Set(queuesServed(pool, ref, deps.reflectors));
-  const refusals = new Map<string, AskedQueue & { readonly refusedBy: Set<string> }>();
+  const refusals = new Map<string, WorkerGroupQuery & { readonly refusedBy: Set<string> }>();
   for (const { queue, task, podUid } of asked) {
     if (!served.has(queue)) continue;
-    const about = `${queue}\n${task}`;
-    const refusal = refusals.get(about) ?? { queue, refusedBy: new Set() };
-    refusals.set(about, refusal);
+    const refusalKey = `${queue}\n${task}`;
+    const refusal = refusals.get(refusalKey) ?? { queue, refusedBy: new Set() };
+    refusals.set(refusalKey, refusal);
     refusal.refusedBy.add(podUid);
   }
   const groupsOf = workerGroupsOn(ref, deps);
   return [...refusals.values()].some((refusal) => {
     const groups = groupsOf(refusal);
-    return groups.some((group) => group.pool === key && mayKnow(group, groups));
+    return groups.some((group) => group.pool === key && mayKnowTask(group, groups));
   });
 }
 
-function teamsThere(pool: string, pods: readonly Pod[]): readonly Team[] {
+function existingPodGroups(pool: string, pods: readonly Pod[]): readonly PodGroup[] {
   const byTemplate = Map.groupBy(pods.filter(isLivePod), ({ metadata }) => metadata.labels?.['pod-template-hash']);
   return [...byTemplate.values()].map((all) => {
     return { pool, image: imageOf(all[0]), podUids: all.flatMap(({ metadata }) => metadata.uid ?? []) };
@@ -108,7 +108,7 @@ export function canHavePods({ spec }: WorkerPool): boolean {
  * Whether the pods may be older than the pool's spec: the operator or the cluster's Deployment controller has not
  * handled the newest spec yet.
  */
-export function isTurning({ metadata, status }: WorkerPool, deployment: Deployment | undefined): boolean {
+export function isSpecPending({ metadata, status }: WorkerPool, deployment: Deployment | undefined): boolean {
   if (status?.observedGeneration !== metadata.generation || deployment === undefined) return true;
   return (deployment.status?.observedGeneration ?? 0) < (deployment.metadata.generation ?? 0);
 }

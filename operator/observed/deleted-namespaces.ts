@@ -11,7 +11,7 @@ export class DeletedNamespaces {
    * Whether the Workflow is being deleted with its namespace. Nothing can be created in a terminating namespace, so a
    * younger Workflow belongs to a new namespace of the same name.
    */
-  isGoing({ metadata: { namespace, creationTimestamp } }: Workflow): boolean {
+  isTerminating({ metadata: { namespace, creationTimestamp } }: Workflow): boolean {
     const deletedAt = this.#deletedAt.get(namespace);
     return deletedAt !== undefined && Date.parse(creationTimestamp) <= Date.parse(deletedAt);
   }

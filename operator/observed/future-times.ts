@@ -6,7 +6,7 @@ type TimeField = 'createdAtMs' | 'readySinceMs' | 'unreadySinceMs' | 'unschedule
 const fields: readonly TimeField[] = ['createdAtMs', 'readySinceMs', 'unreadySinceMs', 'unscheduledSinceMs'];
 
 /** Replaces each timestamp that lies in the future with the time when it was first seen. */
-export class FutureTimes {
+export class ClockSkewCorrector {
   #seenAtMs: ReadonlyMap<string, number> = new Map();
 
   correct(pods: readonly PodFacts[], nowMs: number): readonly PodFacts[] {

@@ -24,20 +24,20 @@ export async function namespaceDeletedAt(client: KubeClient, namespace: string):
  * Whether a namespace is terminating. Also true if namespaces may not be read, because the caller must not serve
  * requests for a terminating namespace.
  */
-export async function mayBeGoing(client: KubeClient, namespace: string, log: Log): Promise<boolean> {
+export async function mayBeTerminating(client: KubeClient, namespace: string, log: Log): Promise<boolean> {
   try {
     const found = await readClusterObject(client, resources.namespaces, namespace);
     return found?.metadata.deletionTimestamp !== undefined;
   } catch (error) {
     if (!isKubeError(error, 'Forbidden')) throw error;
-    const way = 'give the account of the data API the right to get namespaces';
-    log.warn({ namespace }, `nothing of the namespace is shown, as Kubernetes may be deleting it: ${way}`);
+    const advice = 'give the account of the data API the right to get namespaces';
+    log.warn({ namespace }, `nothing of the namespace is shown, as Kubernetes may be deleting it: ${advice}`);
     return true;
   }
 }
 
 /** Whether no namespace of this name and UID exists. False if the UID is not known, or the operator may not read namespaces. */
-export async function isNamespaceGone(client: KubeClient, namespace: string, uid: string): Promise<boolean> {
+export async function isNamespaceDeleted(client: KubeClient, namespace: string, uid: string): Promise<boolean> {
   if (uid === '') return false;
   try {
     const found = await readClusterObject(client, resources.namespaces, namespace);

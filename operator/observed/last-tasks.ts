@@ -5,13 +5,13 @@ import type { Depths } from '../depths/depths.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { podUidGroup, poolKeyOf, type Reflectors } from './reflectors.ts';
 
-export interface LastTasksDeps {
+export interface LastTaskTimesDeps {
   readonly depths: Pick<Depths, 'subscribe'>;
   readonly reflectors: { readonly pods: Pick<Reflectors['pods'], 'group'> };
   readonly nowMs: () => number;
 }
 
-interface Counted {
+interface WorkerCount {
   /** How many tasks the worker has finished. */
   readonly ended: number;
   /** Whether a reading has shown the worker with a task since that number changed. */
@@ -22,18 +22,18 @@ interface Counted {
  * A reconcile cannot track this itself: it sees only the latest reading, and may come seconds after the previous one. A
  * short task appears in no reading at all, only in its worker's count of finished tasks.
  */
-export class LastTasks {
-  readonly #deps: LastTasksDeps;
+export class LastTaskTimes {
+  readonly #deps: LastTaskTimesDeps;
   /** By the key of the pool. */
   readonly #atMs = new Map<string, number>();
   /** By connection and by the UID of the pod. */
-  readonly #counts = new Map<string, ReadonlyMap<string, Counted>>();
+  readonly #counts = new Map<string, ReadonlyMap<string, WorkerCount>>();
   readonly close: () => void;
 
-  constructor(deps: LastTasksDeps) {
+  constructor(deps: LastTaskTimesDeps) {
     this.#deps = deps;
     this.close = deps.depths.subscribe(({ ref, reading }) => {
-      if (reading !== undefined) this.#take(connectionKeyOf(ref), reading);
+      if (reading !== undefined) this.#onReading(connectionKeyOf(ref), reading);
     });
   }
 
@@ -46,9 +46,9 @@ export class LastTasks {
     this.#atMs.delete(poolKey);
   }
 
-  #take(connection: string, reading: DepthReading): void {
+  #onReading(connection: string, reading: DepthReading): void {
     const [busy, before] = [busyPodsIn(reading), this.#counts.get(connection)];
-    const counts = new Map<string, Counted>();
+    const counts = new Map<string, WorkerCount>();
     for (const podUid of busy) this.#markBusy(podUid);
     for (const { podUid, done } of reading.leases) {
       if (done === undefined) continue;

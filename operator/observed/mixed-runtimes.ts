@@ -7,13 +7,13 @@ import type { PoolProblem } from '../conditions/pool-ready-facts.ts';
  * Returns a problem if an older pool of the other runtime serves one of this pool's queues. The older pool keeps the
  * queue.
  */
-export function mixedRuntimes(pool: WorkerPool, others: readonly WorkerPool[]): PoolProblem | undefined {
-  const rival = others.find(({ metadata, spec }) => {
+export function findRuntimeConflict(pool: WorkerPool, others: readonly WorkerPool[]): PoolProblem | undefined {
+  const conflicting = others.find(({ metadata, spec }) => {
     const isOther = spec.runtime !== pool.spec.runtime && metadata.deletionTimestamp === undefined;
     return isOther && spec.queues.some((queue) => pool.spec.queues.includes(queue)) && isOlder(metadata, pool.metadata);
   });
-  if (rival === undefined) return undefined;
-  const { metadata, spec } = rival;
+  if (conflicting === undefined) return undefined;
+  const { metadata, spec } = conflicting;
   const shared = spec.queues.filter((queue) => pool.spec.queues.includes(queue)).join(', ');
   const message = `TaskQueue ${shared} is served by WorkerPool ${metadata.name} of runtime ${spec.runtime}, and Celery workers drop tasks that they do not know: give the tasks of each runtime a TaskQueue of their own, with routes`;
   return { reason: 'QueueOfOtherRuntime', message };

@@ -8,7 +8,7 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { meetingPoint } from '#core/routing/route-conflicts.ts';
+import { conflictKeyOf } from '#core/routing/route-conflicts.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 
 
@@ -28,7 +28,7 @@ export function queueGroups(queue: TaskQueue): readonly string[] {
     ref.namespace,
     connectionGroup(ref),
     wireGroup(ref, queueName),
-    namesakeGroup(queueName),
+    queueNameGroup(queueName),
     ...routeGroups(queue),
     ...((status?.movedFrom ?? []).length > 0 ? [movedGroup(ref.namespace)] : []),
   ];
@@ -84,13 +84,13 @@ export function wireGroup({ namespace, name }: ConnectionRef, queueName: string)
 }
 
 /** The TaskQueues of all namespaces that have this queue name in the broker. They may share a broker. */
-export function namesakeGroup(queueName: string): string {
+export function queueNameGroup(queueName: string): string {
   return `namesake:${queueName}`;
 }
 
 /** The groups of all TaskQueues whose routes can conflict with those of this one. */
 export function routeGroups({ metadata, spec: { routes = [] } }: TaskQueue): readonly string[] {
-  return routes.map((route) => `route:${metadata.namespace}/${meetingPoint(route)}`);
+  return routes.map((route) => `route:${metadata.namespace}/${conflictKeyOf(route)}`);
 }
 
 /** The WorkerPools that name this TaskQueue. */

@@ -2,7 +2,7 @@
 // pods count as ready, because Kubernetes reports the pods of older releases as ready as soon as their container runs.
 import type { PodFacts } from '../conditions/pool-pods.ts';
 
-interface Seen {
+interface ObservedPods {
   readonly pods: readonly PodFacts[];
   /** The names of the pods whose workers report to the broker. Undefined while unknown. */
   readonly reporting?: ReadonlySet<string>;
@@ -17,7 +17,7 @@ export class OnlineWorkers {
   #pods: ReadonlyMap<string, true | number> = new Map();
 
   /** Returns the pods' facts, with those whose worker has not come online marked as not ready. */
-  judge({ pods, reporting }: Seen, nowMs: number): readonly PodFacts[] {
+  correctReadiness({ pods, reporting }: ObservedPods, nowMs: number): readonly PodFacts[] {
     if (reporting === undefined) return pods;
     const next = new Map<string, true | number>();
     for (const { name, isReady, hasStarted } of pods) {

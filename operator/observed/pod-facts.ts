@@ -5,7 +5,7 @@ import type { PodFacts } from '../conditions/pool-pods.ts';
 import type { ContainerStatus, ObservedCondition, Pod, TerminatedState } from './observed-objects.ts';
 
 /** The status of the worker's container. An injected container may come first in the list. */
-export function workerOf({ status }: Pod): ContainerStatus | undefined {
+export function workerContainerOf({ status }: Pod): ContainerStatus | undefined {
   const statuses = status?.containerStatuses ?? [];
   return statuses.find(({ name }) => name === 'worker') ?? statuses[0];
 }
@@ -13,7 +13,7 @@ export function workerOf({ status }: Pod): ContainerStatus | undefined {
 /** Extracts the facts from which the conditions of the pod's pool are computed. */
 export function podFactsOf(pod: Pod): PodFacts {
   const { metadata, status: { conditions = [] } = {} } = pod;
-  const worker = workerOf(pod) ?? { name: '' };
+  const worker = workerContainerOf(pod) ?? { name: '' };
   return {
     name: metadata.name,
     ...schedulingOf(pod, conditions),
@@ -41,12 +41,12 @@ function schedulingOf({ metadata, spec }: Pod, conditions: readonly ObservedCond
 }
 
 /** The waiting reasons of a container that is starting normally. */
-const starting: ReadonlySet<string | undefined> = new Set([undefined, 'PodInitializing', 'ContainerCreating']);
+const normalWaitingReasons: ReadonlySet<string | undefined> = new Set([undefined, 'PodInitializing', 'ContainerCreating']);
 
 function failingContainerOf(pod: Pod): PodFacts['failingContainer'] {
-  const isWorkerWaiting = workerOf(pod)?.state?.running === undefined;
+  const isWorkerWaiting = workerContainerOf(pod)?.state?.running === undefined;
   return pod.status?.initContainerStatuses?.flatMap((status) => {
-    const said = troubleOf(containerFactsOf(status), isWorkerWaiting);
+    const said = describeContainerFailure(containerFactsOf(status), isWorkerWaiting);
     return said === undefined ? [] : [{ name: status.name, said }];
   })[0];
 }
@@ -54,13 +54,13 @@ function failingContainerOf(pod: Pod): PodFacts['failingContainer'] {
 /**
  * A container that has failed twice also counts as failing between its restarts, so that the condition does not flap.
  */
-function troubleOf(
+function describeContainerFailure(
   { restarts, waitingReason, waitingMessage, lastEnd }: ContainerFacts,
   isWorkerWaiting: boolean,
 ): string | undefined {
   const failure =
     lastEnd === undefined || lastEnd.exitCode === 0 ? undefined : `it ended with exit code ${lastEnd.exitCode}`;
-  if (!starting.has(waitingReason)) return failure ?? waitingMessage ?? waitingReason;
+  if (!normalWaitingReasons.has(waitingReason)) return failure ?? waitingMessage ?? waitingReason;
   return isWorkerWaiting && restarts > 1 ? failure : undefined;
 }
 
@@ -101,7 +101,7 @@ export function holdsNode(pod: Pod): boolean {
 }
 
 /** When the pod was scheduled to its node, with a precision of one second. */
-export function heldSinceMs({ metadata, status }: Pod): number {
+export function scheduledAtMs({ metadata, status }: Pod): number {
   const scheduled = status?.conditions?.find(({ type }) => type === 'PodScheduled');
   return msOf(scheduled?.lastTransitionTime ?? metadata.creationTimestamp) ?? 0;
 }

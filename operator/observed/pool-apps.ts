@@ -5,14 +5,14 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { PoolApps } from '#io/brokers/declared-tasks.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
-import { imageOf, isTurning, queuesServed, type WorkerGroupDeps } from './crews.ts';
+import { imageOf, isSpecPending, queuesServed, type WorkerGroupDeps } from './crews.ts';
 import type { Pod } from './observed-objects.ts';
 import { isLivePod } from './pod-facts.ts';
 
 type Observed = WorkerGroupDeps['reflectors'];
 
 /** A cache of `appOf`, which is called for each canvas. */
-const apps = new WeakMap<WorkerPool['spec'], string>();
+const appIdCache = new WeakMap<WorkerPool['spec'], string>();
 
 /** The pools that run a Celery app on a connection. */
 export function celeryPoolsOn(ref: ConnectionRef, reflectors: Observed): readonly WorkerPool[] {
@@ -24,11 +24,11 @@ export function celeryPoolsOn(ref: ConnectionRef, reflectors: Observed): readonl
 
 /** The id of the app that a pool runs. Pools with the same app have the same tasks and routes. */
 export function appOf({ spec }: WorkerPool): string {
-  const known = apps.get(spec);
+  const known = appIdCache.get(spec);
   if (known !== undefined) return known;
   const text = JSON.stringify([spec.image, spec.celery?.app, spec.env, spec.envFrom]);
   const app = createHash('sha256').update(text).digest('hex').slice(0, 16);
-  apps.set(spec, app);
+  appIdCache.set(spec, app);
   return app;
 }
 
@@ -52,6 +52,6 @@ export function poolAppsOn(ref: ConnectionRef, reflectors: Observed): PoolApps {
 export function currentPodsOf(pool: WorkerPool, { pods, deployments }: Observed): readonly Pod[] {
   const deployment = deployments.get(keyOf(pool));
   const { replicas = 0, updatedReplicas = 0 } = deployment?.status ?? {};
-  const isRolledOut = !isTurning(pool, deployment) && updatedReplicas >= replicas;
+  const isRolledOut = !isSpecPending(pool, deployment) && updatedReplicas >= replicas;
   return pods.group(keyOf(pool)).filter((pod) => isLivePod(pod) && (isRolledOut || imageOf(pod) === pool.spec.image));
 }

@@ -1,6 +1,6 @@
 // Finds which container images run the tasks of a TaskQueue. The result cache uses them to tell which image has
 // computed a result.
-import { podOf } from '#core/attempts/note-batch.ts';
+import { podNameOf } from '#core/attempts/note-batch.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { imageOf, type WorkerGroupDeps } from './crews.ts';
@@ -29,8 +29,8 @@ export class QueueImages {
    */
   possible(taskQueue: string | undefined, worker: string | undefined): readonly string[] {
     const pods = this.#poolsOf(taskQueue).flatMap((pool) => this.#podsOf(pool));
-    const own = worker === undefined ? undefined : pods.find(({ name }) => name === podOf(worker));
-    if (own !== undefined) return [own.image];
+    const workerPod = worker === undefined ? undefined : pods.find(({ name }) => name === podNameOf(worker));
+    if (workerPod !== undefined) return [workerPod.image];
     return pods.length === 0 ? this.wanted(taskQueue) : distinct(pods.map(({ image }) => image));
   }
 

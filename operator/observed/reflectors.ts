@@ -38,7 +38,7 @@ interface OpenReflectors {
   readonly running: Promise<unknown>;
 }
 
-interface ReflectorSurroundings {
+interface OpenReflectorsOptions {
   readonly config: Pick<Config, 'watchNamespaces'>;
   readonly log: Log;
   readonly signal: AbortSignal;
@@ -53,13 +53,13 @@ interface ReflectorSurroundings {
 /** Starts watching all resources that controllers read. */
 export function openReflectors(
   client: KubeClient,
-  { config, log, signal, timers, telemetry, followsOptional = true }: ReflectorSurroundings,
+  { config, log, signal, timers, telemetry, followsOptional = true }: OpenReflectorsOptions,
 ): OpenReflectors {
   const base = { client, namespaces: config.watchNamespaces, log, ...defined({ timers, telemetry }) };
-  const ours = { ...base, refine: withoutEmptySpecKeys };
+  const customResource = { ...base, refine: withoutEmptySpecKeys };
   const reflectors: Reflectors = {
     workflows: new Reflector<Workflow>({
-      ...ours,
+      ...customResource,
       scope: { resource: resources.workflows },
       indexKeysOf: workflowGroups,
     }),
@@ -70,16 +70,16 @@ export function openReflectors(
       indexKeysOf: ({ metadata }) => [metadata.namespace],
     }),
     cronWorkflows: new Reflector<CronWorkflow>({
-      ...{ ...ours, isOptional: true, indexKeysOf: scheduleGroups },
+      ...{ ...customResource, isOptional: true, indexKeysOf: scheduleGroups },
       scope: { resource: resources.cronWorkflows },
     }),
     taskQueues: new Reflector<TaskQueue>({
-      ...ours,
+      ...customResource,
       scope: { resource: resources.taskQueues },
       indexKeysOf: queueGroups,
     }),
     workerPools: new Reflector<WorkerPool>({
-      ...ours,
+      ...customResource,
       scope: { resource: resources.workerPools },
       indexKeysOf: poolGroups,
     }),

@@ -1,6 +1,6 @@
 // Lookups and accessors for TaskQueues in the watch cache. A queue's wire name is its name in the broker:
 // `spec.queueName`, or by default the name of the TaskQueue.
-import { valuesAboveOf } from '#core/resources/large-values.ts';
+import { largeValueThresholdOf } from '#core/resources/large-values.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { RoutedQueue } from '#core/routing/route-table.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -30,7 +30,7 @@ export function wireNameOf({ metadata, spec }: TaskQueue): string {
 /** Converts a TaskQueue to the input of the route table. */
 export function routedQueueOf(queue: TaskQueue): RoutedQueue {
   const { connection, routes = [], tasks, largeValues } = queue.spec;
-  const valuesAbove = valuesAboveOf(largeValues);
+  const valuesAbove = largeValueThresholdOf(largeValues);
   return { name: queue.metadata.name, queueName: wireNameOf(queue), connection, routes, tasks, valuesAbove };
 }
 

@@ -17,7 +17,7 @@ export function poolsNaming(
  * The WorkerPools that share work on these TaskQueues, transitively: through TaskQueues with the same broker name, and
  * through the other queues of those pools.
  */
-export function poolsAround(
+export function poolsSharingWork(
   reflectors: Pick<Reflectors, 'workerPools' | 'taskQueues'>,
   namespace: string,
   taskQueues: readonly string[],
@@ -26,11 +26,11 @@ export function poolsAround(
   // The loop also visits the names that it adds.
   for (const name of names) {
     const queue = reflectors.taskQueues.get(`${namespace}/${name}`);
-    const namesakes =
+    const sameNamed =
       queue === undefined
         ? []
         : queuesOnWire(reflectors, { namespace, name: queue.spec.connection }, wireNameOf(queue));
-    for (const { metadata } of namesakes) names.add(metadata.name);
+    for (const { metadata } of sameNamed) names.add(metadata.name);
     const found = poolsNaming(reflectors, namespace, [name]).filter((pool) => !pools.has(pool));
     for (const pool of found) pools.add(pool);
     for (const other of found.flatMap(({ spec }) => spec.queues)) names.add(other);

@@ -2,7 +2,7 @@
  * An unresponsive worker: it holds claimed messages and no longer renews its lease, although Kubernetes has not
  * declared its pod dead.
  */
-export interface SilentWorker {
+export interface UnresponsiveWorker {
   readonly pod: string;
   readonly node: string;
   /** When it became unresponsive, in milliseconds since 1970. */

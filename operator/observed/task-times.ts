@@ -32,7 +32,7 @@ export class TaskTimes {
     this.#pods = pods;
     this.#telemetry = telemetry;
     this.#unsubscribe = depths.subscribe(({ ref, reading }) => {
-      if (reading !== undefined) this.#take(connectionKeyOf(ref), reading.leases);
+      if (reading !== undefined) this.#onLeases(connectionKeyOf(ref), reading.leases);
     });
   }
 
@@ -50,7 +50,7 @@ export class TaskTimes {
     this.#unsubscribe();
   }
 
-  #take(connection: string, leases: readonly WorkerLease[]): void {
+  #onLeases(connection: string, leases: readonly WorkerLease[]): void {
     const before = this.#reports.get(connection);
     // Keep the last report of every pod that exists. A worker that misses one reading would otherwise have its totals
     // counted again.
@@ -59,12 +59,12 @@ export class TaskTimes {
       const [pod] = this.#pods.group(podUidGroup(podUid));
       if (done === undefined || pod === undefined) continue;
       reports.set(podUid, done);
-      const more = workSince(before?.get(podUid), done);
+      const newWork = workSince(before?.get(podUid), done);
       const key = poolKeyOf(pod);
-      if (more.workedMs <= 0 && more.ended <= 0) continue;
-      this.#done.set(key, addWork(this.#done.get(key), more));
+      if (newWork.workedMs <= 0 && newWork.ended <= 0) continue;
+      this.#done.set(key, addWork(this.#done.get(key), newWork));
       // The first reading includes work that earlier leaders have already counted in the metrics.
-      if (before !== undefined) this.#telemetry.workDone(nameOf(key), more);
+      if (before !== undefined) this.#telemetry.workDone(nameOf(key), newWork);
     }
     this.#reports.set(connection, reports);
   }

@@ -31,8 +31,8 @@ function reportedVersions(pods: readonly Pod[], leases: readonly WorkerLease[]):
  */
 function rememberedVersion(pool: WorkerPool): number {
   const { metadata, spec, status } = pool;
-  const hasOwnWorker = spec.runtime !== 'Celery' && spec.image !== undefined;
-  if (!hasOwnWorker || status?.observedGeneration !== metadata.generation) return keyRulesVersions.current;
+  const hasCustomImage = spec.runtime !== 'Celery' && spec.image !== undefined;
+  if (!hasCustomImage || status?.observedGeneration !== metadata.generation) return keyRulesVersions.current;
   // An operator of 0.4.0 wrote only the reason.
   const wasTooOld = conditionOf(pool, 'Ready')?.reason === 'WorkersTooOld';
   return status.keyRulesVersion ?? (wasTooOld ? keyRulesVersions.none : keyRulesVersions.current);
@@ -48,8 +48,8 @@ export function continuesCanvases(
   // Without a reading of the leases, the running pods may be of any release.
   if (leases === undefined && pods.length > 0) return status.continuesCanvases;
   const uids = new Set(pods.map((pod) => pod.metadata.uid));
-  const own = leases?.filter(({ podUid }) => uids.has(podUid)) ?? [];
-  if (own.length > 0) return own.every((lease) => lease.continuesCanvases === true);
+  const poolLeases = leases?.filter(({ podUid }) => uids.has(podUid)) ?? [];
+  if (poolLeases.length > 0) return poolLeases.every((lease) => lease.continuesCanvases === true);
   if (spec.runtime === 'Celery' || spec.image === undefined) return true;
   return status.observedGeneration === metadata.generation ? status.continuesCanvases : undefined;
 }

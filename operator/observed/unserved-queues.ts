@@ -5,7 +5,7 @@ import type { Reflectors } from './reflectors.ts';
 import { isLive, queuesOnWire } from './routed-queue.ts';
 import { poolsNaming } from './serving-pools.ts';
 
-interface QueueOnWire {
+interface BrokerQueueRef {
   readonly ref: ConnectionRef;
   readonly queueName: string;
 }
@@ -16,26 +16,26 @@ interface QueueOnWire {
  */
 export function unservedTaskQueues(
   reflectors: Pick<Reflectors, 'taskQueues' | 'workerPools'>,
-  onWire: QueueOnWire,
+  brokerQueue: BrokerQueueRef,
 ): readonly string[] {
-  const names = namesOf(reflectors, onWire);
-  return poolsServing(reflectors, onWire, names).length > 0 ? [] : names;
+  const names = namesOf(reflectors, brokerQueue);
+  return poolsServing(reflectors, brokerQueue, names).length > 0 ? [] : names;
 }
 
 export function isServedByPool(
   reflectors: Pick<Reflectors, 'taskQueues' | 'workerPools'>,
-  onWire: QueueOnWire,
+  brokerQueue: BrokerQueueRef,
 ): boolean {
-  return poolsServing(reflectors, onWire, namesOf(reflectors, onWire)).length > 0;
+  return poolsServing(reflectors, brokerQueue, namesOf(reflectors, brokerQueue)).length > 0;
 }
 
-function namesOf(reflectors: Pick<Reflectors, 'taskQueues'>, { ref, queueName }: QueueOnWire): readonly string[] {
+function namesOf(reflectors: Pick<Reflectors, 'taskQueues'>, { ref, queueName }: BrokerQueueRef): readonly string[] {
   return queuesOnWire(reflectors, ref, queueName).map(({ metadata }) => metadata.name);
 }
 
 function poolsServing(
   reflectors: Pick<Reflectors, 'workerPools'>,
-  { ref }: QueueOnWire,
+  { ref }: BrokerQueueRef,
   names: readonly string[],
 ): readonly WorkerPool[] {
   return poolsNaming(reflectors, ref.namespace, names).filter(isLive);

@@ -2,10 +2,10 @@
 // that it held may be to blame.
 import type { WorkerEnd } from '#io/brokers/broker.ts';
 import type { ContainerStatus, Pod, TerminatedState } from './observed-objects.ts';
-import { workerOf } from './pod-facts.ts';
+import { workerContainerOf } from './pod-facts.ts';
 
 /** Exit codes of processes that were told to stop, or were killed after their grace period. */
-export const askedExitCodes: ReadonlySet<number> = new Set([0, 137, 143]);
+export const stopExitCodes: ReadonlySet<number> = new Set([0, 137, 143]);
 
 /**
  * How the last worker of a pod ended, for a pod or worker that no longer runs.
@@ -15,11 +15,11 @@ export const askedExitCodes: ReadonlySet<number> = new Set([0, 137, 143]);
  * task may be the reason.
  */
 export function workerEndOf(pod: Pod): WorkerEnd {
-  const container = workerOf(pod);
+  const container = workerContainerOf(pod);
   const ended = container?.state?.terminated;
   const hasDied =
     pod.status?.reason === 'Evicted' ||
-    (ended === undefined ? waitsToStartAgain(container) : endedByItself(ended) || !wasAskedBefore(ended, pod));
+    (ended === undefined ? waitsToStartAgain(container) : endedByItself(ended) || !wasToldToStop(ended, pod));
   return hasDied ? 'Died' : 'Stopped';
 }
 
@@ -28,17 +28,17 @@ function waitsToStartAgain(container: ContainerStatus | undefined): boolean {
 }
 
 function endedByItself({ reason, exitCode }: TerminatedState): boolean {
-  return reason === 'OOMKilled' || !askedExitCodes.has(exitCode);
+  return reason === 'OOMKilled' || !stopExitCodes.has(exitCode);
 }
 
 /** Whether the worker has exited although its pod still exists. Sooner or later it will be restarted. */
 export function isWorkerDown(pod: Pod): boolean {
-  const container = workerOf(pod);
+  const container = workerContainerOf(pod);
   return container?.state?.terminated !== undefined || waitsToStartAgain(container);
 }
 
 /** Whether the container was told to stop before it exited. Times are whole seconds, and a tie counts as true. */
-export function wasAskedBefore({ finishedAt }: TerminatedState, { metadata, status }: Pod): boolean {
+export function wasToldToStop({ finishedAt }: TerminatedState, { metadata, status }: Pod): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = metadata;
   // When a node shuts down or preempts a pod, it gives the reason in the pod's status.
   if (deletionTimestamp === undefined) return status?.reason !== undefined;

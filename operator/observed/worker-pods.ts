@@ -1,6 +1,6 @@
 // Combines a pool's pods with what Redis says about their workers: how many tasks each holds, and whether it is
 // cordoned. Scale-in uses this to remove only idle pods.
-import type { LeavingPod } from '#core/scaling/scale-in.ts';
+import type { ScaleInPod } from '#core/scaling/scale-in.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import type { Pod } from './observed-objects.ts';
 import { isLivePod, podFactsOf } from './pod-facts.ts';
@@ -17,7 +17,7 @@ export const templateLabel = 'pod-template-hash';
 const minCordonMs = 5_000;
 
 /** A pod with the number of tasks that its worker has claimed. */
-export interface WorkerPod extends LeavingPod {
+export interface WorkerPod extends ScaleInPod {
   readonly object: Pod;
   /** The remaining time of the worker's cordon, during which it takes no tasks. */
   readonly restMs: number;
@@ -31,7 +31,7 @@ export function workerPodsOf(
   if (taken === undefined) return undefined;
   const held = new Map<string, number>();
   for (const { podUid, count } of taken) held.set(podUid, (held.get(podUid) ?? 0) + count);
-  const deaf = new Set(leases.flatMap(({ podUid, canRest }) => (canRest === true ? [] : [podUid])));
+  const cannotCordon = new Set(leases.flatMap(({ podUid, canRest }) => (canRest === true ? [] : [podUid])));
   return pods.filter(isLivePod).map((object) => {
     const { uid = '', labels = {}, annotations = {} } = object.metadata;
     const { isReady, waitingReason } = podFactsOf(object);
@@ -42,7 +42,7 @@ export function workerPodsOf(
       // The worker process has exited, so nothing works on what it had claimed. The next process requeues that.
       held: waitingReason === undefined ? (held.get(uid) ?? 0) : 0,
       isResting: restMs >= minCordonMs,
-      canRest: !deaf.has(uid),
+      canRest: !cannotCordon.has(uid),
       cost: costOf(annotations),
     };
   });

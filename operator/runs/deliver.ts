@@ -1,6 +1,6 @@
 // Routes a task result from Celery's result store to the run that it belongs to. The task id encodes the run, round,
 // step and attempt.
-import { decodeResultMeta, saysEnded } from '#core/celery/result-meta.ts';
+import { decodeResultMeta, isFinalResult } from '#core/celery/result-meta.ts';
 import { observeResult, observeUnreadable, type ObservedResult } from '#core/workflow/decide/observe-meta.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import { endNewerAttempt } from './stopping/newer-attempt.ts';
@@ -49,5 +49,5 @@ function observationOf(
 ): ObservedResult | undefined {
   const stored = decodeResultMeta(text);
   if (stored.ok) return observeResult(id, stored.value, payloadLimits);
-  return saysEnded(text) ? observeUnreadable(id, stored.error.message) : undefined;
+  return isFinalResult(text) ? observeUnreadable(id, stored.error.message) : undefined;
 }

@@ -2,62 +2,62 @@
 // be lost, it also sweeps every five seconds for what was missed.
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { Hearing } from '#io/results/result-store.ts';
+import type { ResultSubscription } from '#io/results/result-store.ts';
 import { deliver } from './deliver.ts';
 import type { RunDriver } from './driver/run-driver.ts';
-import { doubtLost } from './lost-runs.ts';
+import { markLostRunsStale } from './lost-runs.ts';
 import { InboxBudget } from './memory/inbox-room.ts';
-import { HoldersWord } from './missing-messages/holders-word.ts';
+import { WorkerReports } from './missing-messages/holders-word.ts';
 import { Sweep } from './missing-messages/sweep.ts';
 import type { Router } from './ports/route.ts';
 import type { RunPorts } from './ports/run-ports.ts';
 import type { StoreClock } from './ports/store-clock.ts';
 
-const usualSweepMs = 5_000;
+const defaultSweepIntervalMs = 5_000;
 /** Delay of a requested sweep. Many runs are resumed at about the same time, and one sweep serves them all. */
-const takeOverMs = 100;
+const sweepDebounceMs = 100;
 
-export interface ListeningOptions {
+export interface ResultDispatcherOptions {
   /** The live runs by `run48`, the twelve hex digits that their task ids contain. */
   readonly drivers: ReadonlyMap<string, RunDriver>;
   readonly storeClock: StoreClock;
 }
 
 /** The result subscription and the sweep timer of one engine. */
-export class Listening {
+export class ResultDispatcher {
   /** The memory budget for unprocessed observations, shared by all runs of the engine. */
   readonly room: InboxBudget;
   readonly #ports: RunPorts;
-  readonly #options: ListeningOptions;
-  readonly #holders: HoldersWord;
+  readonly #options: ResultDispatcherOptions;
+  readonly #workerReports: WorkerReports;
   readonly #sweep: Sweep;
-  #hearing: Hearing | undefined;
+  #subscription: ResultSubscription | undefined;
   #stopSweeping: () => void = () => undefined;
   #stopWatching: () => void = () => undefined;
-  readonly #swept: (() => void)[] = [];
-  #isSweepAsked = false;
+  readonly #sweepListeners: (() => void)[] = [];
+  #isSweepScheduled = false;
   readonly #unknownListeners = new Set<(id: string) => void>();
   #isClosed = false;
 
-  constructor(ports: RunPorts, options: ListeningOptions) {
+  constructor(ports: RunPorts, options: ResultDispatcherOptions) {
     this.#ports = ports;
     this.#options = options;
-    this.room = new InboxBudget(ports.seenBytes, ports.memory?.seen);
+    this.room = new InboxBudget(ports.unprocessedResultBytes, ports.memory?.seen);
     const find = (run48: string): RunDriver | undefined => options.drivers.get(run48);
-    this.#holders = new HoldersWord(ports, {
+    this.#workerReports = new WorkerReports(ports, {
       find,
       deliver: (id, text) => deliver({ id, text }, find, ports),
       sweepSoon: () => this.sweepSoon(),
     });
     this.#sweep = new Sweep(ports, {
       drivers: () => options.drivers.values(),
-      holders: this.#holders,
+      holders: this.#workerReports,
       room: this.room,
     });
   }
 
   begin(): void {
-    this.#hearing = this.#ports.results.subscribe({
+    this.#subscription = this.#ports.results.subscribe({
       onResult: (id, text) => this.#onResult(id, text),
       missed: () => void this.#sweep.run({ everything: true }),
     });
@@ -67,7 +67,7 @@ export class Listening {
 
   close(): void {
     this.#isClosed = true;
-    this.#hearing?.close();
+    this.#subscription?.close();
     this.#sweep.close();
     this.#stopSweeping();
     this.#stopWatching();
@@ -75,7 +75,7 @@ export class Listening {
 
   /** Calls `listener` after each sweep, about every five seconds. */
   onSwept(listener: () => void): void {
-    this.#swept.push(listener);
+    this.#sweepListeners.push(listener);
   }
 
   onUnknownRun(listener: (id: string) => void): () => void {
@@ -84,8 +84,8 @@ export class Listening {
   }
 
   /** Wraps a router, so that its first route with `isAsked` starts the subscription to workers' shutdown notices. */
-  listeningFor(router: Router): Router {
-    return this.#sweep.listening(router);
+  withShutdownSubscription(router: Router): Router {
+    return this.#sweep.withShutdownSubscription(router);
   }
 
   /**
@@ -93,10 +93,10 @@ export class Listening {
    * fit into the inbox budget.
    */
   sweepSoon(): void {
-    if (this.#isSweepAsked) return;
-    this.#isSweepAsked = true;
-    this.#ports.clock.after(takeOverMs, () => {
-      this.#isSweepAsked = false;
+    if (this.#isSweepScheduled) return;
+    this.#isSweepScheduled = true;
+    this.#ports.clock.after(sweepDebounceMs, () => {
+      this.#isSweepScheduled = false;
       if (!this.#isClosed) void this.#sweep.run({ everything: true });
     });
   }
@@ -105,7 +105,7 @@ export class Listening {
   #onResult(id: string, text: string): void {
     if (!this.#options.drivers.has(decodeTaskId(id)?.run48 ?? ''))
       for (const listener of this.#unknownListeners) listener(id);
-    else if (!this.room.isFull && this.#sweep.mayFetch(text.length)) this.#holders.receive(id, text);
+    else if (!this.room.isFull && this.#sweep.mayFetch(text.length)) this.#workerReports.receive(id, text);
     else this.sweepSoon();
   }
 
@@ -113,7 +113,7 @@ export class Listening {
     const { drivers, storeClock } = this.#options;
     try {
       await storeClock.measure();
-      await doubtLost([...drivers.values()], this.#ports.store);
+      await markLostRunsStale([...drivers.values()], this.#ports.store);
     } catch (error) {
       const message = errorText(error);
       if (!this.#isClosed)
@@ -121,12 +121,12 @@ export class Listening {
     }
     await this.#sweep.run({ everything });
     for (const driver of drivers.values()) if (driver.run.view.state.cancelled !== '') driver.schedule();
-    if (!this.#isClosed) for (const listener of this.#swept) listener();
+    if (!this.#isClosed) for (const listener of this.#sweepListeners) listener();
   }
 
   #sweepLater(): void {
     if (this.#isClosed) return;
-    const { clock, sweepIntervalMs = usualSweepMs } = this.#ports;
+    const { clock, sweepIntervalMs = defaultSweepIntervalMs } = this.#ports;
     this.#stopSweeping = clock.after(sweepIntervalMs, () => {
       void this.#sweepOnce({ everything: false }).finally(() => {
         this.#sweepLater();

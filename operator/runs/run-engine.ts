@@ -5,18 +5,18 @@ import { run48Of, shardOf } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
-import { foundRun } from './recovery/found-run.ts';
+import { findOrCreateRun } from './recovery/found-run.ts';
 import { ClientRevokes } from './given-ids/client-revokes.ts';
 import { ClientIdRegistry } from './given-ids/given-ids.ts';
 import { translatingPorts } from './given-ids/translating-ports.ts';
 import { StoreClock } from './ports/store-clock.ts';
-import { Listening } from './listening.ts';
+import { ResultDispatcher } from './listening.ts';
 import { LiveRun } from './run/live-run.ts';
 import { outstandingOf } from './run/outstanding.ts';
 import type { SentTimes } from './run/reported-tasks.ts';
-import { mendedRun } from './recovery/mended-run.ts';
+import { repairRun } from './recovery/mended-run.ts';
 import { NotBegun } from './recovery/not-begun.ts';
-import type { RememberedRun, ShownRun } from './recovery/recovery.ts';
+import type { RememberedRun, RunInStatus } from './recovery/recovery.ts';
 import type { Router } from './ports/route.ts';
 import { RunDriver } from './driver/run-driver.ts';
 import { NarrowRunActivity } from './driver/turn-pace.ts';
@@ -24,13 +24,13 @@ import { ScheduledTasks } from './run/scheduled-tasks.ts';
 import type { RunPorts } from './ports/run-ports.ts';
 import type { RunSettings } from './ports/run-settings.ts';
 import { Shards, shardCount } from './ports/shards.ts';
-import { stoppedBecause } from './driver/stopped-because.ts';
+import { stopReasonOf } from './driver/stopped-because.ts';
 import { Backpressure } from './window/window.ts';
 import { stopAll, stopStored } from './stopping/withdraw.ts';
 import { SharedCalls } from './cache/shared-calls.ts';
 
 /** What a controller passes to the engine to begin a run. */
-export interface RunOrder {
+export interface BeginRunRequest {
   readonly uid: string;
   readonly plan: Plan;
   /** The digest of the frozen spec. */
@@ -41,7 +41,7 @@ export interface RunOrder {
    * Set when the Workflow's status says that the run has begun before. Such a run is found or recovered, never created
    * again.
    */
-  readonly shown?: ShownRun | undefined;
+  readonly shown?: RunInStatus | undefined;
   /** What an earlier engine of this operator knew of the run. */
   readonly remembered?: RememberedRun | undefined;
   /** Whether the messages of a later round wait until `RunDriver.release` names that round. Default: false. */
@@ -68,7 +68,7 @@ export class RunEngine {
   readonly #byUid = new Map<string, RunDriver>();
   readonly #storeClock: StoreClock;
   readonly #backpressure: Backpressure;
-  readonly #listening: Listening;
+  readonly #dispatcher: ResultDispatcher;
   readonly #scheduledTasks = new ScheduledTasks();
   readonly #narrowRunActivity = new NarrowRunActivity();
   /** The sent times of adopted runs that have not begun here yet, by UID. */
@@ -80,7 +80,7 @@ export class RunEngine {
    * The UIDs of runs that were registered before this engine opened, and that it has not resumed yet. Undefined until
    * it is open.
    */
-  #untaken: Set<string> | undefined;
+  #notResumed: Set<string> | undefined;
   #isClosed = false;
 
   constructor(plainPorts: RunPorts) {
@@ -101,13 +101,13 @@ export class RunEngine {
     this.#sharedCalls = new SharedCalls({
       clock: ports.clock,
       wake: (uid) => this.#byUid.get(uid)?.schedule(),
-      hasAllRuns: () => this.#untaken?.size === 0,
+      hasAllRuns: () => this.#notResumed?.size === 0,
     });
-    this.#listening = new Listening(ports, {
+    this.#dispatcher = new ResultDispatcher(ports, {
       drivers: this.#byRun48,
       storeClock: this.#storeClock,
     });
-    this.#listening.onSwept(() => this.#revokes.pursueSoon());
+    this.#dispatcher.onSwept(() => this.#revokes.enforceSoon());
   }
 
   /** The id by which the engine knows the task that has this id on the wire. */
@@ -125,7 +125,7 @@ export class RunEngine {
    * function that unsubscribes.
    */
   onUnknownRun(listener: (id: string) => void): () => void {
-    return this.#listening.onUnknownRun(listener);
+    return this.#dispatcher.onUnknownRun(listener);
   }
 
   /**
@@ -136,8 +136,8 @@ export class RunEngine {
     const { store, isLeading } = this.ports;
     const key = { uid: stored.head.uid, run48: run48Of(stored.head.uid) };
     const shard = shardOf(key.run48);
-    const answer = await store.restore(key, { ...stored, fence: this.#shards.fence(shard) });
-    if (!answer.ok && answer.refusal !== 'StaleRev') {
+    const reply = await store.restore(key, { ...stored, fence: this.#shards.fence(shard) });
+    if (!reply.ok && reply.refusal !== 'StaleRev') {
       if (isLeading()) await this.#shards.take(shard);
       throw new NotBegun(`Workflow ${key.uid}: another operator has taken its shard`);
     }
@@ -149,8 +149,8 @@ export class RunEngine {
   async open(): Promise<void> {
     await this.#shards.takeAll();
     await this.#storeClock.measure();
-    this.#untaken = new Set((await this.registered()).map(({ uid }) => uid));
-    if (!this.#isClosed) this.#listening.begin();
+    this.#notResumed = new Set((await this.registered()).map(({ uid }) => uid));
+    if (!this.#isClosed) this.#dispatcher.begin();
   }
 
   /**
@@ -166,7 +166,7 @@ export class RunEngine {
       ]),
     );
     this.#isClosed = true;
-    this.#listening.close();
+    this.#dispatcher.close();
     this.#backpressure.close();
     this.#revokes.close();
     this.#sharedCalls.close();
@@ -181,19 +181,19 @@ export class RunEngine {
    * little is known to recover it. Nothing is published until `RunDriver.release`. Throws `RunStoreUnavailable`, and
    * `NotBegun` when another operator leads or the engine was closed in the meantime.
    */
-  async begin(order: RunOrder): Promise<RunDriver | undefined> {
+  async begin(order: BeginRunRequest): Promise<RunDriver | undefined> {
     const known = this.#byUid.get(order.uid);
     if (known !== undefined) return known;
     const mustExist = order.shown !== undefined || order.remembered !== undefined;
     const parts = { ...this.ports, shards: this.#shards, storeClock: this.#storeClock };
-    const found = await foundRun({ uid: order.uid, digest: order.digest, mustExist }, parts);
-    const begun = await mendedRun(order, found, parts);
+    const found = await findOrCreateRun({ uid: order.uid, digest: order.digest, mustExist }, parts);
+    const begun = await repairRun(order, found, parts);
     if (begun === undefined) return undefined;
     const { run: key, stored, isNew, losses } = begun;
     if (this.#isClosed) throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run began`);
-    if (!isNew) this.#listening.sweepSoon();
+    if (!isNew) this.#dispatcher.sweepSoon();
     const { plan, router, settings, recordsRoundsInStatus } = order;
-    const shared = { window: this.#backpressure, room: this.#listening.room, narrowRunActivity: this.#narrowRunActivity };
+    const shared = { window: this.#backpressure, room: this.#dispatcher.room, narrowRunActivity: this.#narrowRunActivity };
     const ports = {
       ...this.ports,
       ...shared,
@@ -202,10 +202,10 @@ export class RunEngine {
       sharedCalls: this.#sharedCalls,
     };
     this.#backpressure.assign(key.uid, settings.team ?? '');
-    const run = new LiveRun({ key, plan, router: this.#listening.listeningFor(router), stored, settings }, ports);
+    const run = new LiveRun({ key, plan, router: this.#dispatcher.withShutdownSubscription(router), stored, settings }, ports);
     run.reported.remember(this.#sentTimes.get(order.uid));
     this.#sentTimes.delete(order.uid);
-    const stopped = stoppedBecause(stored.head, order);
+    const stopped = stopReasonOf(stored.head, order);
     const onChange = (): void => {
       if (this.#byUid.get(order.uid) === driver) this.#scheduledTasks.markChanged(driver);
       order.onChange();
@@ -214,7 +214,7 @@ export class RunEngine {
     const driver = new RunDriver(what);
     this.#byRun48.set(key.run48, driver);
     this.#byUid.set(order.uid, driver);
-    this.#untaken?.delete(order.uid);
+    this.#notResumed?.delete(order.uid);
     this.#scheduledTasks.markChanged(driver);
     return driver;
   }
@@ -225,7 +225,7 @@ export class RunEngine {
 
   /** Whether this run is being driven, or was left by an earlier leader and is still to be resumed. */
   has(uid: string): boolean {
-    return this.#byUid.has(uid) || this.#untaken?.has(uid) === true;
+    return this.#byUid.has(uid) || this.#notResumed?.has(uid) === true;
   }
 
   find(uid: string): RunDriver | undefined {
@@ -241,12 +241,12 @@ export class RunEngine {
    * earlier runs have been resumed.
    */
   heldBack(): ReadonlyMap<string, number> | undefined {
-    return this.#untaken === undefined || this.#untaken.size > 0 ? undefined : this.#backpressure.heldBack();
+    return this.#notResumed === undefined || this.#notResumed.size > 0 ? undefined : this.#backpressure.heldBack();
   }
 
   /** The number of tasks that are not due yet, by queue. Undefined until all earlier runs have been resumed. */
   scheduled(): ReadonlyMap<string, number> | undefined {
-    return this.#untaken === undefined || this.#untaken.size > 0 ? undefined : this.#scheduledTasks.count();
+    return this.#notResumed === undefined || this.#notResumed.size > 0 ? undefined : this.#scheduledTasks.count();
   }
 
   /**
@@ -269,7 +269,7 @@ export class RunEngine {
    * a run later. Throws `RunStoreUnavailable`.
    */
   async end(driver: RunDriver): Promise<void> {
-    if (!driver.run.outbox.isInDoubt) await this.ports.store.end(driver.run.key);
+    if (!driver.run.outbox.mayHaveLostData) await this.ports.store.end(driver.run.key);
     this.forget(driver);
   }
 
@@ -298,11 +298,11 @@ export class RunEngine {
    * messages does not respond, the run stays registered and keeps its keys, for a later call. Throws
    * `RunStoreUnavailable`.
    */
-  async endForgotten(key: RunKey, queues: readonly string[]): Promise<void> {
+  async endOrphan(key: RunKey, queues: readonly string[]): Promise<void> {
     const stored = await this.ports.store.read(key);
     const isDone = stored === undefined || (await stopStored(key, stored, queues, this.ports));
     if (isDone) await this.ports.store.end(key);
-    this.#untaken?.delete(key.uid);
+    this.#notResumed?.delete(key.uid);
     this.#sentTimes.delete(key.uid);
   }
 
@@ -317,6 +317,6 @@ export class RunEngine {
 
   /** Calls `listener` after each sweep, about every five seconds. */
   onSwept(listener: () => void): void {
-    this.#listening.onSwept(listener);
+    this.#dispatcher.onSwept(listener);
   }
 }

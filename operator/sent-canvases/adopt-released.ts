@@ -7,13 +7,13 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import type { StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
 import { recoveredRun } from '#core/workflow/recovery/recover.ts';
 import { ticksSince } from '#core/workflow/state/slots.ts';
-import { sentCanvasIn } from '#io/compression/packed-canvas.ts';
-import { parseRun } from '#io/objectless/objectless-text.ts';
+import { unpackSentCanvas } from '#io/compression/packed-canvas.ts';
+import { parseCanvasRun } from '#io/objectless/objectless-text.ts';
 import {
-  parseSmallState,
-  type ReleasedSmallStore,
-  type SmallRecord,
-  type SmallState,
+  parseLegacyRunState,
+  type LegacyRunStore,
+  type LegacyRunRecord,
+  type LegacyRunState,
 } from '#io/objectless/released-small-runs.ts';
 import { sentPlanOf } from '../controllers/workflow/workflow-plan.ts';
 import type { AuditScope } from './audit-scope.ts';
@@ -22,14 +22,14 @@ import { storeLive, type RunChange } from './take-over.ts';
 
 const SCAN_BATCH_SIZE = 250;
 
-export class ReleasedRuns {
+export class LegacyRunAdopter {
   readonly #scope: AuditScope;
-  readonly #store: ReleasedSmallStore;
+  readonly #store: LegacyRunStore;
   readonly #capacity: EngineCapacity;
   #offset = 0;
   #isBacklogCleared = false;
 
-  constructor(scope: AuditScope, store: ReleasedSmallStore, capacity: EngineCapacity) {
+  constructor(scope: AuditScope, store: LegacyRunStore, capacity: EngineCapacity) {
     this.#scope = scope;
     this.#store = store;
     this.#capacity = capacity;
@@ -45,7 +45,7 @@ export class ReleasedRuns {
     const records = await this.#store.scanSmall(this.#offset, SCAN_BATCH_SIZE);
     const nowMs = this.#scope.engine.storeNowMs();
     const admitted = records.filter((record) => {
-      const { dueAtMs, queues } = parseSmallState(record) ?? {};
+      const { dueAtMs, queues } = parseLegacyRunState(record) ?? {};
       const [queue = 'default'] = queues?.values() ?? [];
       return dueAtMs === undefined || this.#capacity.admit({ queue, dueAtMs, name: record.name }, nowMs);
     });
@@ -63,9 +63,9 @@ export class ReleasedRuns {
     return record !== undefined;
   }
 
-  async #adopt(record: SmallRecord, change: RunChange = (run) => run): Promise<boolean> {
+  async #adopt(record: LegacyRunRecord, change: RunChange = (run) => run): Promise<boolean> {
     const { shelf, reflectors, engine } = this.#scope;
-    const [{ name, uid }, workflow, state] = [record, parseRun(record.head, record.spec), parseSmallState(record)];
+    const [{ name, uid }, workflow, state] = [record, parseCanvasRun(record.head, record.spec), parseLegacyRunState(record)];
     if (workflow === undefined || state === undefined) return false;
     // A restored backup may have the records of runs that have been promoted to Workflows since.
     if (reflectors.workflows.get(`${workflow.metadata.namespace}/${name}`)?.status?.runUid === uid)
@@ -76,11 +76,11 @@ export class ReleasedRuns {
   }
 }
 
-function canvasOf({ spec }: StoredCanvasRun, { apart }: SmallRecord): Canvas {
-  return sentCanvasIn(apart || ((spec as WorkflowSpec).celeryCanvas ?? ''));
+function canvasOf({ spec }: StoredCanvasRun, { apart }: LegacyRunRecord): Canvas {
+  return unpackSentCanvas(apart || ((spec as WorkflowSpec).celeryCanvas ?? ''));
 }
 
-function recoveredIfLost(state: SmallState, plan: Plan, nowMs: number): StoredWithPlan {
+function recoveredIfLost(state: LegacyRunState, plan: Plan, nowMs: number): StoredWithPlan {
   const nowTicks = ticksSince(state.stored.head.begunAtMs, nowMs);
   const recovered = state.isLost ? recoveredRun(plan, state.stored, nowTicks) : undefined;
   if (recovered === undefined) return { ...state, plan };

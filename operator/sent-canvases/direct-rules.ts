@@ -8,7 +8,7 @@ import type { RecordStore, StoredRule } from '#io/sent-canvases/record-store.ts'
 import type { CanvasPorts } from '../controllers/canvas/canvas-ports.ts';
 import { CeleryQueues } from '../controllers/canvas/celery-queues.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
-import { tagOf } from '../objectless/objectless-uid.ts';
+import { connectionTagOf } from '../objectless/objectless-uid.ts';
 import { poolAppsOn } from '../observed/pool-apps.ts';
 import { queuesOf, routedQueueOf, wireNameOf } from '../observed/routed-queue.ts';
 import { allowsWorkerDriver, drivenQueuesOf } from './driven-queues.ts';
@@ -21,7 +21,7 @@ const RULE_REFRESH_MS = 30_000;
 /** A queue is reconciled for each batch of canvases, and its rule is compared at most this often. */
 const MIN_INTERVAL_MS = 250;
 
-interface Kept {
+interface RuleState {
   queue: TaskQueue;
   store: RecordStore;
   /** What was stored last, and when. Empty for no rule. */
@@ -36,7 +36,7 @@ interface Kept {
 export class DirectRules {
   readonly #deps: ControllerDeps;
   readonly #wake: (key: string) => void;
-  readonly #kept = new Map<string, Kept>();
+  readonly #states = new Map<string, RuleState>();
 
   /** `wake` queues the TaskQueue with this key for reconciliation. */
   constructor(deps: ControllerDeps, wake: (key: string) => void) {
@@ -49,32 +49,32 @@ export class DirectRules {
     const store = this.#deps.objectless.recordsOf(ports.connection.ref);
     if (store === undefined) return;
     const fresh = { text: undefined, storedAtMs: 0, next: undefined, isBusy: false, cancelTimer: () => undefined };
-    const kept = this.#kept.get(keyOf(queue)) ?? { ...fresh, queue, store };
-    if (kept.store !== store || wireNameOf(kept.queue) !== wireNameOf(queue)) kept.text = undefined;
-    Object.assign(kept, { queue, store, next: { ports } });
-    this.#kept.set(keyOf(queue), kept);
-    if (!kept.isBusy) void this.#work(kept);
+    const state = this.#states.get(keyOf(queue)) ?? { ...fresh, queue, store };
+    if (state.store !== store || wireNameOf(state.queue) !== wireNameOf(queue)) state.text = undefined;
+    Object.assign(state, { queue, store, next: { ports } });
+    this.#states.set(keyOf(queue), state);
+    if (!state.isBusy) void this.#work(state);
   }
 
   /** Deletes the rule of a queue that takes no canvases any more. */
   remove(key: string): void {
-    const kept = this.#kept.get(key);
-    if (kept === undefined) return;
-    kept.next = { ports: undefined };
-    if (!kept.isBusy) void this.#work(kept);
+    const state = this.#states.get(key);
+    if (state === undefined) return;
+    state.next = { ports: undefined };
+    if (!state.isBusy) void this.#work(state);
   }
 
   close(): void {
-    for (const kept of this.#kept.values()) kept.cancelTimer();
-    this.#kept.clear();
+    for (const state of this.#states.values()) state.cancelTimer();
+    this.#states.clear();
   }
 
-  async #work(kept: Kept): Promise<void> {
-    const [{ timers, log, term }, key] = [this.#deps, keyOf(kept.queue)];
-    const ports = kept.next?.ports;
-    [kept.next, kept.isBusy] = [undefined, true];
-    kept.cancelTimer();
-    const isStored = await this.#store(kept, ports).then(
+  async #work(state: RuleState): Promise<void> {
+    const [{ timers, log, term }, key] = [this.#deps, keyOf(state.queue)];
+    const ports = state.next?.ports;
+    [state.next, state.isBusy] = [undefined, true];
+    state.cancelTimer();
+    const isStored = await this.#store(state, ports).then(
       () => true,
       (error: unknown) => {
         log.debug({ taskQueue: key, error: errorText(error) }, 'could not store the rule for direct sending');
@@ -82,25 +82,25 @@ export class DirectRules {
       },
     );
     if (term.aborted) return;
-    kept.cancelTimer = timers.after(MIN_INTERVAL_MS, () => {
-      kept.isBusy = false;
-      if (kept.next !== undefined) void this.#work(kept);
-      else if (ports === undefined) this.#kept.delete(key);
+    state.cancelTimer = timers.after(MIN_INTERVAL_MS, () => {
+      state.isBusy = false;
+      if (state.next !== undefined) void this.#work(state);
+      else if (ports === undefined) this.#states.delete(key);
       else if (!isStored) this.#wake(key);
-      else if (kept.text !== '') kept.cancelTimer = timers.after(RULE_REFRESH_MS, () => this.#wake(key));
+      else if (state.text !== '') state.cancelTimer = timers.after(RULE_REFRESH_MS, () => this.#wake(key));
     });
   }
 
-  async #store(kept: Kept, ports: CanvasPorts | undefined): Promise<void> {
-    const { queue, store } = kept;
+  async #store(state: RuleState, ports: CanvasPorts | undefined): Promise<void> {
+    const { queue, store } = state;
     const isDirect = allowsWorkerDriver(queue) && queue.spec.canvases?.workflowAfter !== undefined;
     const rule =
       ports !== undefined && isDirect && queue.spec.paused !== true ? await this.#ruleOf(queue, ports) : undefined;
     const [text, nowMs] = [rule === undefined ? '' : JSON.stringify(rule), this.#deps.timers.nowMs()];
-    if (text === kept.text && (text === '' || nowMs - kept.storedAtMs < RULE_REFRESH_MS)) return;
-    kept.text = undefined;
+    if (text === state.text && (text === '' || nowMs - state.storedAtMs < RULE_REFRESH_MS)) return;
+    state.text = undefined;
     await store.setRule({ name: queue.metadata.name, queueName: wireNameOf(queue) }, rule);
-    [kept.text, kept.storedAtMs] = [text, nowMs];
+    [state.text, state.storedAtMs] = [text, nowMs];
   }
 
   /** Undefined if no queue has workers that can continue canvases. */
@@ -116,7 +116,7 @@ export class DirectRules {
     if (open.length === 0) return undefined;
     const taskQueues = reflectors.taskQueues.group(ref.namespace).map(routedQueueOf);
     return {
-      rule: { version: 1, taskQueue: queue.metadata.name, uidTag: tagOf(ref), queues: Object.fromEntries(open) },
+      rule: { version: 1, taskQueue: queue.metadata.name, uidTag: connectionTagOf(ref), queues: Object.fromEntries(open) },
       routes: { connection: ref.name, taskQueues, declared: await this.#declared(queues, ports) },
     };
   }
@@ -126,10 +126,10 @@ export class DirectRules {
    */
   async #declared(queues: readonly TaskQueue[], { canvases, connection }: CanvasPorts): Promise<DeclaredOptions> {
     const apps = poolAppsOn(connection.ref, this.#deps.reflectors);
-    const answer = await canvases.declaredTasks(RULE_REFRESH_MS, apps).catch(() => undefined);
+    const reply = await canvases.declaredTasks(RULE_REFRESH_MS, apps).catch(() => undefined);
     const celeryQueues = new CeleryQueues(queues);
-    const known = Object.entries(answer?.options ?? {}).filter(
-      ([task]) => answer?.unanswered?.certain.has(task) ?? true,
+    const known = Object.entries(reply?.options ?? {}).filter(
+      ([task]) => reply?.unanswered?.certain.has(task) ?? true,
     );
     return Object.fromEntries(known.map(([task, options]) => [task, celeryQueues.optionsOf(task, options)]));
   }

@@ -2,10 +2,10 @@
 // and deletes the results that Celery would not have kept. The run's record stays in Redis, and readers derive the
 // status from it.
 import { parseDurationMs } from '#core/base/duration.ts';
-import { secondsToKeepOwn } from '#core/celery/result-expiry.ts';
+import { runOutcomeTtlSeconds } from '#core/celery/result-expiry.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
 import { mayShowCost } from '#core/cost/run-cost.ts';
-import { endText } from '#core/from-celery/canvas-state.ts';
+import { encodeCanvasOutcome } from '#core/from-celery/canvas-state.ts';
 import { canvasDefaults } from '#core/resources/queue-canvases.ts';
 import { HistorySample } from '#core/sent-canvases/history-sample.ts';
 import {
@@ -78,7 +78,7 @@ export class RunFinisher {
   async #byResults(records: readonly RunRecord[], nowMs: number, fullAtMs: number) {
     const idsOf = (record: RunRecord): string[] => finalSteps(record).map(({ step }) => encodedIdOf(record.uid, step));
     const ids = records.flatMap(idsOf);
-    const glances = ids.length === 0 ? [] : await this.#scope.engine.ports.results.glance(ids);
+    const glances = ids.length === 0 ? [] : await this.#scope.engine.ports.results.preview(ids);
     const stored = new Set(ids.filter((_, at) => statusOf(glances[at]?.head ?? '') === 'SUCCESS'));
     return Object.groupBy(records, (record) =>
       idsOf(record).every((id) => stored.has(id)) ||
@@ -96,9 +96,9 @@ export class RunFinisher {
 
   async #conclude(records: readonly RunRecord[]): Promise<ReadonlyMap<string, Conclusion | undefined>> {
     const names = records.map(({ name }) => name);
-    const whole = (await this.#scope.store.records.read(names, 'WithMessage')).filter((each) => each !== undefined);
-    const seen = await observeRuns(whole, { results: this.#scope.engine.ports.results, maxBytes: SHOWN_BYTES });
-    return new Map(whole.map((record, at) => [record.name, this.#conclusionOf(record, seen[at] ?? [])]));
+    const withMessages = (await this.#scope.store.records.read(names, 'WithMessage')).filter((each) => each !== undefined);
+    const seen = await observeRuns(withMessages, { results: this.#scope.engine.ports.results, maxBytes: SHOWN_BYTES });
+    return new Map(withMessages.map((record, at) => [record.name, this.#conclusionOf(record, seen[at] ?? [])]));
   }
 
   #conclusionOf(record: RunRecord, seen: readonly StepObservation[]): Conclusion | undefined {
@@ -114,8 +114,8 @@ export class RunFinisher {
     const workflow = withStatus(translated.workflow, { ...found, cost: { settled: !mayShowCost(found) } }, this.#scope);
     const { status = found } = workflow;
     const outcome = record.resultBy === 'Operator' ? successOf({ identity, view }, nowMs) : undefined;
-    const text = outcome && endText(record.id, { status, stored: outcome.text });
-    const expiresSeconds = secondsToKeepOwn(text ?? '', plan.resultExpiry);
+    const text = outcome && encodeCanvasOutcome(record.id, { status, stored: outcome.text });
+    const expiresSeconds = runOutcomeTtlSeconds(text ?? '', plan.resultExpiry);
     const write = text === undefined ? undefined : { id: record.id, text, isForWorkers: true, expiresSeconds };
     const trace = (): void =>
       traceSteps({ record, workflow, state }, engine.ports)?.addRound(identity, 'Succeeded', {

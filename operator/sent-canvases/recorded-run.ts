@@ -4,23 +4,23 @@ import { decodeAttemptEvent } from '#core/attempts/attempt-note.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
-import { recordIdOf } from '#core/base/task-id.ts';
+import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import {
-  recordedState,
+  stateFromRecord,
   type RecordedState,
-  type RecordFacts,
+  type RecordEvidence,
   type StepObservation,
 } from '#core/sent-canvases/recorded-state.ts';
 import { encodedIdOf, finalSteps, lastClaimAtMs, wireIdOf } from '#core/sent-canvases/run-record.ts';
 import type { RecordedStep, RunRecord } from '#core/sent-canvases/run-record.ts';
 import { statusOfStored, type StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
 import { observeResult } from '#core/workflow/decide/observe-meta.ts';
-import { goesOn } from '#core/workflow/decide/observe-note.ts';
+import { isAttemptActive } from '#core/workflow/decide/observe-note.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import { readCanvas } from '../controllers/canvas/read-canvas.ts';
@@ -67,7 +67,7 @@ function deletedQueue({ taskQueue: name }: RunRecord, { namespace, name: connect
 }
 
 export interface ResultReading {
-  readonly results: Pick<ResultStore, 'read' | 'glance'>;
+  readonly results: Pick<ResultStore, 'read' | 'preview'>;
   /** Longer results are not read. */
   readonly maxBytes: number;
 }
@@ -87,7 +87,7 @@ export async function observeRuns(
 ): Promise<StepObservation[][]> {
   const resultIds = records.flatMap((record) => record.steps.map((each) => resultIdOf(record, each)));
   if (resultIds.length === 0) return records.map(() => []);
-  const glances = await results.glance(resultIds);
+  const glances = await results.preview(resultIds);
   const ids = [
     ...resultIds.filter((_, at) => (glances[at]?.bytes ?? Infinity) <= maxBytes),
     ...records.flatMap((record) => record.steps.map((each) => attemptEventIdOf(record, each))),
@@ -105,7 +105,7 @@ function resultIdOf({ uid, owner }: RunRecord, step: RecordedStep): string {
 }
 
 function attemptEventIdOf({ uid }: RunRecord, { step }: RecordedStep): string {
-  return recordIdOf(encodedIdOf(uid, step)) ?? '';
+  return latestAttemptEventIdOf(encodedIdOf(uid, step)) ?? '';
 }
 
 function observationsOf(record: RunRecord, textOf: (id: string) => string, maxBytes: number): StepObservation[] {
@@ -119,7 +119,7 @@ function observationsOf(record: RunRecord, textOf: (id: string) => string, maxBy
     const seen = result === undefined ? [] : [{ ...defined({ worker: event?.worker }), ...result.observation }];
     const hasEnded = seen.some((observation) => observation.seen === 'Succeeded' || observation.seen === 'Failed');
     // An end event is ignored: it may be older than the result, and the engine compares the two itself.
-    if (hasEnded || event === undefined || !goesOn(event)) return seen;
+    if (hasEnded || event === undefined || !isAttemptActive(event)) return seen;
     return [
       ...seen,
       {
@@ -134,7 +134,7 @@ function observationsOf(record: RunRecord, textOf: (id: string) => string, maxBy
   });
 }
 
-export interface StateFacts extends Pick<RecordFacts, 'openChords'> {
+export interface StateFacts extends Pick<RecordEvidence, 'openChords'> {
   readonly seen: readonly StepObservation[];
   readonly nowMs: number;
   readonly payloadLimits?: PayloadLimits;
@@ -148,7 +148,7 @@ export function stateOfRecord(
 ): StoredWithPlan & RecordedState {
   const nameOf = (queue: string): string => queues.find((each) => wireNameOf(each) === queue)?.metadata.name ?? queue;
   const names = new Map(record.steps.map(({ step, queue }) => [step, nameOf(queue)]));
-  return { ...recordedState({ record, plan, ...facts }), plan, queues: names };
+  return { ...stateFromRecord({ record, plan, ...facts }), plan, queues: names };
 }
 
 /**

@@ -6,13 +6,13 @@
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
-import { backlogQueueOf, judgeRecord, type RecordVerdict } from '#core/sent-canvases/audit-verdict.ts';
+import { backlogQueueOf, auditRecord, type RecordVerdict } from '#core/sent-canvases/audit-verdict.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
-import type { BacklogEntry, Poll, RecordCounts } from '#io/sent-canvases/record-store.ts';
+import type { BacklogEntry, RecordPoll, RecordCounts } from '#io/sent-canvases/record-store.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
 import { queuesOf, wireNameOf } from '../observed/routed-queue.ts';
-import { ReleasedRuns } from './adopt-released.ts';
+import { LegacyRunAdopter } from './adopt-released.ts';
 import { canvasQueuesOf, type AuditScope } from './audit-scope.ts';
 import { ENDING, EngineCapacity } from './engine-capacity.ts';
 import { RunFinisher } from './finish-runs.ts';
@@ -39,10 +39,10 @@ export class RunAudit {
   readonly scope: AuditScope;
   readonly capacity: EngineCapacity;
   readonly inspector: RunInspector;
-  readonly released: ReleasedRuns | undefined;
+  readonly released: LegacyRunAdopter | undefined;
   counts: RecordCounts = { live: 0, total: 0, done: 0 };
   /** The oldest live runs that were promised a Workflow, by TaskQueue. */
-  owed: Poll['owed'] = new Map();
+  owed: RecordPoll['owed'] = new Map();
   /** The queues whose runs wait for the engine. New runs must not overtake them. */
   readonly blockedQueues = new Set<string>();
   readonly #finisher: RunFinisher;
@@ -61,7 +61,7 @@ export class RunAudit {
     const { engine, store, shelf, hasCapacity } = options;
     this.scope = options;
     this.capacity = new EngineCapacity(shelf, hasCapacity);
-    this.released = store.released && new ReleasedRuns(options, store.released, this.capacity);
+    this.released = store.released && new LegacyRunAdopter(options, store.released, this.capacity);
     this.#finisher = new RunFinisher(options);
     this.inspector = new RunInspector(options);
     this.#stops = [
@@ -92,11 +92,11 @@ export class RunAudit {
   /** Records a run that the operator has just added, so that no later canvas gets a Workflow before it. */
   recordAdded(run: StoredCanvasRun): void {
     const queue = sentCanvasOf(run)?.queue ?? '';
-    if (run.objectless.isOwed === true && !this.owes(queue))
+    if (run.objectless.isOwed === true && !this.hasPromisedRuns(queue))
       this.owed = new Map(this.owed).set(queue, [run.metadata.name]);
   }
 
-  owes(taskQueue: string): boolean {
+  hasPromisedRuns(taskQueue: string): boolean {
     return (this.owed.get(taskQueue)?.length ?? 0) > 0;
   }
 
@@ -156,7 +156,7 @@ export class RunAudit {
     const queues = new Set(queuesOf(this.scope.reflectors, this.scope.connection.ref).map(wireNameOf));
     const isRevoked = (id: string): boolean => this.scope.engine.ports.revoked?.has(id) === true;
     const judged = Map.groupBy(records, (each) =>
-      judgeRecord(each, { isRevoked, hasQueue: (name) => queues.has(name) }),
+      auditRecord(each, { isRevoked, hasQueue: (name) => queues.has(name) }),
     );
     const runs = (verdict: RecordVerdict): readonly RunRecord[] => judged.get(verdict) ?? [];
     const mayTrim = scanCount > 0 && this.#scans++ % SCANS_BETWEEN_TRIMS === 0;
@@ -174,7 +174,7 @@ export class RunAudit {
     // Without a TaskQueue the next leader would not open the connection, so no run may stay waiting.
     if (queues.size === 0)
       await this.#inBatches([...ending, ...continuing, ...runs('Deferred')], ({ name }) => this.takeOver(name));
-    await this.#drain(poll);
+    await this.#admitBacklog(poll);
     const entryOf = (queue: string, { name }: RunRecord): BacklogEntry => ({ queue, name, dueAtMs: nowMs });
     await this.#admitOrDefer(
       [
@@ -193,7 +193,7 @@ export class RunAudit {
     return forEngine;
   }
 
-  async #poll(count: number): Promise<Poll> {
+  async #poll(count: number): Promise<RecordPoll> {
     const hints = this.#hints;
     this.#hints = new Set();
     const suspects = count === 0 ? [] : [...this.inspector.suspects].slice(0, MAX_HINTS);
@@ -215,7 +215,7 @@ export class RunAudit {
   }
 
   /** Admits the first runs of each queue in the backlog. */
-  async #drain({ backlog, nowMs }: Poll): Promise<void> {
+  async #admitBacklog({ backlog, nowMs }: RecordPoll): Promise<void> {
     this.capacity.prune();
     const admitted = backlog.filter((entry) => this.capacity.admit(entry, nowMs));
     this.blockedQueues.clear();

@@ -3,10 +3,10 @@
 import { decodeAttemptEvent } from '#core/attempts/attempt-note.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { errorText } from '#core/base/error-text.ts';
-import { recordIdOf, run48Of } from '#core/base/task-id.ts';
+import { latestAttemptEventIdOf, run48Of } from '#core/base/task-id.ts';
 import { mayHaveEnded } from '#core/celery/result-meta.ts';
-import { progressOfTasks } from '#core/from-celery/canvas-state.ts';
-import { judgeStep, type StepEvidence } from '#core/sent-canvases/audit-verdict.ts';
+import { encodeProgressFromCounts } from '#core/from-celery/canvas-state.ts';
+import { auditStep, type StepEvidence } from '#core/sent-canvases/audit-verdict.ts';
 import { encodedIdOf, hasSucceeded, isSent, stepsInFlight, wireIdOf } from '#core/sent-canvases/run-record.ts';
 import { RESULT_DEADLINE_MS, type RecordedStep, type RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ResultWrite } from '#io/results/result-store.ts';
@@ -22,10 +22,10 @@ const SEARCH_INTERVAL_MS = 3_000;
 const SEARCH_PAUSE_FACTOR = 30;
 const MAX_SEARCH_INTERVAL_MS = 30_000;
 /** Maximum number of tracked runs. Beyond it, the least recently visited are forgotten. */
-const MAX_WATCHED = 10_000;
+const MAX_TRACKED = 10_000;
 
 /** What is remembered of a run between two visits. A new leader starts without it. */
-export interface Watch {
+export interface TrackedRun {
   readonly name: string;
   readonly taskQueue: string;
   readonly sentAtMs: number;
@@ -40,31 +40,31 @@ export interface Watch {
 export class RunInspector {
   readonly #scope: AuditScope;
   /** Keyed by the run's 48-bit id, least recently visited first. */
-  readonly #watched = new Map<string, Watch>();
+  readonly #tracked = new Map<string, TrackedRun>();
   /**
    * The ids of steps with no sign of a worker, by queue, each with its run and that run's number of claims at the time.
    */
-  #silent = new Map<string, Map<string, readonly [Watch, number]>>();
+  #unreported = new Map<string, Map<string, readonly [TrackedRun, number]>>();
   #searchAtMs = 0;
   /** The runs to read again, because one of their steps may have stalled. */
-  readonly suspects = new Set<Watch>();
+  readonly suspects = new Set<TrackedRun>();
   /** The runs whose messages two searches have failed to find. */
-  readonly #lost = new WeakSet<Watch>();
+  readonly #lost = new WeakSet<TrackedRun>();
   /** The runs whose tasks have run for `workflowAfter`. The caller that promotes one removes it here. */
-  readonly longRuns = new Set<Watch>();
+  readonly longRuns = new Set<TrackedRun>();
 
   constructor(scope: AuditScope) {
     this.#scope = scope;
   }
 
-  watchOf(run48: string): Watch | undefined {
-    return this.#watched.get(run48);
+  trackedRunOf(run48: string): TrackedRun | undefined {
+    return this.#tracked.get(run48);
   }
 
   forget({ uid }: Pick<RunRecord, 'uid'>): void {
-    const watch = this.#watched.get(run48Of(uid));
+    const watch = this.#tracked.get(run48Of(uid));
     if (watch !== undefined) this.longRuns.delete(watch);
-    this.#watched.delete(run48Of(uid));
+    this.#tracked.delete(run48Of(uid));
   }
 
   /**
@@ -76,7 +76,7 @@ export class RunInspector {
     const evidence = await this.#read(records, nowMs, fullAtMs);
     const progress: ResultWrite[] = [];
     const stalled = records.filter((record) => {
-      const known = this.watchOf(run48Of(record.uid));
+      const known = this.trackedRunOf(run48Of(record.uid));
       if (record.resultBy !== undefined && known?.claims !== record.claims.size) progress.push(progressOf(record));
       const watch = this.#visit(record);
       return stepsInFlight(record)
@@ -91,12 +91,12 @@ export class RunInspector {
   /** Searches the queues for the messages of steps with no sign of a worker, if a search is due. Never rejects. */
   async search(): Promise<void> {
     const { timers } = this.#scope;
-    const [beganMs, silent] = [timers.nowMs(), this.#silent];
-    if (beganMs < this.#searchAtMs || silent.size === 0) return;
+    const [beganMs, unreported] = [timers.nowMs(), this.#unreported];
+    if (beganMs < this.#searchAtMs || unreported.size === 0) return;
     this.#searchAtMs = Infinity;
-    this.#silent = new Map();
-    const isMissing = new Map<Watch, boolean>();
-    for (const [queue, steps] of silent) {
+    this.#unreported = new Map();
+    const isMissing = new Map<TrackedRun, boolean>();
+    for (const [queue, steps] of unreported) {
       const found = await this.#find(queue, new Set(steps.keys()));
       for (const [id, [watch, claims]] of steps)
         if (claims === watch.claims) isMissing.set(watch, isMissing.get(watch) === true || !found.has(id));
@@ -120,33 +120,33 @@ export class RunInspector {
   }
 
   /** Marks the run as possibly stalled, and returns whether it has been so for long enough. */
-  #suspect(watch: Watch, nowMs: number): boolean {
+  #suspect(watch: TrackedRun, nowMs: number): boolean {
     watch.suspectSinceMs ??= nowMs;
     this.suspects.add(watch);
     return nowMs - watch.suspectSinceMs >= STALLED_AFTER_MS;
   }
 
-  #visit({ uid, name, taskQueue, sentAtMs, claims }: RunRecord): Watch {
+  #visit({ uid, name, taskQueue, sentAtMs, claims }: RunRecord): TrackedRun {
     const run48 = run48Of(uid);
     const fresh = { name, taskQueue, sentAtMs, claims: 0, suspectSinceMs: undefined, workedMs: 0, workedUntilMs: 0 };
-    const watch = this.#watched.get(run48) ?? fresh;
+    const watch = this.#tracked.get(run48) ?? fresh;
     if (watch.claims !== claims.size) {
       [watch.claims, watch.suspectSinceMs] = [claims.size, undefined];
       this.#lost.delete(watch);
     }
-    this.#watched.delete(run48);
-    this.#watched.set(run48, watch);
-    for (const [oldest, each] of this.#watched) {
-      if (this.#watched.size <= MAX_WATCHED) break;
-      this.#watched.delete(oldest);
+    this.#tracked.delete(run48);
+    this.#tracked.set(run48, watch);
+    for (const [oldest, each] of this.#tracked) {
+      if (this.#tracked.size <= MAX_TRACKED) break;
+      this.#tracked.delete(oldest);
       this.longRuns.delete(each);
     }
     return watch;
   }
 
-  #hasStalled(at: { record: RunRecord; step: RecordedStep; watch: Watch }, evidence: StepEvidence, nowMs: number) {
+  #hasStalled(at: { record: RunRecord; step: RecordedStep; watch: TrackedRun }, evidence: StepEvidence, nowMs: number) {
     const { record, step, watch } = at;
-    switch (judgeStep(record, step, evidence, nowMs)) {
+    switch (auditStep(record, step, evidence, nowMs)) {
       case 'Overdue':
         return true;
       case 'Sending':
@@ -157,16 +157,16 @@ export class RunInspector {
         this.#countWork(record, watch, [evidence.note?.beganAtMs ?? nowMs, nowMs]);
         return false;
       case 'Silent': {
-        const steps = this.#silent.get(step.queue) ?? new Map<string, readonly [Watch, number]>();
-        if (steps.size < MAX_WATCHED) steps.set(wireIdOf(record.uid, step), [watch, watch.claims]);
-        this.#silent.set(step.queue, steps);
+        const steps = this.#unreported.get(step.queue) ?? new Map<string, readonly [TrackedRun, number]>();
+        if (steps.size < MAX_TRACKED) steps.set(wireIdOf(record.uid, step), [watch, watch.claims]);
+        this.#unreported.set(step.queue, steps);
         return this.#lost.delete(watch);
       }
     }
   }
 
   /** Adds to the run's running time. Tasks that run concurrently count once. */
-  #countWork(record: RunRecord, watch: Watch, [fromMs, untilMs]: readonly [number, number]): void {
+  #countWork(record: RunRecord, watch: TrackedRun, [fromMs, untilMs]: readonly [number, number]): void {
     watch.workedMs += Math.max(0, untilMs - Math.max(watch.workedUntilMs, fromMs));
     watch.workedUntilMs = untilMs;
     if (!record.isOwed && watch.workedMs >= this.#workflowAfterMs(record)) this.longRuns.add(watch);
@@ -193,8 +193,8 @@ export class RunInspector {
     const needed = records.flatMap((record) => stepsInFlight(record).flatMap((step) => recentNeeds(record, step)));
     const all = [...ids, ...new Set(needed)];
     const [glances, eventTexts] = await Promise.all([
-      results.glance(all),
-      results.read(ids.map((id) => recordIdOf(id) ?? id)),
+      results.preview(all),
+      results.read(ids.map((id) => latestAttemptEventIdOf(id) ?? id)),
     ]);
     const ended = new Set<string>(all.filter((_, at) => glances[at] !== undefined && mayHaveEnded(glances[at].head)));
     const eventTextById = new Map(ids.map((id, at) => [id, eventTexts[at]]));
@@ -217,7 +217,7 @@ function progressOf(record: RunRecord): ResultWrite {
   const taskIds = members.filter((each) => isSent(record, each)).map((each) => wireIdOf(uid, each));
   return {
     id,
-    text: progressOfTasks(id, { done, total: members.length }, taskIds),
+    text: encodeProgressFromCounts(id, { done, total: members.length }, taskIds),
     isForWorkers: true,
     keepsEndsFrom: 0,
   };

@@ -7,14 +7,14 @@ import { statusOf } from '#core/celery/result-meta.ts';
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { failedChordsOf, type FailedChord } from '#core/sent-canvases/recorded-state.ts';
-import { encodedIdOf, isComplete, isSent, lastClaimAtMs, RESULT_DEADLINE_MS } from '#core/sent-canvases/run-record.ts';
+import { encodedIdOf, isRecordComplete, isSent, lastClaimAtMs, RESULT_DEADLINE_MS } from '#core/sent-canvases/run-record.ts';
 import type { RecordedStep, RunRecord } from '#core/sent-canvases/run-record.ts';
 import { statusOfStored, type StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import { encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
 import { digestOf } from '../controllers/workflow/workflow-plan.ts';
 import { isLive, showsResult } from '../controllers/workflow/workflow-settings.ts';
-import { withSpec, withWanted } from '../objectless/changed-run.ts';
+import { withSpec, withPromotionRequested } from '../objectless/changed-run.ts';
 import type { Adoption } from '../runs/run-engine.ts';
 import { readingContextOf, type AuditScope } from './audit-scope.ts';
 import { finishedStatus, observeSteps, stateOfRecord, translateRecord, type TranslatedRun } from './recorded-run.ts';
@@ -27,7 +27,7 @@ import { reportSteps, traceSteps } from './report-steps.ts';
 export type RunChange = (run: StoredCanvasRun) => StoredCanvasRun;
 
 export const cancel: RunChange = (run) => (isLive(run) ? withSpec(run, { cancel: true }) : run);
-export const promote: RunChange = (run) => withWanted(run, true);
+export const promote: RunChange = (run) => withPromotionRequested(run, true);
 
 /** A worker stores its result within this time after its claim, unless it has died or waits for a server. */
 const RESULT_WAIT_MS = 2_000;
@@ -93,7 +93,7 @@ function hasOutlivedResults(record: RunRecord, seen: readonly Observation[], now
   const isStored = ({ step }: RecordedStep): boolean =>
     seen.some((each) => each.step === step && each.seen === 'Succeeded');
   const canJoin = record.resultBy === 'Operator' && record.steps.every(isStored);
-  return isComplete(record) && nowMs - lastClaimAtMs(record) > RESULT_DEADLINE_MS && !canJoin;
+  return isRecordComplete(record) && nowMs - lastClaimAtMs(record) > RESULT_DEADLINE_MS && !canJoin;
 }
 
 /** Waits briefly for the results of claimed steps, because a retry needs their values and the errbacks their failures. */
@@ -117,7 +117,7 @@ async function observeClaimed(record: RunRecord, { engine, timers }: AuditScope)
 async function openChordsOf(record: RunRecord, plan: Plan, { engine, timers }: AuditScope) {
   let open: readonly FailedChord[] = failedChordsOf(record, plan);
   while (open.length > 0) {
-    const glances = await engine.ports.results.glance(open.map(({ bodyId }) => bodyId));
+    const glances = await engine.ports.results.preview(open.map(({ bodyId }) => bodyId));
     open = open.filter((_, at) => statusOf(glances[at]?.head ?? '') !== 'FAILURE');
     if (open.length === 0 || engine.storeNowMs() - lastClaimAtMs(record) >= RESULT_WAIT_MS) break;
     await new Promise<void>((resolve) => void timers.after(RESULT_POLL_MS, resolve));

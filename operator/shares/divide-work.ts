@@ -2,14 +2,14 @@
 // namespace to one replica, and each replica leads in its own partition.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
-import { joinedGroups, type Demand } from '#core/shares/divide.ts';
+import { mergeNamespaceGroups, type NamespaceDemand } from '#core/shares/divide.ts';
 import { SharedLease, type SharedLeaseOptions } from '#io/kube/shared-lease.ts';
 import type { Config } from '../config.ts';
-import { leaseTimes, runLeaderGate } from '../control/leader-gate.ts';
-import { holdPartition, type HoldOptions } from './hold-share.ts';
+import { leaseTimes, runLeaderElection } from '../control/leader-gate.ts';
+import { holdPartition, type HoldPartitionOptions } from './hold-share.ts';
 import type { LocalPartition } from './own-share.ts';
 
-export interface DividingOptions extends Pick<HoldOptions, 'connected'> {
+export interface PartitioningOptions extends Pick<HoldPartitionOptions, 'connected'> {
   readonly lease: Omit<SharedLeaseOptions, 'demand' | 'durationSeconds' | 'timers'>;
   readonly share: LocalPartition;
   readonly config: Pick<Config, 'sharedConnections' | 'busyNamespaces'>;
@@ -20,14 +20,14 @@ export interface DividingOptions extends Pick<HoldOptions, 'connected'> {
 }
 
 /** Joins the shared Lease, and leads in this operator's partition until the signal aborts. */
-export function divideWork(options: DividingOptions, signal: AbortSignal): Promise<void> {
+export function runPartitioned(options: PartitioningOptions, signal: AbortSignal): Promise<void> {
   const { share, config, log, timers, connected, lead } = options;
-  const rules = { groupOf: joinedGroups(config.sharedConnections), busy: config.busyNamespaces ?? [] };
-  const demand = (): Demand => ({ ...rules, inUse: share.inUse });
+  const rules = { groupOf: mergeNamespaceGroups(config.sharedConnections), busy: config.busyNamespaces ?? [] };
+  const demand = (): NamespaceDemand => ({ ...rules, inUse: share.inUse });
   const lease = new SharedLease({ ...options.lease, demand, timers, durationSeconds: leaseTimes.durationSeconds });
   const hold = (held: AbortSignal, isCertain: () => boolean): Promise<void> => {
     const runTerm = (term: AbortSignal): Promise<void> => lead(term, isCertain);
     return holdPartition({ lease, share, demand, connected, isCertain, log, timers, runTerm }, held);
   };
-  return runLeaderGate({ lease, log, timers, lead: hold }, signal);
+  return runLeaderElection({ lease, log, timers, lead: hold }, signal);
 }

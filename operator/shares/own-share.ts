@@ -5,14 +5,14 @@ import { nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
 import type { Partition } from './share.ts';
 
-export type Copy = Pick<Reflector<KubeObject>, 'subscribeToAll' | 'limitListeners' | 'retell'>;
+export type WatchCache = Pick<Reflector<KubeObject>, 'subscribeToAll' | 'limitListeners' | 'replay'>;
 
 /** How long a namespace counts as in use after `needs`. By then its owner has found the work. */
 const neededForMs = 60_000;
 
 /** The partition of this process. It lasts through all its terms. */
 export class LocalPartition implements Partition {
-  readonly #copies: readonly Copy[];
+  readonly #watchCaches: readonly WatchCache[];
   readonly #timers: Timers;
   #namespaces: ReadonlySet<string> = new Set();
   readonly #gainListeners = new Set<(namespaces: ReadonlySet<string>) => void>();
@@ -22,12 +22,12 @@ export class LocalPartition implements Partition {
   readonly #neededUntilMs = new Map<string, number>();
 
   /** From now on, the listeners of these watch caches receive only the events of this partition. */
-  constructor(copies: readonly Copy[], timers: Timers) {
-    this.#copies = copies;
+  constructor(watchCaches: readonly WatchCache[], timers: Timers) {
+    this.#watchCaches = watchCaches;
     this.#timers = timers;
-    for (const copy of copies) {
-      copy.limitListeners((namespace) => this.has(namespace));
-      copy.subscribeToAll(({ key, object, previous }) => {
+    for (const watchCache of watchCaches) {
+      watchCache.limitListeners((namespace) => this.has(namespace));
+      watchCache.subscribeToAll(({ key, object, previous }) => {
         if (object === undefined || previous === undefined) this.#count(nameOf(key).namespace, object ? 1 : -1);
       });
     }
@@ -69,7 +69,7 @@ export class LocalPartition implements Partition {
     this.#namespaces = new Set(namespaces);
     if (gained.size === 0) return;
     for (const listener of this.#gainListeners) listener(gained);
-    for (const copy of this.#copies) copy.retell(gained);
+    for (const watchCache of this.#watchCaches) watchCache.replay(gained);
   }
 
   #count(namespace: string, by: number): void {

@@ -29,14 +29,14 @@ export function buildCelerySettingsPage(): string {
     '## Settings that a pool replaces',
     replacedTable('Setting', appSettings),
     '## Settings that work as in Celery',
-    ...working('Setting', appSettings),
+    ...unchangedSections('Setting', appSettings),
     '## Options of the worker',
     'Write options into `celery.args`. The API server refuses these:',
     buildTable(['Option', 'Instead'], refusals),
     'If one reaches the worker in another way, as in `-EB` or `CELERY_WORKER_BEAT`, `SettingsSafe` is `OptionRefused`. No queue is purged.',
     replacedTable('Option', workerOptions),
     'The others work as in Celery:',
-    ...working('Option', workerOptions),
+    ...unchangedSections('Option', workerOptions),
   ];
   return `${parts.join('\n\n')}\n`;
 }
@@ -46,7 +46,7 @@ function replacedTable(title: string, rows: readonly SettingVerdict[]): string {
   return buildTable([title, 'Replaced by', 'Note'], cells);
 }
 
-function working(title: string, rows: readonly SettingVerdict[]): readonly string[] {
+function unchangedSections(title: string, rows: readonly SettingVerdict[]): readonly string[] {
   const all = rows.filter(({ verdict }) => verdict === 'Works');
   const withNotes = all.flatMap((row) => (row.note === undefined ? [] : [[namesOf(row), row.note]]));
   const plain = all.filter(({ note }) => note === undefined).map((row) => `- ${namesOf(row)}`);

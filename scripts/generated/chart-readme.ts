@@ -33,13 +33,13 @@ export function buildChartReadme(chart: string): string {
 
 function describe(schema: ValueSchema, values: unknown, prefix: string): string[][] {
   return Object.entries(schema.properties ?? {}).flatMap(([name, value]) => {
-    const standard = (values as Readonly<Record<string, unknown>> | undefined)?.[name];
+    const defaultValue = (values as Readonly<Record<string, unknown>> | undefined)?.[name];
     const path = `${prefix}${name}`;
     // `resources` and the like have one default for the whole object, so they get one row. Other objects get a row for
     // each field.
-    if (value.properties !== undefined && !name.endsWith('resources')) return describe(value, standard, `${path}.`);
-    if (standard === undefined) return [];
+    if (value.properties !== undefined && !name.endsWith('resources')) return describe(value, defaultValue, `${path}.`);
+    if (defaultValue === undefined) return [];
     const choice = value.enum === undefined ? '' : ` One of ${value.enum.join(', ')}.`;
-    return [[`\`${path}\``, `\`${JSON.stringify(standard)}\``, `${value.description ?? ''}${choice}`]];
+    return [[`\`${path}\``, `\`${JSON.stringify(defaultValue)}\``, `${value.description ?? ''}${choice}`]];
   });
 }

@@ -1,10 +1,10 @@
 // The panels in the Cost row of the Grafana dashboard (`grafana-board.ts`): GPU and slot hours by namespace and task.
 
 /** `namespaceMatcher` is the PromQL matcher for the selected namespaces. */
-export function costPanels(here: string) {
+export function costPanels(namespaceMatcher: string) {
   // Idle time is charged in steps, so a rate over a short window would be jumpy.
   const hoursOf = (counter: string, labels: string): string =>
-    `sum by (${labels}) (increase(arpeggio_cost_${counter}_seconds_total{${here}}[1h])) / 3600`;
+    `sum by (${labels}) (increase(arpeggio_cost_${counter}_seconds_total{${namespaceMatcher}}[1h])) / 3600`;
   const panel = (title: string, expression: string, legend: string) =>
     ({ title, description: 'Hours in the last hour.', unit: 'short', queries: [[expression, legend]] }) as const;
   return [

@@ -31,8 +31,8 @@ function namesOf(checker: ts.TypeChecker, source: ts.SourceFile): readonly strin
   const module = checker.getSymbolAtLocation(source);
   const symbols = module === undefined ? [] : checker.getExportsOfModule(module);
   return symbols.flatMap((symbol) => {
-    const meant = (symbol.flags & ts.SymbolFlags.Alias) === 0 ? symbol : checker.getAliasedSymbol(symbol);
-    return [symbol.name, ...membersOf(checker, meant).map((member) => `${symbol.name}.${member}`)];
+    const resolved = (symbol.flags & ts.SymbolFlags.Alias) === 0 ? symbol : checker.getAliasedSymbol(symbol);
+    return [symbol.name, ...membersOf(checker, resolved).map((member) => `${symbol.name}.${member}`)];
   });
 }
 

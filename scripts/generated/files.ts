@@ -15,7 +15,7 @@ import { buildResolvingExpression } from '#core/resources/templates/resolving-ex
 import { mutableSpecKeys } from '#core/resources/workflow.ts';
 import { buildCelerySettingsPage } from './celery-settings-page.ts';
 import { buildChartReadme } from './chart-readme.ts';
-import { buildGrafanaBoard } from './grafana-board.ts';
+import { buildGrafanaDashboard } from './grafana-board.ts';
 import { buildLauncherValues, launcherValuesPath } from './launcher-values.ts';
 import { buildLuaScripts, luaScriptsPath } from './lua-scripts.ts';
 import { buildMetricsPage } from './metrics-page.ts';
@@ -43,7 +43,7 @@ export function buildGeneratedFiles(): ReadonlyMap<string, string> {
   files.set('docs/celery/celery-settings.md', buildCelerySettingsPage());
   files.set('docs/look-up/redis-keys.md', buildRedisKeysPage());
   files.set('docs/watch/metrics.md', buildMetricsPage());
-  files.set('charts/arpeggio/files/grafana-dashboard.json', buildGrafanaBoard());
+  files.set('charts/arpeggio/files/grafana-dashboard.json', buildGrafanaDashboard());
   files.set(launcherValuesPath, buildLauncherValues());
   files.set(packageValuesPath, buildPackageValues());
   files.set(luaScriptsPath, buildLuaScripts());

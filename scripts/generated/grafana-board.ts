@@ -11,7 +11,7 @@ export interface Panel {
   readonly queries: readonly (readonly [expression: string, legend: string])[];
 }
 
-const here = 'namespace=~"$namespace"';
+const namespaceMatcher = 'namespace=~"$namespace"';
 
 /**
  * Deduplicates a gauge. After a change of leader, Prometheus has the series of both operators until it scrapes the old
@@ -21,53 +21,53 @@ function deduplicated(gauge: string, labels: string): string {
   return `max by (namespace, ${labels}) (${gauge})`;
 }
 
-const waiting = deduplicated(`arpeggio_queue_messages{${here}, state=~"waiting|held"}`, 'queue, state');
-const workflows = deduplicated(`arpeggio_workflows{${here}}`, 'state');
+const waiting = deduplicated(`arpeggio_queue_messages{${namespaceMatcher}, state=~"waiting|held"}`, 'queue, state');
+const workflows = deduplicated(`arpeggio_workflows{${namespaceMatcher}}`, 'state');
 
 /** A namespace may have hundreds of task names. */
-const ofTopTasks = 'The ten task names with the highest values, whoever sent the tasks.';
+const topTasksDescription = 'The ten task names with the highest values, whoever sent the tasks.';
 const byTask = '{{namespace}}/{{task}}';
 
 function attemptRate(matchers = ''): string {
-  return `topk(10, sum by (namespace, task) (rate(arpeggio_task_attempts_total{${here}${matchers}}[$__rate_interval])))`;
+  return `topk(10, sum by (namespace, task) (rate(arpeggio_task_attempts_total{${namespaceMatcher}${matchers}}[$__rate_interval])))`;
 }
 
 function attemptP95(histogram: string): string {
-  return `topk(10, histogram_quantile(0.95, sum by (le, namespace, task) (rate(${histogram}_bucket{${here}}[$__rate_interval]))))`;
+  return `topk(10, histogram_quantile(0.95, sum by (le, namespace, task) (rate(${histogram}_bucket{${namespaceMatcher}}[$__rate_interval]))))`;
 }
 
 /** The mean running time over one hour. `offset` moves that hour back. */
 function meanRun(offset = ''): string {
   const sumOf = (part: string): string =>
-    `sum by (namespace, task) (rate(arpeggio_task_attempt_run_seconds_${part}{${here}}[1h]${offset}))`;
+    `sum by (namespace, task) (rate(arpeggio_task_attempt_run_seconds_${part}{${namespaceMatcher}}[1h]${offset}))`;
   return `(${sumOf('sum')} / ${sumOf('count')} > 0)`;
 }
 
-export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
+export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
   Tasks: [
-    { title: 'Attempts that end', description: ofTopTasks, unit: 'ops', queries: [[attemptRate(), byTask]] },
+    { title: 'Attempts that end', description: topTasksDescription, unit: 'ops', queries: [[attemptRate(), byTask]] },
     {
       title: 'Attempts that fail or are lost',
-      description: ofTopTasks,
+      description: topTasksDescription,
       unit: 'ops',
       queries: [[attemptRate(', outcome=~"failed|lost"'), byTask]],
     },
-    { title: 'Retries', description: ofTopTasks, unit: 'ops', queries: [[attemptRate(', outcome="retried"'), byTask]] },
+    { title: 'Retries', description: topTasksDescription, unit: 'ops', queries: [[attemptRate(', outcome="retried"'), byTask]] },
     {
       title: 'Waiting time, 95 of 100 attempts',
-      description: ofTopTasks,
+      description: topTasksDescription,
       unit: 's',
       queries: [[attemptP95('arpeggio_task_attempt_wait_seconds'), byTask]],
     },
     {
       title: 'Running time, 95 of 100 attempts',
-      description: ofTopTasks,
+      description: topTasksDescription,
       unit: 's',
       queries: [[attemptP95('arpeggio_task_attempt_run_seconds'), byTask]],
     },
     {
       title: 'Running time compared with a day before',
-      description: `The average of the last hour, divided by that of the same hour a day before. ${ofTopTasks}`,
+      description: `The average of the last hour, divided by that of the same hour a day before. ${topTasksDescription}`,
       unit: 'percentunit',
       queries: [[`topk(10, ${meanRun()} / ${meanRun(' offset 1d')})`, byTask]],
     },
@@ -82,19 +82,19 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
     {
       title: 'How long the oldest task has waited',
       unit: 's',
-      queries: [[`max by (namespace, queue) (arpeggio_queue_oldest_age_seconds{${here}})`, '{{namespace}}/{{queue}}']],
+      queries: [[`max by (namespace, queue) (arpeggio_queue_oldest_age_seconds{${namespaceMatcher}})`, '{{namespace}}/{{queue}}']],
     },
     {
       title: 'Tasks of Workflows that end, by outcome',
       unit: 'ops',
-      queries: [[`sum by (outcome) (rate(arpeggio_tasks_total{${here}}[$__rate_interval]))`, '{{outcome}}']],
+      queries: [[`sum by (outcome) (rate(arpeggio_tasks_total{${namespaceMatcher}}[$__rate_interval]))`, '{{outcome}}']],
     },
     {
       title: 'From sent to ended, 95 of 100 tasks',
       unit: 's',
       queries: [
         [
-          `histogram_quantile(0.95, sum by (le, namespace, queue) (rate(arpeggio_task_seconds_bucket{${here}}[$__rate_interval])))`,
+          `histogram_quantile(0.95, sum by (le, namespace, queue) (rate(arpeggio_task_seconds_bucket{${namespaceMatcher}}[$__rate_interval])))`,
           '{{namespace}}/{{queue}}',
         ],
       ],
@@ -102,7 +102,7 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
     {
       title: 'Dead letters',
       unit: 'short',
-      queries: [[deduplicated(`arpeggio_queue_messages{${here}, state="dead"}`, 'queue'), '{{namespace}}/{{queue}}']],
+      queries: [[deduplicated(`arpeggio_queue_messages{${namespaceMatcher}, state="dead"}`, 'queue'), '{{namespace}}/{{queue}}']],
     },
     {
       title: 'Memory of Redis, as a share of its maxmemory',
@@ -110,7 +110,7 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
       unit: 'percentunit',
       queries: [
         [
-          `max by (server) (arpeggio_redis_memory_used_bytes{${here}} / arpeggio_redis_memory_limit_bytes{${here}})`,
+          `max by (server) (arpeggio_redis_memory_used_bytes{${namespaceMatcher}} / arpeggio_redis_memory_limit_bytes{${namespaceMatcher}})`,
           '{{server}}',
         ],
       ],
@@ -121,14 +121,14 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
       title: 'Pools at their limit',
       description: '1 while the work asks for more pods than autoscaling.maxReplicas allows.',
       unit: 'short',
-      queries: [[deduplicated(`arpeggio_pool_at_limit{${here}}`, 'pool'), '{{namespace}}/{{pool}}']],
+      queries: [[deduplicated(`arpeggio_pool_at_limit{${namespaceMatcher}}`, 'pool'), '{{namespace}}/{{pool}}']],
     },
     {
       title: 'Pods',
       unit: 'short',
       queries: [
-        [deduplicated(`arpeggio_pool_replicas{${here}, kind="ready"}`, 'pool'), '{{namespace}}/{{pool}} ready'],
-        [deduplicated(`arpeggio_pool_replicas{${here}, kind="desired"}`, 'pool'), '{{namespace}}/{{pool}} wanted'],
+        [deduplicated(`arpeggio_pool_replicas{${namespaceMatcher}, kind="ready"}`, 'pool'), '{{namespace}}/{{pool}} ready'],
+        [deduplicated(`arpeggio_pool_replicas{${namespaceMatcher}, kind="desired"}`, 'pool'), '{{namespace}}/{{pool}} wanted'],
       ],
     },
     {
@@ -136,7 +136,7 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
       unit: 'percentunit',
       queries: [
         [
-          `sum by (namespace, pool) (arpeggio_pool_slots{${here}, state="busy"}) / sum by (namespace, pool) (arpeggio_pool_slots{${here}})`,
+          `sum by (namespace, pool) (arpeggio_pool_slots{${namespaceMatcher}, state="busy"}) / sum by (namespace, pool) (arpeggio_pool_slots{${namespaceMatcher}})`,
           '{{namespace}}/{{pool}}',
         ],
       ],
@@ -146,7 +146,7 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
       unit: 's',
       queries: [
         [
-          `sum by (namespace, pool) (rate(arpeggio_pool_busy_seconds_total{${here}}[$__rate_interval])) / sum by (namespace, pool) (rate(arpeggio_pool_tasks_ended_total{${here}}[$__rate_interval]))`,
+          `sum by (namespace, pool) (rate(arpeggio_pool_busy_seconds_total{${namespaceMatcher}}[$__rate_interval])) / sum by (namespace, pool) (rate(arpeggio_pool_tasks_ended_total{${namespaceMatcher}}[$__rate_interval]))`,
           '{{namespace}}/{{pool}}',
         ],
       ],
@@ -157,7 +157,7 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
       unit: 'percentunit',
       queries: [
         [
-          `sum by (namespace, pool) (arpeggio_pool_device_seconds{${here}, state="busy"}) / sum by (namespace, pool) (arpeggio_pool_device_seconds{${here}})`,
+          `sum by (namespace, pool) (arpeggio_pool_device_seconds{${namespaceMatcher}, state="busy"}) / sum by (namespace, pool) (arpeggio_pool_device_seconds{${namespaceMatcher}})`,
           '{{namespace}}/{{pool}}',
         ],
       ],
@@ -174,13 +174,13 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
       unit: 's',
       queries: [
         [
-          `histogram_quantile(0.95, sum by (le, outcome) (rate(arpeggio_workflow_duration_seconds_bucket{${here}}[$__rate_interval])))`,
+          `histogram_quantile(0.95, sum by (le, outcome) (rate(arpeggio_workflow_duration_seconds_bucket{${namespaceMatcher}}[$__rate_interval])))`,
           '{{outcome}}',
         ],
       ],
     },
   ],
-  Cost: costPanels(here),
+  Cost: costPanels(namespaceMatcher),
   'The operator': [
     {
       title: 'How late it is with everything',
@@ -208,15 +208,15 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
 };
 
 const datasource = { type: 'prometheus', uid: '${datasource}' };
-const half = 12;
+const panelWidth = 12;
 const height = 8;
 
 /** Returns the dashboard as JSON that Grafana 10 and newer can import. */
-export function buildGrafanaBoard(): string {
+export function buildGrafanaDashboard(): string {
   let y = 0;
   let id = 0;
-  const panels = Object.entries(boardRows).flatMap(([title, list]) => {
-    const row = { id: ++id, type: 'row', title, collapsed: false, gridPos: { x: 0, y, w: 2 * half, h: 1 }, panels: [] };
+  const panels = Object.entries(dashboardRows).flatMap(([title, list]) => {
+    const row = { id: ++id, type: 'row', title, collapsed: false, gridPos: { x: 0, y, w: 2 * panelWidth, h: 1 }, panels: [] };
     const top = y + 1;
     y = top + Math.ceil(list.length / 2) * height;
     return [
@@ -227,7 +227,7 @@ export function buildGrafanaBoard(): string {
         datasource,
         title: panel.title,
         description: panel.description ?? '',
-        gridPos: { x: (at % 2) * half, y: top + Math.floor(at / 2) * height, w: half, h: height },
+        gridPos: { x: (at % 2) * panelWidth, y: top + Math.floor(at / 2) * height, w: panelWidth, h: height },
         fieldConfig: { defaults: { unit: panel.unit, min: 0 }, overrides: [] },
         options: { legend: { displayMode: 'list', placement: 'bottom' }, tooltip: { mode: 'multi', sort: 'desc' } },
         targets: panel.queries.map(([expr, legendFormat], index) => ({
@@ -239,7 +239,7 @@ export function buildGrafanaBoard(): string {
       })),
     ];
   });
-  const board = {
+  const dashboard = {
     title: 'Arpeggio',
     uid: 'arpeggio',
     tags: ['arpeggio', 'celery'],
@@ -252,7 +252,7 @@ export function buildGrafanaBoard(): string {
     templating: { list: [datasourceVariable, namespaceVariable] },
     panels,
   };
-  return `${JSON.stringify(board, null, 2)}\n`;
+  return `${JSON.stringify(dashboard, null, 2)}\n`;
 }
 
 const datasourceVariable = { name: 'datasource', label: 'Prometheus', type: 'datasource', query: 'prometheus' };

@@ -1,24 +1,24 @@
 // Generates the Python module with the constants that the launcher of Celery workers shares with the TypeScript code:
 // Redis keys, message headers, limits and Lua scripts. Each value is thereby defined only once.
-import { keptMs, eventLimits, eventTimes, replacesHeader } from '#core/attempts/attempt-note.ts';
+import { eventTtlMs, eventLimits, eventTimes, replacesHeader } from '#core/attempts/attempt-note.ts';
 import { openPartsKey, partRanSuffix } from '#core/attempts/open-parts.ts';
 import { addedField, clearedField, followsHeader } from '#core/celery/stand-ins.ts';
-import { awsDomains, usualAwsDomain } from '#core/connection/aws-hosts.ts';
-import { noIdentity, refusalsOfIssuers, renewKeysBeforeMs } from '#core/connection/pod-identity.ts';
+import { awsDomains, defaultAwsDomain } from '#core/connection/aws-hosts.ts';
+import { noIdentityMessage, issuerErrorAdvice, renewKeysBeforeMs } from '#core/connection/pod-identity.ts';
 import { limits } from '#core/base/limits.ts';
-import { sentAnewHeader } from '#core/celery/amqp-message.ts';
-import { binaryHeader, usualTensorKey } from '#core/celery/binary-value.ts';
-import { streamHeader, listReading } from '#core/celery/streamed-arguments.ts';
+import { republishedHeader } from '#core/celery/amqp-message.ts';
+import { binaryHeader, defaultTensorKey } from '#core/celery/binary-value.ts';
+import { streamHeader, listReadLimits } from '#core/celery/streamed-arguments.ts';
 import { copyResultsHeader, copyResultsTask } from '#core/celery/copy-request.ts';
 import { errbackHeader } from '#core/celery/carrier.ts';
-import { descriptionTerms } from '#core/celery/description-terms.ts';
+import { describeAppProtocol } from '#core/celery/description-terms.ts';
 import { joinHeader } from '#core/celery/join-header.ts';
 import * as largeValue from '#core/celery/large-value.ts';
 import { heldOnlyArgument } from '#core/celery/inspection.ts';
-import { celeryReleases, unfitExitCode } from '#core/celery/launcher-terms.ts';
+import { celeryReleases, unusableImageExitCode } from '#core/celery/launcher-terms.ts';
 import { mergedHeader, MAX_MERGED_RESULT_BYTES, uniqueHeader, unsharedAdvice } from '#core/celery/merged-call.ts';
 import * as survivor from '#core/celery/running-survivor.ts';
-import { usualPriorityLists } from '#core/celery/queue-key.ts';
+import { defaultPriorityLists } from '#core/celery/queue-key.ts';
 import { MAX_DEATHS, yieldedHeader } from '#core/celery/redelivery.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { copyField } from '#core/celery/result-copy.ts';
@@ -26,17 +26,17 @@ import { appSettings, replacedBy } from '#core/celery/settings/app-settings.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import * as message from '#core/celery/task-message.ts';
 import * as refusals from '#core/connection/value-store-refusals.ts';
-import { valueVolumePath, volumeTroubles } from '#core/connection/value-volume.ts';
+import { valueVolumePath, volumeErrorAdvice } from '#core/connection/value-volume.ts';
 import { routeAttribute } from '#core/from-celery/declared-options.ts';
 import { logLimits } from '#core/logs/kept-log.ts';
 import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
-import { recordBytesKey, recordKey, writeAttemptEventsScript } from '#io/attempts/attempt-record.ts';
-import { BrokerKeys, ORPHANED_SECONDS, DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
-import { tagHead } from '#io/brokers/delivery-tag.ts';
-import { tellingHeaders } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
-import { causeTimes, unknownCause } from '#core/deaths/death-cause.ts';
-import { CAUSE_FIELD } from '#io/brokers/redis/death-causes.ts';
-import { REPORTED } from '#io/brokers/redis/celery-books.ts';
+import { attemptEventListBytesKey, attemptEventListKey, writeAttemptEventsScript } from '#io/attempts/attempt-record.ts';
+import { BrokerKeys, ORPHANED_SECONDS, MAX_DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
+import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
+import { identityHeaders } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
+import { deathCauseTimings, unknownCause } from '#core/deaths/death-cause.ts';
+import { CAUSE_FIELD_PREFIX } from '#io/brokers/redis/death-causes.ts';
+import { LAST_REPORT_MEMBER } from '#io/brokers/redis/celery-books.ts';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
 import { scheduleScript } from '#io/brokers/redis/schedule-script.ts';
@@ -44,7 +44,7 @@ import { KEY_OVERHEAD_BYTES } from '#io/brokers/redis/scripts.ts';
 import { logKeys } from '#io/logs/kept-logs.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { joinCountsKey } from '#io/values/redis/redis-join-books.ts';
-import { leftValuesKey, valueRunsKey, volumeTroubleKey, volumeTroubleMs } from '#io/values/redis/value-books.ts';
+import { deletionRequestsKey, valueRunsKey, volumeErrorKey, volumeErrorTtlMs } from '#io/values/redis/value-books.ts';
 import { luaOfLauncher, openLinesLua } from './lua-scripts.ts';
 
 export const launcherValuesPath = 'python/arpeggio_launcher/shared_with_operator.py';
@@ -55,11 +55,11 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   'The launcher and its pod': {
     OLDEST_CELERY: celeryReleases.oldest,
     NEWEST_CELERY: celeryReleases.newest,
-    UNFIT_EXIT_CODE: unfitExitCode,
+    UNFIT_EXIT_CODE: unusableImageExitCode,
     ROUTE_ATTRIBUTE: routeAttribute,
-    DESCRIBE_OPTION: descriptionTerms.option,
-    DESCRIPTION_BEGUN: descriptionTerms.begun,
-    DESCRIPTION_MARK: descriptionTerms.mark,
+    DESCRIBE_OPTION: describeAppProtocol.option,
+    DESCRIPTION_BEGUN: describeAppProtocol.begun,
+    DESCRIPTION_MARK: describeAppProtocol.mark,
   },
   'The verdicts on the settings of an app (core/celery/settings/app-settings.ts)': {
     KNOWN_SETTINGS: appSettings.flatMap(({ names }) => names),
@@ -69,27 +69,27 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     BOOKS_KEY: keys.unackedSets,
     BOOK_MESSAGES_KEY: keys.unackedSet('').unacked,
     BOOK_INDEX_KEY: keys.unackedSet('').unackedIndex,
-    REPORTED_MEMBER: REPORTED,
-    STARTS_KEY: keys.counter(''),
-    LIVES_KEY: keys.lives(''),
-    CAUSE_FIELD,
+    REPORTED_MEMBER: LAST_REPORT_MEMBER,
+    STARTS_KEY: keys.incarnationCounter(''),
+    LIVES_KEY: keys.workerStarts(''),
+    CAUSE_FIELD: CAUSE_FIELD_PREFIX,
     LEASE_KEY: keys.lease(''),
     REST_KEY: keys.cordon(''),
     BATCHING_KEY: keys.batching(''),
-    VOID_KEY: keys.void(''),
+    VOID_KEY: keys.voidedClaims(''),
     BELL_KEY: keys.wakeList(''),
     EARLY_TAGS_KEY: keys.earlyTags(''),
-    TAG_START: tagHead('').slice(0, -1),
+    TAG_START: workerTagPrefix('').slice(0, -1),
     WITHDRAWN_KEY: keys.marked,
     DEATHS_KEY: keys.deaths,
-    DEAD_LETTERS_KEY: keys.dead(''),
+    DEAD_LETTERS_KEY: keys.deadLetters(''),
     BEAT_KEY: keys.beat,
     ORPHANED_SECONDS,
-    SEND_AGAIN_KEY: keys.back,
+    SEND_AGAIN_KEY: keys.toRepublish,
     QUEUE_RULES_KEY: keys.traffic,
     KEPT_FAILURES_KEY: keys.keptFailures,
-    PRIORITY_SEPARATOR: usualPriorityLists.separator,
-    PRIORITY_STEPS: usualPriorityLists.steps,
+    PRIORITY_SEPARATOR: defaultPriorityLists.separator,
+    PRIORITY_STEPS: defaultPriorityLists.steps,
   },
   Limits: {
     LEASE_MS,
@@ -97,9 +97,9 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     KEY_RULES_VERSION: keyRulesVersions.current,
     MOST_DEATHS: MAX_DEATHS,
     KEPT_STARTS,
-    CAUSE_WAIT_MS: causeTimes.waitMs,
+    CAUSE_WAIT_MS: deathCauseTimings.waitMs,
     UNKNOWN_CAUSE: unknownCause,
-    MOST_DEAD_LETTERS: DEAD_LETTERS,
+    MOST_DEAD_LETTERS: MAX_DEAD_LETTERS,
     LOCKED_OUT_SECONDS: limits.lockedOutMs / 1000,
     MOST_VALUE_BYTES: limits.largeValueBytes,
   },
@@ -130,10 +130,10 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     MOST_DEATHS_HEADER: message.maxDeathsHeader,
     SUSPECT_HEADER: message.suspectHeader,
     NAME_WORKER_HEADER: message.nameWorkerHeader,
-    SENT_AGAIN_HEADER: message.sentAgainHeader,
-    SENT_ANEW_HEADER: sentAnewHeader,
+    SENT_AGAIN_HEADER: message.resentHeader,
+    SENT_ANEW_HEADER: republishedHeader,
     BEAT_SENDING_HEADER: message.beatSendingHeader,
-    TELLING_HEADERS: tellingHeaders,
+    TELLING_HEADERS: identityHeaders,
   },
   'Large values (core/celery/large-value.ts). Their keys stand below the prefix of the results.': {
     VALUES_ABOVE_HEADER: largeValue.valuesAboveHeader,
@@ -147,42 +147,42 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     KEPT_RESULTS_KEY: new RunKeys('').kept('{run}'),
     VALUE_RANGE_KEY: largeValue.rangeKey,
     BINARY_HEADER: binaryHeader,
-    TENSOR_KEY: usualTensorKey,
+    TENSOR_KEY: defaultTensorKey,
     STREAM_HEADER: streamHeader,
-    LIST_AHEAD_BYTES: listReading.aheadBytes,
-    VALUES_AT_ONCE: listReading.atOnce,
-    UNREAD_RESULTS: refusals.unreadResults,
-    GONE_RESULTS: refusals.goneResults,
-    BINARY_NEEDS_STORE: refusals.binaryNeedsStore,
+    LIST_AHEAD_BYTES: listReadLimits.aheadBytes,
+    VALUES_AT_ONCE: listReadLimits.atOnce,
+    UNREAD_RESULTS: refusals.unavailableArgumentMessage,
+    GONE_RESULTS: refusals.missingResultsMessage,
+    BINARY_NEEDS_STORE: refusals.binaryNeedsStoreMessage,
     VALUE_URL_KEY: largeValue.urlKey,
     VALUE_MARK_KEY: largeValue.markKey,
     VALUE_RUNS_KEY: valueRunsKey,
-    LEFT_VALUES_KEY: leftValuesKey,
-    VOLUME_TROUBLE_KEY: volumeTroubleKey,
-    VOLUME_TROUBLE_MS: volumeTroubleMs,
+    LEFT_VALUES_KEY: deletionRequestsKey,
+    VOLUME_TROUBLE_KEY: volumeErrorKey,
+    VOLUME_TROUBLE_MS: volumeErrorTtlMs,
     VOLUME_PATH: valueVolumePath,
-    GONE_VALUE: refusals.goneValue,
-    STORE_WAYS_OUT: refusals.refusalsOfStores,
-    OTHER_WAYS_OUT: refusals.otherRefusals,
-    PASSING_CODES: refusals.passingCodes,
-    ISSUER_WAYS_OUT: refusalsOfIssuers,
+    GONE_VALUE: refusals.missingValueMessage,
+    STORE_WAYS_OUT: refusals.storeErrorAdvice,
+    OTHER_WAYS_OUT: refusals.fallbackStoreAdvice,
+    PASSING_CODES: refusals.transientErrorCodes,
+    ISSUER_WAYS_OUT: issuerErrorAdvice,
     AWS_DOMAINS: awsDomains,
-    USUAL_AWS_DOMAIN: usualAwsDomain,
-    VOLUME_TROUBLES: volumeTroubles,
+    USUAL_AWS_DOMAIN: defaultAwsDomain,
+    VOLUME_TROUBLES: volumeErrorAdvice,
   },
   'The record of attempts (core/attempts/attempt-note.ts). Its keys stand below the prefix of the results.': {
-    RECORD_KEY: recordKey,
-    RECORD_BYTES_KEY: recordBytesKey,
+    RECORD_KEY: attemptEventListKey,
+    RECORD_BYTES_KEY: attemptEventListBytesKey,
     RESULT_KEY: resultKeyPrefix,
     REPLACES_HEADER: replacesHeader,
-    NO_IDENTITY: noIdentity,
+    NO_IDENTITY: noIdentityMessage,
     RENEW_KEYS_BEFORE_MS: renewKeysBeforeMs,
     FOLLOWS_HEADER: followsHeader,
     CLEARED_FIELD: clearedField,
     ADDED_FIELD: addedField,
     OPEN_PARTS_KEY: openPartsKey,
     PART_RAN_SUFFIX: partRanSuffix,
-    NOTE_KEPT_MS: keptMs,
+    NOTE_KEPT_MS: eventTtlMs,
     NOTE_BATCH_MS: eventTimes.batchMs,
     TELL_BEGUN_AFTER_MS: eventTimes.reportBegunAfterMs,
     REPEAT_BEGUN_MS: eventTimes.repeatBegunMs,
@@ -214,21 +214,21 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
 /** Returns the text of the Python module. */
 export function buildLauncherValues(): string {
   const texts = Object.entries(sections).map(([title, values]) =>
-    [`# ${title}`, ...Object.entries(values).map(([name, value]) => `${name} = ${pythonOf(value)}`)].join('\n'),
+    [`# ${title}`, ...Object.entries(values).map(([name, value]) => `${name} = ${toPythonLiteral(value)}`)].join('\n'),
   );
   const head = '"""Made by npm run generate from scripts/generated/launcher-values.ts; do not edit."""';
   // Define this shared Lua code only once. Every pod has the launcher in its command, and the code is too long for
   // compression to find its copies.
-  const part = openLinesLua();
-  const deduplicated = texts.map((text) => text.replaceAll(part, '""" + _OPEN_LINES_LUA + r"""'));
-  return `${[head, `_OPEN_LINES_LUA = ${pythonOf(part)}`, ...deduplicated].join('\n\n')}\n`;
+  const sharedLua = openLinesLua();
+  const deduplicated = texts.map((text) => text.replaceAll(sharedLua, '""" + _OPEN_LINES_LUA + r"""'));
+  return `${[head, `_OPEN_LINES_LUA = ${toPythonLiteral(sharedLua)}`, ...deduplicated].join('\n\n')}\n`;
 }
 
-export function pythonOf(value: unknown, indent = ''): string {
+export function toPythonLiteral(value: unknown, indent = ''): string {
   if (typeof value === 'boolean') return value ? 'True' : 'False';
   if (typeof value === 'string' && value.includes('\n')) return `r"""${value}"""`;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value);
   const inner = `${indent}    `;
-  const lines = Object.entries(value).map(([key, each]) => `${inner}${pythonOf(key)}: ${pythonOf(each, inner)},\n`);
+  const lines = Object.entries(value).map(([key, each]) => `${inner}${toPythonLiteral(key)}: ${toPythonLiteral(each, inner)},\n`);
   return `{\n${lines.join('')}${indent}}`;
 }

@@ -9,7 +9,7 @@ import {
   replacedCallsHeader,
   PRIMARY_POLL_MS,
 } from '#core/celery/running-survivor.ts';
-import { unbegunHeader, yieldedHeader } from '#core/celery/redelivery.ts';
+import { unstartedHeader, yieldedHeader } from '#core/celery/redelivery.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import { deathsHeader, keyHeader } from '#core/celery/task-message.ts';
 import { markLength } from '#core/queue-contents/content-name.ts';
@@ -21,12 +21,12 @@ import {
   BrokerKeys,
   MARKED_SECONDS,
   MAX_REVOKE_AGE_MS,
-  MESSAGES_A_CALL,
+  MESSAGE_BATCH_SIZE,
   REVOKED_MS,
 } from '#io/brokers/broker-keys.ts';
 import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#io/brokers/redis/list-contents.ts';
 import { ADMISSION_SHARE } from '#io/redis/full-redis.ts';
-import { afterlifeSeconds, droppedRunSeconds, RunKeys, tombstoneSeconds } from '#io/runs/run-keys.ts';
+import { endedRunTtlSeconds, droppedRunSeconds, RunKeys, tombstoneSeconds } from '#io/runs/run-keys.ts';
 import { ROOT } from '../command.ts';
 
 export const luaScriptsPath = 'io/brokers/lua-scripts.ts';
@@ -39,7 +39,7 @@ const shared: Readonly<Record<string, string>> = {
   parkFromRabbit: 'io/brokers/rabbitmq/held-messages/park.lua',
   takeFromRedis: 'io/brokers/redis/held-messages/take.lua',
   listTags: 'io/brokers/redis/held-messages/list-tags.lua',
-  handBack: 'io/brokers/redis/held-messages/hand-back.lua',
+  requeue: 'io/brokers/redis/held-messages/hand-back.lua',
   endUnique: 'io/brokers/key-lines/end-unique.lua',
   pollSurvivor: 'io/brokers/key-lines/poll-survivor.lua',
   revokeUnique: 'io/brokers/key-lines/revoke-unique.lua',
@@ -121,10 +121,10 @@ const constants: Readonly<Record<string, number | string>> = {
   ...{ BELL_BYTES: MAX_WAKE_LIST_LENGTH, CATCH_UP_MS, HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, MARK_LENGTH: markLength },
   ...{ FETCHED_BYTES: limits.fetchedBytes, DROPS_KEY: keys.drops, KEY_HEADER: keyHeader },
   ...{ GIVEN_VALUES_TASK: largeValuesTask, GIVEN_LISTS_TASK: largeListsTask, GIVEN_VALUES_HEADER: referenceArgumentsHeader },
-  ...{ MESSAGES_A_CALL, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
+  ...{ MESSAGES_A_CALL: MESSAGE_BATCH_SIZE, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
   ...{ LINES_KEY: keys.keyQueues('').slice(0, -1), LINED_QUEUES_KEY: keys.keyedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
   ...{ BELL_KEY: keys.wakeList(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
-  ...{ YIELDED_HEADER: yieldedHeader, UNBEGUN_HEADER: unbegunHeader, DEATHS_HEADER: deathsHeader },
+  ...{ YIELDED_HEADER: yieldedHeader, UNBEGUN_HEADER: unstartedHeader, DEATHS_HEADER: deathsHeader },
   ...{ PARKED_KEY: keys.parked(''), PARKED_QUEUES_KEY: keys.parkedQueues, UNPARKED_KEY: keys.unparked('') },
   ...{ WISHES_KEY: keys.queueDeclarations, UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
   BELL_SECONDS,
@@ -143,7 +143,7 @@ const constants: Readonly<Record<string, number | string>> = {
   CANCELLED_LEASE_MS,
   SURVIVOR_POLL_MS: PRIMARY_POLL_MS,
   CANVAS_RECORD_KEY: new RunKeys('').record(''),
-  RECORD_SECONDS: afterlifeSeconds,
+  RECORD_SECONDS: endedRunTtlSeconds,
   TOMBSTONE_SECONDS: tombstoneSeconds,
   ADMISSION_SHARE,
   DROPPED_RUN_SECONDS: droppedRunSeconds,

@@ -6,11 +6,11 @@ import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import { keyHeader } from '#core/celery/task-message.ts';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
-import { widestWrittenGroup } from '#core/from-celery/fold-members.ts';
+import { maxUncollapsedGroupSize } from '#core/from-celery/fold-members.ts';
 import { RULE_CACHE_MS } from '#core/sent-canvases/direct-rule.ts';
 import { canvasHeader, ignoredResultsHeader, preparedOption } from '#core/sent-canvases/step-claim.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { pythonOf } from './launcher-values.ts';
+import { toPythonLiteral } from './launcher-values.ts';
 import { luaOfPackage } from './lua-scripts.ts';
 
 export const packageValuesPath = 'python/arpeggio_celery/shared_with_operator.py';
@@ -31,11 +31,11 @@ const values: Readonly<Record<string, unknown>> = {
   PREPARED_OPTION: preparedOption,
   MAX_ELEMENTS: limits.smallRunSteps,
   MAX_CANVAS_BYTES: limits.smallRunBytes,
-  MAX_GROUP_SIZE: widestWrittenGroup,
+  MAX_GROUP_SIZE: maxUncollapsedGroupSize,
   ...luaOfPackage(),
 };
 
 export function buildPackageValues(): string {
   const head = '"""Made by npm run generate from scripts/generated/package-values.ts; do not edit."""';
-  return `${[head, '', ...Object.entries(values).map(([name, value]) => `${name} = ${pythonOf(value)}`)].join('\n')}\n`;
+  return `${[head, '', ...Object.entries(values).map(([name, value]) => `${name} = ${toPythonLiteral(value)}`)].join('\n')}\n`;
 }

@@ -4,7 +4,7 @@ import { resourceKinds, resourceNames, type ResourceKind } from '#core/resources
 import { connectionKeys, connectionSecretType } from '#core/connection/connection.ts';
 import { buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
-import { isShapeRule } from '#core/resources/crd/worded-schema.ts';
+import { isPatternRule } from '#core/resources/crd/worded-schema.ts';
 import { beatSendingReasons } from '#core/resources/beat-sending-reasons.ts';
 import {
   failureTypes,
@@ -23,7 +23,7 @@ import {
 import { redisMemoryReasons } from '#core/resources/redis-memory-reasons.ts';
 import { takesCanvasesReasons } from '#core/resources/takes-canvases-reasons.ts';
 import { cronWorkflowReasons, skipReasons } from '#core/resources/schedules/schedule-reasons.ts';
-import { oneRunKeys } from '#core/resources/templates/workflow-template.ts';
+import { perRunKeys } from '#core/resources/templates/workflow-template.ts';
 import { buildTable } from './markdown-table.ts';
 
 /** Every reason with its meaning, grouped by where it is shown. */
@@ -89,7 +89,7 @@ function buildKindSections(kind: ResourceKind): string[] {
 /** Lists only a template's parameters. Its other fields are those of a Workflow, and are not repeated. */
 function buildTemplateFields({ properties: { parameters = {} } = {} }: OpenApiSchema): string[] {
   return [
-    `A template has the fields of [a Workflow's spec](#workflow-spec) except ${oneRunKeys.map((key) => `\`${key}\``).join(', ')}, and these ([templates.md](../write/templates.md)):`,
+    `A template has the fields of [a Workflow's spec](#workflow-spec) except ${perRunKeys.map((key) => `\`${key}\``).join(', ')}, and these ([templates.md](../write/templates.md)):`,
     buildFieldTable({ properties: { parameters } }, '', false),
   ];
 }
@@ -109,8 +109,8 @@ function describeFields(schema: OpenApiSchema, prefix: string): string[][] {
   const required = new Set(schema.required);
   return Object.entries(schema.properties ?? {}).flatMap(([name, field]) => {
     const path = `${prefix}${name}`;
-    const standard = required.has(name) ? '*required*' : showDefault(field);
-    return [[`\`${path}\``, typeOf(field), standard, meaningOf(field)], ...describeInner(field, path)];
+    const defaultText = required.has(name) ? '*required*' : showDefault(field);
+    return [[`\`${path}\``, typeOf(field), defaultText, meaningOf(field)], ...describeInner(field, path)];
   });
 }
 
@@ -139,17 +139,17 @@ function typeOf(field: OpenApiSchema): string {
   if (field['x-kubernetes-int-or-string'] === true) return 'quantity';
   if (isElement(field)) return 'element';
   if (isTask(field)) return 'task';
-  if (field.items !== undefined) return `list of ${listed(field.items)}`;
+  if (field.items !== undefined) return `list of ${itemTypeOf(field.items)}`;
   if (typeof field.additionalProperties === 'object') return `map of ${typeOf(field.additionalProperties)}`;
-  return field.type === undefined ? 'any JSON' : `${field.type}${boundsOf(field)}`;
+  return field.type === undefined ? 'any JSON' : `${field.type}${describeRange(field)}`;
 }
 
-function listed(items: OpenApiSchema): string {
+function itemTypeOf(items: OpenApiSchema): string {
   if (isElement(items)) return 'elements';
   return isTask(items) ? 'tasks' : typeOf(items);
 }
 
-function boundsOf({ minimum, maximum }: OpenApiSchema): string {
+function describeRange({ minimum, maximum }: OpenApiSchema): string {
   if (typeof maximum !== 'number' || maximum === 2_147_483_647) return '';
   return typeof minimum === 'number' ? ` ${minimum}–${maximum}` : ` up to ${maximum}`;
 }
@@ -161,7 +161,7 @@ function showDefault(field: OpenApiSchema): string {
 function meaningOf(field: OpenApiSchema): string {
   // Rules about the format of a string are left out, because the field's description explains the format.
   const rules = (field['x-kubernetes-validations'] ?? [])
-    .filter((rule) => !isShapeRule(rule))
+    .filter((rule) => !isPatternRule(rule))
     .map(({ message }) => sentence(message));
   return [field.description ?? '', ...(isElement(field) ? [] : rules)].join(' ');
 }

@@ -27,15 +27,15 @@ export function buildReleasedNamesPage(names: Names, page = releasedPage()): str
   const titles = [...new Set([...names.keys(), ...released.keys()])];
   const sections = titles.map((title) => {
     const present = new Set(names.get(title));
-    const worthTelling = [...present].filter((name) => !isRepetition(name, present));
-    const all = new Set([...(released.get(title) ?? []), ...worthTelling]);
+    const distinct = [...present].filter((name) => !isRepetition(name, present));
+    const all = new Set([...(released.get(title) ?? []), ...distinct]);
     return `\n## ${title}\n\n\`\`\`\n${[...all].toSorted().join('\n')}\n\`\`\`\n`;
   });
   return introduction + sections.join('');
 }
 
 /** The names that the page lists and the product no longer has, each with its section. */
-export function vanishedNames(names: Names, page = releasedPage()): readonly string[] {
+export function missingReleasedNames(names: Names, page = releasedPage()): readonly string[] {
   return [...parsePage(page)].flatMap(([title, released]) => {
     const present = new Set(names.get(title));
     return released.filter((name) => !present.has(name)).map((name) => `${name} (${title})`);

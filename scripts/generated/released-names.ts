@@ -39,16 +39,16 @@ export function releasedNames(): ReadonlyMap<string, readonly string[]> {
     ['Commands and options of kubectl arpeggio', pluginNames()],
     ...resourceKinds.map((kind) => [`Fields of ${kind}`, fieldNames(schemaOf(kind))] as const),
     ['Fields of the data API', dataApiFields()],
-    ['Labels, annotations and other keys', namesIn(['core', 'operator'], prefixed)],
+    ['Labels, annotations and other keys', namesIn(['core', 'operator'], prefixedKeyPattern)],
     ...Object.entries(reasonTables).map(([title, table]) => [`Reasons: ${title}`, Object.keys(table)] as const),
     ['Keys of a connection Secret', Object.keys(connectionKeys)],
     ['Values of the Helm chart', chartValues()],
     ['Metrics', metricNames()],
     ['Alerts', alertNames()],
-    ['Attributes of spans', namesIn(['io', 'operator', 'worker-image'], attribute)],
-    ['Environment variables of the operator', namesIn(['operator'], asked)],
-    ['Environment variables of the dashboard', namesIn(['dashboard/server'], asked)],
-    ['Environment variables of the worker', namesIn(['worker-image'], asked)],
+    ['Attributes of spans', namesIn(['io', 'operator', 'worker-image'], spanAttributePattern)],
+    ['Environment variables of the operator', namesIn(['operator'], readVariablePattern)],
+    ['Environment variables of the dashboard', namesIn(['dashboard/server'], readVariablePattern)],
+    ['Environment variables of the worker', namesIn(['worker-image'], readVariablePattern)],
     ['Environment variables that the operator gives to worker pods', namesIn(['operator/desired'], setVariablePattern)],
   ]);
 }
@@ -116,16 +116,16 @@ function alertNames(): readonly string[] {
   return [...text.matchAll(/- alert: (\w+)/g)].map(([, name = '']) => name);
 }
 
-const prefixed = /'(arpeggio\.dev\/[a-z-]+)'/g;
+const prefixedKeyPattern = /'(arpeggio\.dev\/[a-z-]+)'/g;
 /** Matches span attributes, which are written as the keys of an object. */
-const attribute = /'((?:arpeggio|celery|error|k8s|messaging)\.[a-z_.]+)':/g;
+const spanAttributePattern = /'((?:arpeggio|celery|error|k8s|messaging)\.[a-z_.]+)':/g;
 /** Matches the environment variables that a program reads, which are written in quotes. */
-const asked = /'(ARPEGGIO_[A-Z_]+)'/g;
+const readVariablePattern = /'(ARPEGGIO_[A-Z_]+)'/g;
 /** Matches the environment variables that are set on pods, which are written as the keys of an object. */
 const setVariablePattern = /\b(ARPEGGIO_[A-Z_]+):/g;
 
-function namesIn(folders: readonly string[], written: RegExp): readonly string[] {
+function namesIn(folders: readonly string[], pattern: RegExp): readonly string[] {
   const patterns = folders.map((folder) => `${folder}/**/*.ts`);
   const texts = globSync(patterns, { cwd: ROOT }).map((path) => readFileSync(join(ROOT, path), 'utf8'));
-  return texts.flatMap((text) => [...text.matchAll(written)].map(([, name = '']) => name));
+  return texts.flatMap((text) => [...text.matchAll(pattern)].map(([, name = '']) => name));
 }

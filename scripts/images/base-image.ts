@@ -32,17 +32,17 @@ export async function pullBase(name: string, architecture: string, options: Regi
   const repository = new Repository(parseImageName(name), 'pull', options);
   const get = async (kind: 'manifests' | 'blobs', reference: string): Promise<Buffer> => {
     const headers = kind === 'blobs' ? {} : { accept: ANY_MANIFEST };
-    const answer = await repository.demand(`${kind}/${reference}`, { headers }).catch((cause: unknown) => {
+    const response = await repository.requestOk(`${kind}/${reference}`, { headers }).catch((cause: unknown) => {
       throw new Error(`${errorText(cause)}\nThe base image ${name} comes from there; --base-image names a mirror`, {
         cause,
       });
     });
-    const content = Buffer.from(await answer.arrayBuffer());
+    const content = Buffer.from(await response.arrayBuffer());
     if (reference.includes(':') && digestOf(content) !== reference)
       throw new Error(`the registry of ${name} has sent ${digestOf(content)} in place of ${reference}`);
     return content;
   };
-  const lacking = new Error(`the base image ${name} is not for linux/${architecture}; name another with --base-image`);
+  const wrongPlatformError = new Error(`the base image ${name} is not for linux/${architecture}; name another with --base-image`);
   const { host, repository: path, digest, tag = 'latest' } = repository.name;
   const top = await get('manifests', digest ?? tag);
   let found = JSON.parse(top.toString()) as Index | Manifest;
@@ -50,11 +50,11 @@ export async function pullBase(name: string, architecture: string, options: Regi
     platform?.os === 'linux' && platform.architecture === architecture;
   if ('manifests' in found) {
     const chosen = found.manifests.find(({ platform }) => fits(platform));
-    if (chosen === undefined) throw lacking;
+    if (chosen === undefined) throw wrongPlatformError;
     found = JSON.parse((await get('manifests', chosen.digest)).toString()) as Manifest;
   }
   const config = JSON.parse((await get('blobs', found.config.digest)).toString()) as ImageConfig;
-  if (!fits(config)) throw lacking;
+  if (!fits(config)) throw wrongPlatformError;
   const layers = found.layers.map(async ({ mediaType, digest: layer }) => ({
     // Convert Docker's media type to the OCI name of the same format.
     mediaType: mediaType.replace('docker.image.rootfs.diff.tar.gzip', 'oci.image.layer.v1.tar+gzip'),

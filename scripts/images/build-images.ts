@@ -78,14 +78,14 @@ export async function buildImages(options: BuildOptions): Promise<Record<'operat
 type Plan = { readonly stage: LastStage; readonly bases: ReadonlyMap<Architecture, BaseImage> };
 
 async function assemble(layout: string, { stage, bases }: Plan, bundled: Bundled): Promise<BuiltImage> {
-  const ofCopies = stage.copies.map(({ from, to }): ((architecture: Architecture) => Promise<Layer>) => {
+  const layerFactories = stage.copies.map(({ from, to }): ((architecture: Architecture) => Promise<Layer>) => {
     if (from === NODE) return (architecture) => nodeLayer(NODE_PLATFORMS[architecture], to);
     if (!from.startsWith(BUNDLES)) throw new Error(`a build without an engine has ${NODE} and ${BUNDLES}, not ${from}`);
     const layer = layerOf(join(bundled.folder, from.slice(BUNDLES.length)), to);
     return () => layer;
   });
   const manifests = [...bases].map(async ([architecture, base]) =>
-    addManifest(layout, stage, base, await Promise.all(ofCopies.map((layerFor) => layerFor(architecture)))),
+    addManifest(layout, stage, base, await Promise.all(layerFactories.map((layerFor) => layerFor(architecture)))),
   );
   return {
     ...finishLayout(layout, await Promise.all(manifests), version),
@@ -94,7 +94,7 @@ async function assemble(layout: string, { stage, bases }: Plan, bundled: Bundled
   };
 }
 
-function addManifest(layout: string, stage: LastStage, base: BaseImage, own: readonly Layer[]): Descriptor {
+function addManifest(layout: string, stage: LastStage, base: BaseImage, addedLayers: readonly Layer[]): Descriptor {
   const { os, architecture, config: inherited = {}, rootfs, history } = base.config;
   const { Labels, Env, WorkingDir, User, Entrypoint } = stage;
   const variables = new Map([...(inherited.Env ?? []), ...Env].map((pair) => [pair.split('=')[0], pair]));
@@ -107,12 +107,12 @@ function addManifest(layout: string, stage: LastStage, base: BaseImage, own: rea
       ...{ WorkingDir, User, Entrypoint, Cmd: undefined },
       ...{ Env: [...variables.values()], Labels: { ...inherited.Labels, ...Labels } },
     },
-    rootfs: { ...rootfs, diff_ids: [...rootfs.diff_ids, ...own.map(({ diffId }) => diffId)] },
+    rootfs: { ...rootfs, diff_ids: [...rootfs.diff_ids, ...addedLayers.map(({ diffId }) => diffId)] },
     history: history && [...history, ...steps],
   });
   const layers = [
     ...base.layers.map(({ mediaType, content }) => addBlob(layout, mediaType, content)),
-    ...own.map(({ content }) => addBlob(layout, LAYER, content)),
+    ...addedLayers.map(({ content }) => addBlob(layout, LAYER, content)),
   ];
   const manifest = addJson(layout, MANIFEST, { schemaVersion: 2, mediaType: MANIFEST, config, layers });
   return { ...manifest, platform: { os, architecture } };

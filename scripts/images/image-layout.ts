@@ -59,7 +59,7 @@ export function finishLayout(layout: string, manifests: readonly Descriptor[], t
 }
 
 /** The image of a layout that `finishLayout` has completed. */
-export function imageIn(layout: string): Image {
+export function readImage(layout: string): Image {
   const { manifests } = JSON.parse(readFileSync(join(layout, 'index.json'), 'utf8')) as Index;
   return { layout, digest: manifests[0]?.digest ?? '' };
 }

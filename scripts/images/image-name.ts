@@ -33,6 +33,6 @@ export function parseImageName(name: string): ImageName {
 }
 
 /** Whether a host is the local machine. Docker also uses plain HTTP for such registries. */
-export function isThisMachine(host: string): boolean {
+export function isLocalHost(host: string): boolean {
   return /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|\[::1\])(?::\d+)?$/.test(host);
 }

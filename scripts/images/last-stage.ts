@@ -13,7 +13,7 @@ export type LastStage = {
   readonly Entrypoint: readonly string[];
 };
 
-const forms = {
+const instructionPatterns = {
   COPY: /^COPY --from=build (\/[\w./-]+) (\/[\w./-]*\w)$/,
   LABEL: /^LABEL ([\w.-]+)="([^"$\\]*)"$/,
   ENV: /^ENV((?: \w+=[\w./:-]*)+)$/,
@@ -32,14 +32,14 @@ export function lastStageOf(dockerfile: string, path: string): LastStage {
   const base = /^ARG BASE_IMAGE=(\S+)/m.exec(dockerfile)?.[1];
   if (base === undefined || from !== 'FROM ${BASE_IMAGE}')
     throw new Error(`${path}: the last stage must be FROM \${BASE_IMAGE}, and that ARG needs a default`);
-  const unknown = lines.find((line) => !Object.values(forms).some((form) => form.test(line)));
+  const unknown = lines.find((line) => !Object.values(instructionPatterns).some((form) => form.test(line)));
   if (unknown !== undefined)
     throw new Error(`${path}: "${unknown}" cannot be built without an engine; see scripts/images/last-stage.ts`);
-  const each = (name: keyof typeof forms): (readonly [string, string])[] =>
+  const each = (name: keyof typeof instructionPatterns): (readonly [string, string])[] =>
     lines
-      .map((line) => forms[name].exec(line))
+      .map((line) => instructionPatterns[name].exec(line))
       .flatMap((match) => (match === null ? [] : [[match[1] ?? '', match[2] ?? ''] as const]));
-  const last = (name: keyof typeof forms): string => {
+  const last = (name: keyof typeof instructionPatterns): string => {
     const [value] = each(name).at(-1) ?? [];
     if (value === undefined) throw new Error(`${path}: the last stage has no ${name}`);
     return value;

@@ -14,7 +14,7 @@ export async function pushImage({ layout, digest }: Image, name: string, options
       headers: { 'content-type': mediaType },
       body: readFileSync(blobPath(layout, content)),
     };
-    await (await repository.demand(`manifests/${reference}`, call)).arrayBuffer();
+    await (await repository.requestOk(`manifests/${reference}`, call)).arrayBuffer();
   };
   for (const platform of (readJson(layout, digest) as Index).manifests) {
     const { config, layers } = readJson(layout, platform.digest) as Manifest;
@@ -29,25 +29,25 @@ export async function checkPush(name: string, options: RegistryOptions = {}): Pr
   const repository = new Repository(parseImageName(name), 'pull,push', options);
   const upload = await beginUpload(repository);
   // Not every registry can cancel an upload. Those expire it by themselves.
-  await (await repository.ask(upload.href, { method: 'DELETE' })).arrayBuffer();
+  await (await repository.request(upload.href, { method: 'DELETE' })).arrayBuffer();
 }
 
 async function pushBlob(repository: Repository, layout: string, digest: string): Promise<void> {
-  if ((await repository.ask(`blobs/${digest}`, { method: 'HEAD' })).ok) return;
+  if ((await repository.request(`blobs/${digest}`, { method: 'HEAD' })).ok) return;
   const upload = await beginUpload(repository);
   // The registry's own query parameters must stay exactly as it wrote them.
   const url = `${upload.href}${upload.search === '' ? '?' : '&'}digest=${encodeURIComponent(digest)}`;
   const headers = { 'content-type': 'application/octet-stream' };
   const body = readFileSync(blobPath(layout, digest));
-  await (await repository.demand(url, { method: 'PUT', headers, body })).arrayBuffer();
+  await (await repository.requestOk(url, { method: 'PUT', headers, body })).arrayBuffer();
 }
 
 async function beginUpload(repository: Repository): Promise<URL> {
-  const answer = await repository.demand('blobs/uploads/', { method: 'POST' });
-  await answer.arrayBuffer();
-  const location = answer.headers.get('location');
+  const response = await repository.requestOk('blobs/uploads/', { method: 'POST' });
+  await response.arrayBuffer();
+  const location = response.headers.get('location');
   if (location === null) throw new Error(`${repository.name.host} does not answer like a registry; check the name`);
-  return new URL(location, answer.url);
+  return new URL(location, response.url);
 }
 
 /** The digest that a tag has in its registry, or undefined if there is no such tag. */
@@ -55,6 +55,6 @@ export async function pushedDigest(name: string, options: RegistryOptions = {}):
   const repository = new Repository(parseImageName(name), 'pull,push', options);
   const [path, call] = [`manifests/${repository.name.tag ?? 'latest'}`, { headers: { accept: ANY_MANIFEST } }];
   // Some registries deny access instead of reporting that a repository does not exist.
-  if ([401, 403, 404].includes((await repository.ask(path, { ...call, method: 'HEAD' })).status)) return undefined;
-  return digestOf(Buffer.from(await (await repository.demand(path, call)).arrayBuffer()));
+  if ([401, 403, 404].includes((await repository.request(path, { ...call, method: 'HEAD' })).status)) return undefined;
+  return digestOf(Buffer.from(await (await repository.requestOk(path, call)).arrayBuffer()));
 }

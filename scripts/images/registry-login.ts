@@ -43,13 +43,13 @@ function configOf(file: string): Config {
 function loginIn(config: Config, { host, repository }: ImageName, env: NodeJS.ProcessEnv): Login | undefined {
   const key = host === DOCKER_HUB ? HUB_KEY : host;
   const helper = config.credHelpers?.[key] ?? config.credsStore;
-  const helped = helper ? askHelper(`docker-credential-${helper}`, key, env) : undefined;
+  const fromHelper = helper ? runCredentialHelper(`docker-credential-${helper}`, key, env) : undefined;
   // Podman may store a login for a path within a registry. The longest match wins.
   const [, entry] =
     Object.entries(config.auths ?? {})
       .filter(([stored]) => `${host}/${repository}/`.startsWith(`${scopeOf(stored)}/`))
       .toSorted(([a], [b]) => scopeOf(b).length - scopeOf(a).length)[0] ?? [];
-  return helped ?? (entry && loginOf(entry));
+  return fromHelper ?? (entry && loginOf(entry));
 }
 
 function scopeOf(stored: string): string {
@@ -63,21 +63,21 @@ function loginOf({ auth, username, password, identitytoken }: Entry): Login | un
   return { user, password: rest.join(':') };
 }
 
-function askHelper(program: string, key: string, env: NodeJS.ProcessEnv): Login | undefined {
+function runCredentialHelper(program: string, key: string, env: NodeJS.ProcessEnv): Login | undefined {
   const { status, stdout, stderr, error } = spawnSync(program, ['get'], { input: key, encoding: 'utf8', env });
   if (status === 0) {
-    const { Username, Secret } = answerOf(program, stdout);
+    const { Username, Secret } = parseHelperOutput(program, stdout);
     if (Secret === '') return undefined;
     return Username === '<token>' ? { refreshToken: Secret } : { user: Username, password: Secret };
   }
-  const said = status === null ? errorText(error) : `${stdout}${stderr}`.trim();
-  if (/credentials not found/i.test(said)) return undefined;
-  throw new Error(`${program}, which your Docker configuration names, gives no login for ${key}: ${said}`);
+  const output = status === null ? errorText(error) : `${stdout}${stderr}`.trim();
+  if (/credentials not found/i.test(output)) return undefined;
+  throw new Error(`${program}, which your Docker configuration names, gives no login for ${key}: ${output}`);
 }
 
-function answerOf(program: string, stdout: string): { readonly Username: string; readonly Secret: string } {
+function parseHelperOutput(program: string, stdout: string): { readonly Username: string; readonly Secret: string } {
   try {
-    return JSON.parse(stdout) as ReturnType<typeof answerOf>;
+    return JSON.parse(stdout) as ReturnType<typeof parseHelperOutput>;
   } catch {
     // The parser's message would quote the output, which contains a password.
     throw new Error(`${program}, which your Docker configuration names, does not answer in JSON; repair it`);

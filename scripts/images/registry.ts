@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Agent, EnvHttpProxyAgent, fetch, type Dispatcher, type Response } from 'undici';
 import { errorText } from '#core/base/error-text.ts';
-import { DOCKER_HUB, isThisMachine, type ImageName } from './image-name.ts';
+import { DOCKER_HUB, isLocalHost, type ImageName } from './image-name.ts';
 import { loginFor, type Login } from './registry-login.ts';
 
 export type RegistryOptions = {
@@ -21,8 +21,8 @@ export type Call = {
 const maxHeaderSize = 128 * 1024;
 const direct = new Agent({ maxHeaderSize });
 const proxied = new EnvHttpProxyAgent({ maxHeaderSize });
-const dispatcherOf = (url: URL): Dispatcher => (isThisMachine(url.host) ? direct : proxied);
-const PAUSES_MS = [1_000, 4_000];
+const dispatcherOf = (url: URL): Dispatcher => (isLocalHost(url.host) ? direct : proxied);
+const RETRY_DELAYS_MS = [1_000, 4_000];
 
 /**
  * One repository of a registry, accessed by the OCI distribution protocol. It authenticates when the registry demands
@@ -37,7 +37,7 @@ export class Repository {
   constructor(name: ImageName, access: 'pull' | 'pull,push', { plainHttp }: RegistryOptions) {
     this.name = name;
     this.#access = access;
-    const scheme = plainHttp === true || isThisMachine(name.host) ? 'http' : 'https';
+    const scheme = plainHttp === true || isLocalHost(name.host) ? 'http' : 'https';
     const host = name.host === DOCKER_HUB ? 'registry-1.docker.io' : name.host;
     this.#root = new URL(`${scheme}://${host}/v2/${name.repository}/`);
   }
@@ -46,34 +46,34 @@ export class Repository {
    * Sends a request, and resolves with the response whatever its status. `path` is relative to the repository, or a
    * full URL.
    */
-  async ask(path: string, call: Call = {}): Promise<Response> {
+  async request(path: string, call: Call = {}): Promise<Response> {
     const url = new URL(path, this.#root);
     // A registry may redirect to another server, which must neither receive the credentials nor decide who receives
     // them.
-    const isOwn = (href: string): boolean => new URL(href).origin === this.#root.origin;
+    const isSameOrigin = (href: string): boolean => new URL(href).origin === this.#root.origin;
     const attempt = (): Promise<Response> => {
-      const authorization = isOwn(url.href) ? this.#authorization : undefined;
+      const authorization = isSameOrigin(url.href) ? this.#authorization : undefined;
       return send(url, {
         ...call,
         headers: { ...call.headers, ...(authorization !== undefined && { authorization }) },
       });
     };
-    const answer = await attempt();
-    const challenge = answer.headers.get('www-authenticate');
-    if (answer.status !== 401 || challenge === null || !isOwn(answer.url)) return answer;
-    await answer.body?.cancel();
-    this.#authorization = await this.#answer(challenge);
+    const response = await attempt();
+    const challenge = response.headers.get('www-authenticate');
+    if (response.status !== 401 || challenge === null || !isSameOrigin(response.url)) return response;
+    await response.body?.cancel();
+    this.#authorization = await this.#authorize(challenge);
     return attempt();
   }
 
   /** Like `request`, but rejects unless the response is successful. */
-  async demand(path: string, call: Call = {}): Promise<Response> {
-    const answer = await this.ask(path, call);
-    if (!answer.ok) throw await this.#refusal(answer);
-    return answer;
+  async requestOk(path: string, call: Call = {}): Promise<Response> {
+    const response = await this.request(path, call);
+    if (!response.ok) throw await this.#errorOf(response);
+    return response;
   }
 
-  async #answer(challenge: string): Promise<string | undefined> {
+  async #authorize(challenge: string): Promise<string | undefined> {
     try {
       return await this.#logIn(challenge, loginFor(this.name));
     } catch (error) {
@@ -92,20 +92,20 @@ export class Repository {
     if (realm.protocol !== 'https:' && this.#root.protocol === 'https:')
       throw new Error(`${this.name.host} asks for a login at ${realm.href}, which has no TLS`);
     const tokenParams = { service: field('service'), scope: `repository:${this.name.repository}:${this.#access}` };
-    const answer = await askForToken(realm, tokenParams, login);
-    if (!answer.ok) throw await this.#refusal(answer);
-    const { token, access_token } = (await answer.json()) as { token?: string; access_token?: string };
+    const response = await requestToken(realm, tokenParams, login);
+    if (!response.ok) throw await this.#errorOf(response);
+    const { token, access_token } = (await response.json()) as { token?: string; access_token?: string };
     return `Bearer ${token ?? access_token ?? ''}`;
   }
 
-  async #refusal(answer: Response): Promise<Error> {
+  async #errorOf(response: Response): Promise<Error> {
     const { host, repository } = this.name;
-    const said = (await answer.text()).replaceAll(/\s+/g, ' ').trim().slice(0, 300);
+    const body = (await response.text()).replaceAll(/\s+/g, ' ').trim().slice(0, 300);
     const verb = this.#access === 'pull' ? 'read' : 'write to';
-    const isMissing = this.#access !== 'pull' && said.includes('NAME_UNKNOWN');
-    const login = [401, 403].includes(answer.status) ? `. Run "docker login ${host}" with an account that may` : '';
-    const way = isMissing ? `. Create the repository ${repository} in the registry first` : login;
-    return new Error(`cannot ${verb} ${host}/${repository}: the registry answers ${answer.status} ${said}${way}`);
+    const isMissing = this.#access !== 'pull' && body.includes('NAME_UNKNOWN');
+    const login = [401, 403].includes(response.status) ? `. Run "docker login ${host}" with an account that may` : '';
+    const advice = isMissing ? `. Create the repository ${repository} in the registry first` : login;
+    return new Error(`cannot ${verb} ${host}/${repository}: the registry answers ${response.status} ${body}${advice}`);
   }
 }
 
@@ -114,7 +114,7 @@ function basicOf(login: Login | undefined): { readonly authorization?: string } 
   return { authorization: `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}` };
 }
 
-function askForToken(realm: URL, tokenParams: Readonly<Record<string, string>>, login: Login | undefined): Promise<Response> {
+function requestToken(realm: URL, tokenParams: Readonly<Record<string, string>>, login: Login | undefined): Promise<Response> {
   if (login !== undefined && 'refreshToken' in login) {
     const grant = { grant_type: 'refresh_token', refresh_token: login.refreshToken, client_id: 'arpeggio' };
     return send(realm, { method: 'POST', body: new URLSearchParams({ ...tokenParams, ...grant }) });
@@ -128,27 +128,27 @@ function askForToken(realm: URL, tokenParams: Readonly<Record<string, string>>, 
  * Retries while the registry is overloaded or drops the connection. `fetch` drops the credentials on a redirect to
  * another origin.
  */
-async function send(url: URL, call: Call, pausesMs: readonly number[] = PAUSES_MS): Promise<Response> {
-  const [pauseMs, ...later] = pausesMs;
+async function send(url: URL, call: Call, retryDelaysMs: readonly number[] = RETRY_DELAYS_MS): Promise<Response> {
+  const [delayMs, ...later] = retryDelaysMs;
   try {
-    const answer = await fetch(url, { ...call, dispatcher: dispatcherOf(url) });
-    if (pauseMs === undefined || ![429, 500, 502, 503, 504].includes(answer.status)) return answer;
-    await answer.body?.cancel();
+    const response = await fetch(url, { ...call, dispatcher: dispatcherOf(url) });
+    if (delayMs === undefined || ![429, 500, 502, 503, 504].includes(response.status)) return response;
+    await response.body?.cancel();
   } catch (error) {
     const cause = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
-    if (pauseMs === undefined || !['ECONNRESET', 'EPIPE', 'UND_ERR_SOCKET'].includes(cause.code ?? ''))
+    if (delayMs === undefined || !['ECONNRESET', 'EPIPE', 'UND_ERR_SOCKET'].includes(cause.code ?? ''))
       throw unreachable(url, cause);
   }
-  await sleep(pauseMs);
+  await sleep(delayMs);
   return send(url, call, later);
 }
 
 function unreachable(url: URL, cause: NodeJS.ErrnoException): Error {
   const code = cause.code ?? '';
-  const ways: readonly (readonly [RegExp, string])[] = [
+  const adviceByCode: readonly (readonly [RegExp, string])[] = [
     [/WRONG_VERSION_NUMBER|PACKET_LENGTH/, 'If the registry has no TLS, add --plain-http'],
     [/CERT|VERIFY/, 'If your own authority has signed its certificate, name its file in NODE_EXTRA_CA_CERTS'],
   ];
-  const way = ways.find(([pattern]) => pattern.test(code))?.[1] ?? 'Check the name and your network';
-  return new Error(`cannot reach ${url.origin} (${code || errorText(cause)}). ${way}`);
+  const advice = adviceByCode.find(([pattern]) => pattern.test(code))?.[1] ?? 'Check the name and your network';
+  return new Error(`cannot reach ${url.origin} (${code || errorText(cause)}). ${advice}`);
 }

@@ -15,7 +15,7 @@ type Component = { readonly 'bom-ref': string } & Readonly<Record<string, unknow
 export function writeBillOfMaterials(release: Release, files: readonly ReleaseFile[], target: string): ReleaseFile {
   const { version, homepage } = release;
   const parts = new Map(files.flatMap(partsOf).map((part) => [part['bom-ref'], part]));
-  const own = files.map(({ name, base }) => ({
+  const fileComponents = files.map(({ name, base }) => ({
     ...{ 'bom-ref': name, type: base === undefined ? 'file' : 'container', name, version },
     hashes: [{ alg: 'SHA-256', content: checksumOf(join(target, name)) }],
   }));
@@ -32,9 +32,9 @@ export function writeBillOfMaterials(release: Release, files: readonly ReleaseFi
         externalReferences: [{ type: 'vcs', url: homepage }],
       },
     },
-    components: [...own, ...refsOf([...parts.values()]).map((ref) => parts.get(ref))],
+    components: [...fileComponents, ...refsOf([...parts.values()]).map((ref) => parts.get(ref))],
     dependencies: [
-      { ref: 'arpeggio', dependsOn: refsOf(own) },
+      { ref: 'arpeggio', dependsOn: refsOf(fileComponents) },
       ...files.map((file) => ({ ref: file.name, dependsOn: refsOf(partsOf(file)) })),
     ],
   };
@@ -45,7 +45,7 @@ export function writeBillOfMaterials(release: Release, files: readonly ReleaseFi
 
 function partsOf({ packages = [], node, base }: ReleaseFile): readonly Component[] {
   const libraries = packages.map(({ name, version, license }) =>
-    withUrl(`pkg:npm/${name.replace('@', '%40')}@${version}`, {
+    withPackageUrl(`pkg:npm/${name.replace('@', '%40')}@${version}`, {
       ...{ type: 'library', name, version },
       licenses: [{ expression: license }],
     }),
@@ -56,16 +56,16 @@ function partsOf({ packages = [], node, base }: ReleaseFile): readonly Component
 /** Vulnerability scanners identify Node by its CPE. */
 function nodeOf(version: string): Component {
   const cpe = `cpe:2.3:a:nodejs:node.js:${version}:*:*:*:*:*:*:*`;
-  return withUrl(`pkg:generic/node@${version}`, { type: 'platform', name: 'node', version, cpe });
+  return withPackageUrl(`pkg:generic/node@${version}`, { type: 'platform', name: 'node', version, cpe });
 }
 
 function baseOf(name: string): Component {
   const { host, repository, digest = '' } = parseImageName(name);
   const imageName = `${host}/${repository}`;
   const url = `pkg:oci/${repository.replace(/.*\//, '')}@${digest}?repository_url=${encodeURIComponent(imageName)}`;
-  return withUrl(url, { type: 'container', name: imageName, version: digest });
+  return withPackageUrl(url, { type: 'container', name: imageName, version: digest });
 }
 
-function withUrl(purl: string, fields: object): Component {
+function withPackageUrl(purl: string, fields: object): Component {
   return { 'bom-ref': purl, ...fields, purl };
 }

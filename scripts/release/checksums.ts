@@ -17,7 +17,7 @@ export function writeChecksums(folder: string, names: readonly string[]): void {
 }
 
 /** Verifies the checksums, and returns the names of the files. Throws if one is missing or has changed. */
-export function checkedFiles(folder: string): readonly string[] {
+export function verifyChecksums(folder: string): readonly string[] {
   const list = join(folder, CHECKSUMS);
   if (!existsSync(list)) throw new Error(`${list} is missing; run "npm run release" first`);
   return readFileSync(list, 'utf8')

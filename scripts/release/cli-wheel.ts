@@ -29,7 +29,7 @@ export function wheelPlatformOf({ platform, arch }: Pick<NodeJS.Process, 'platfo
 
 const maxPyPiFileBytes = 100_000_000;
 
-export interface WheelOrder {
+export interface WheelOptions {
   /** The output folder. */
   readonly target: string;
   /** The npm package, unpacked. */
@@ -51,24 +51,24 @@ export function writeCliWheels(
 }
 
 /** Builds one wheel, and resolves to its path. The same inputs give the same bytes. */
-export async function makeCliWheel({ target, npmFolder, platform }: WheelOrder): Promise<string> {
+export async function makeCliWheel({ target, npmFolder, platform }: WheelOptions): Promise<string> {
   const { version } = JSON.parse(readFileSync(join(npmFolder, 'package.json'), 'utf8')) as { readonly version: string };
   const tag = `py3-none-${platformTags[platform]}`;
   const name = `arpeggio_cli-${pythonVersionOf(version)}`;
   const bundled = platform === 'any' ? { files: [], licenses: [] } : await bundledFor(platform, npmFolder);
-  const licenses = [copied(join(ROOT, 'LICENSE'), 'LICENSE'), ...bundled.licenses];
+  const licenses = [fileFromDisk(join(ROOT, 'LICENSE'), 'LICENSE'), ...bundled.licenses];
   const files = [
-    ...below('arpeggio_cli', [...pythonIn('arpeggio_cli'), ...below('bundled', bundled.files)]),
-    ...below(`${name}.dist-info`, [
-      ...below('licenses', licenses),
-      written('METADATA', metadata(version, licenses)),
-      written('WHEEL', [
+    ...inFolder('arpeggio_cli', [...pythonIn('arpeggio_cli'), ...inFolder('bundled', bundled.files)]),
+    ...inFolder(`${name}.dist-info`, [
+      ...inFolder('licenses', licenses),
+      fileFromLines('METADATA', metadata(version, licenses)),
+      fileFromLines('WHEEL', [
         'Wheel-Version: 1.0',
         'Generator: arpeggio',
         `Root-Is-Purelib: ${platform === 'any'}`,
         `Tag: ${tag}`,
       ]),
-      written('entry_points.txt', entryPoints),
+      fileFromLines('entry_points.txt', entryPoints),
     ]),
   ];
   const wheel = await zipOf([...files, recordOf(files, `${name}.dist-info/RECORD`)]);
@@ -87,15 +87,15 @@ function pythonVersionOf(version: string): string {
 async function bundledFor(platform: NodePlatform, npmFolder: string) {
   const node = await nodeFor(platform);
   const scripts = readdirSync(join(npmFolder, 'cli')).filter((file) => file.endsWith('.mjs'));
-  const ofPackage = ['package.json', ...scripts.toSorted().map((file) => `cli/${file}`)];
+  const npmFiles = ['package.json', ...scripts.toSorted().map((file) => `cli/${file}`)];
   return {
     files: [
-      { ...copied(node.program, 'node'), isProgram: true as const },
-      ...ofPackage.map((path) => copied(join(npmFolder, path), path)),
+      { ...fileFromDisk(node.program, 'node'), isProgram: true as const },
+      ...npmFiles.map((path) => fileFromDisk(join(npmFolder, path), path)),
       // The pytest fixture imports these into the process of pytest. They are not installed as top-level packages.
-      ...['arpeggio_launcher', 'arpeggio_local'].flatMap((each) => below(`python/${each}`, pythonIn(each))),
+      ...['arpeggio_launcher', 'arpeggio_local'].flatMap((each) => inFolder(`python/${each}`, pythonIn(each))),
     ],
-    licenses: [copied(node.license, 'node.txt'), copied(join(npmFolder, 'licenses.txt'), 'packages.txt')],
+    licenses: [fileFromDisk(node.license, 'node.txt'), fileFromDisk(join(npmFolder, 'licenses.txt'), 'packages.txt')],
   };
 }
 
@@ -104,7 +104,7 @@ function pythonIn(name: string): readonly ZippedFile[] {
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
     /\.py$|^py\.typed$/.test(path),
   );
-  return paths.toSorted().map((path) => copied(join(folder, path), path));
+  return paths.toSorted().map((path) => fileFromDisk(join(folder, path), path));
 }
 
 const entryPoints = [
@@ -134,22 +134,22 @@ function metadata(version: string, licenses: readonly ZippedFile[]): readonly st
   ];
 }
 
-function recordOf(files: readonly ZippedFile[], own: string): ZippedFile {
+function recordOf(files: readonly ZippedFile[], recordPath: string): ZippedFile {
   const hashOf = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('base64url');
-  return written(own, [
+  return fileFromLines(recordPath, [
     ...files.map(({ path, bytes }) => `${path},sha256=${hashOf(bytes)},${bytes.length}`),
-    `${own},,`,
+    `${recordPath},,`,
   ]);
 }
 
-function copied(source: string, path: string): ZippedFile {
+function fileFromDisk(source: string, path: string): ZippedFile {
   return { path, bytes: readFileSync(source) };
 }
 
-function written(path: string, lines: readonly string[]): ZippedFile {
+function fileFromLines(path: string, lines: readonly string[]): ZippedFile {
   return { path, bytes: Buffer.from(`${lines.join('\n')}\n`) };
 }
 
-function below(folder: string, files: readonly ZippedFile[]): readonly ZippedFile[] {
+function inFolder(folder: string, files: readonly ZippedFile[]): readonly ZippedFile[] {
   return files.map((file) => ({ ...file, path: `${folder}/${file.path}` }));
 }

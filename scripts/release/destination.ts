@@ -14,9 +14,9 @@ export function destinationOf(options: DestinationOptions, env: NodeJS.ProcessEn
     throw new Error('name the repository on GitHub that will publish the files: --repository OWNER/NAME');
   const owner = /^([\w-]+)\/[\w.-]+$/.exec(repository)?.[1];
   if (owner === undefined) throw new Error(`--repository is "${repository}"; write it as OWNER/NAME`);
-  const wanted = options.registry?.replace(/\/$/, '') ?? `ghcr.io/${owner.toLowerCase()}`;
+  const registryName = options.registry?.replace(/\/$/, '') ?? `ghcr.io/${owner.toLowerCase()}`;
   // Expand the name in full, so that Helm, cosign and the cluster's nodes all resolve it to the same registry.
-  const { host, repository: path } = parseImageName(`${wanted}/operator`);
+  const { host, repository: path } = parseImageName(`${registryName}/operator`);
   return {
     homepage: `${env['GITHUB_SERVER_URL'] ?? 'https://github.com'}/${repository}`,
     registry: `${host}/${path}`.replace(/\/operator$/, ''),

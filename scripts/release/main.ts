@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { Command } from 'commander';
 import { errorText } from '#core/base/error-text.ts';
-import { durationText, endOnSignals, ROOT } from '../command.ts';
+import { durationText, exitOnSignals, ROOT } from '../command.ts';
 import { destinationOf } from './destination.ts';
 import { makeRelease } from './make-release.ts';
 
@@ -19,7 +19,7 @@ const command = new Command('npm run release --')
 const options = command.opts<{ repository?: string; registry?: string; baseImage?: string; plainHttp?: boolean }>();
 const target = resolve(ROOT, command.processedArgs[0] as string);
 
-endOnSignals();
+exitOnSignals();
 try {
   const destination = destinationOf(options, process.env);
   console.log(`making a release for ${destination.homepage}, with images in ${destination.registry}`);

@@ -14,15 +14,15 @@ import { CHECKSUMS, SIGNATURE, writeChecksums } from './checksums.ts';
 import { writeCliWheels } from './cli-wheel.ts';
 import { NODE_VERSION } from './node-binary.ts';
 import { writePlugin } from './plugin.ts';
-import { DESCRIPTION, type Release, type ReleasedImage, type ReleaseFile } from './release.ts';
+import { RELEASE_FILE, type Release, type ReleasedImage, type ReleaseFile } from './release.ts';
 import { requirePrograms, runProgram } from './run-program.ts';
 
 export type ReleaseOptions = Pick<Release, 'homepage' | 'registry'> & Pick<BuildOptions, 'baseImage' | 'plainHttp'>;
 
 /** Writes some of the artifacts into `target`. It may use `scratch` for temporary files, under names of its own. */
-type Part = (release: Release, target: string, scratch: string) => Promise<readonly ReleaseFile[]>;
+type ArtifactWriter = (release: Release, target: string, scratch: string) => Promise<readonly ReleaseFile[]>;
 
-const parts: readonly Part[] = [writePlugin, writePackages, writeWheel, writeChart];
+const artifactWriters: readonly ArtifactWriter[] = [writePlugin, writePackages, writeWheel, writeChart];
 
 /** Writes all files of a release into a folder, and resolves to their names. It publishes nothing. */
 export async function makeRelease(target: string, options: ReleaseOptions): Promise<readonly string[]> {
@@ -49,12 +49,12 @@ export async function makeRelease(target: string, options: ReleaseOptions): Prom
   const files = [
     await writeImage(built.operator, images.operator, target),
     await writeImage(built.worker, images.worker, target),
-    ...(await Promise.all(parts.map((part) => part(release, target, scratch)))).flat(),
+    ...(await Promise.all(artifactWriters.map((write) => write(release, target, scratch)))).flat(),
   ];
-  writeFileSync(join(target, DESCRIPTION), `${JSON.stringify(release, undefined, 2)}\n`);
+  writeFileSync(join(target, RELEASE_FILE), `${JSON.stringify(release, undefined, 2)}\n`);
   const names = [...files, writeBillOfMaterials(release, files, target)].map(({ name }) => name);
-  writeChecksums(target, [...names, DESCRIPTION]);
-  return [...names, DESCRIPTION, CHECKSUMS];
+  writeChecksums(target, [...names, RELEASE_FILE]);
+  return [...names, RELEASE_FILE, CHECKSUMS];
 }
 
 async function writeImage(image: BuiltImage, { file }: ReleasedImage, target: string): Promise<ReleaseFile> {

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { errorText } from '#core/base/error-text.ts';
-import { endOnSignals, ROOT } from '../command.ts';
+import { exitOnSignals, ROOT } from '../command.ts';
 import { publishRelease, type PublishOptions } from './publish-release.ts';
 
 const command = new Command('npm run publish-release --')
@@ -16,7 +16,7 @@ const command = new Command('npm run publish-release --')
   .option('--plain-http', 'the registry has no TLS')
   .parse();
 
-endOnSignals();
+exitOnSignals();
 try {
   await publishRelease(resolve(ROOT, command.processedArgs[0] as string), command.opts<PublishOptions>());
 } catch (error) {

@@ -3,12 +3,12 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { imageIn } from '../images/image-layout.ts';
-import { isThisMachine, parseImageName } from '../images/image-name.ts';
+import { readImage } from '../images/image-layout.ts';
+import { isLocalHost, parseImageName } from '../images/image-name.ts';
 import { checkPush, pushedDigest, pushImage } from '../images/push-image.ts';
 import type { RegistryOptions } from '../images/registry.ts';
-import { checkedFiles, CHECKSUMS, SIGNATURE } from './checksums.ts';
-import { chartFileOf, DESCRIPTION, pinnedName, type Release, type ReleasedImage } from './release.ts';
+import { verifyChecksums, CHECKSUMS, SIGNATURE } from './checksums.ts';
+import { chartFileOf, RELEASE_FILE, pinnedName, type Release, type ReleasedImage } from './release.ts';
 import { requirePrograms, runProgram } from './run-program.ts';
 
 export type PublishOptions = RegistryOptions & { readonly tag?: string; readonly key?: string };
@@ -17,11 +17,11 @@ export type PublishOptions = RegistryOptions & { readonly tag?: string; readonly
  * The release on GitHub comes last, so whoever finds it also finds the rest. It is safe to run again after a failure.
  */
 export async function publishRelease(folder: string, options: PublishOptions): Promise<void> {
-  const files = checkedFiles(folder);
-  const release = JSON.parse(readFileSync(join(folder, DESCRIPTION), 'utf8')) as Release;
-  await checkAll(release, options);
+  const files = verifyChecksums(folder);
+  const release = JSON.parse(readFileSync(join(folder, RELEASE_FILE), 'utf8')) as Release;
+  await checkPreconditions(release, options);
   const images = Object.values(release.images);
-  const isPlain = options.plainHttp === true || isThisMachine(parseImageName(release.images.operator.name).host);
+  const isPlain = options.plainHttp === true || isLocalHost(parseImageName(release.images.operator.name).host);
   for (const image of images) await pushArchive(folder, image, options);
   const chart = [join(folder, chartFileOf(release.version)), `oci://${release.registry}/charts`];
   await runProgram('helm', ['push', ...chart, ...(isPlain ? ['--plain-http'] : [])]);
@@ -60,15 +60,15 @@ function keyOptions(key: string | undefined): readonly string[] {
   return key === undefined ? [] : ['--key', key, '--use-signing-config=false', '--tlog-upload=false'];
 }
 
-async function checkAll(release: Release, options: PublishOptions): Promise<void> {
+async function checkPreconditions(release: Release, options: PublishOptions): Promise<void> {
   const { tag, key } = options;
   if (tag !== undefined && tag !== `v${release.version}`)
     throw new Error(`the tag is ${tag}, but the files are of version ${release.version}; tag it v${release.version}`);
-  const way = 'scripts/release/environment.yml installs it from conda-forge';
+  const installHint = 'scripts/release/environment.yml installs it from conda-forge';
   await requirePrograms({
-    'helm version': way,
-    'cosign version': way,
-    ...(tag !== undefined && { 'gh --version': way }),
+    'helm version': installHint,
+    'cosign version': installHint,
+    ...(tag !== undefined && { 'gh --version': installHint }),
   });
   // A wrong key or password must be detected before anything is pushed.
   if (key !== undefined) await runProgram('cosign', ['public-key', '--key', key]);
@@ -85,7 +85,7 @@ async function pushArchive(folder: string, { name, file }: ReleasedImage, option
   const layout = mkdtempSync(join(tmpdir(), 'arpeggio-publish-'));
   try {
     await runProgram('tar', ['-xf', join(folder, file), '-C', layout]);
-    await pushImage(imageIn(layout), name, options);
+    await pushImage(readImage(layout), name, options);
   } finally {
     rmSync(layout, { recursive: true });
   }

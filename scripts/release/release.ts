@@ -3,7 +3,7 @@
 import type { PackageLicense } from '../licenses.ts';
 
 /** The file that records a release's version, images and destination. */
-export const DESCRIPTION = 'release.json';
+export const RELEASE_FILE = 'release.json';
 
 export type ReleasedImage = {
   /** The image reference, with its tag. */

@@ -11,15 +11,15 @@ export async function runProgram(program: string, args: readonly string[]): Prom
 }
 
 /** Throws an error that lists all programs that cannot run. `required` maps a test command to installation advice. */
-export async function requirePrograms(needs: Readonly<Record<string, string>>): Promise<void> {
-  const lacks = await Promise.all(
-    Object.entries(needs).map(([command, way]) => {
+export async function requirePrograms(required: Readonly<Record<string, string>>): Promise<void> {
+  const failures = await Promise.all(
+    Object.entries(required).map(([command, advice]) => {
       const [program = '', ...args] = command.split(' ');
       return runProgram(program, args).then(
         () => [],
-        () => [`"${command}" fails: ${way}`],
+        () => [`"${command}" fails: ${advice}`],
       );
     }),
   );
-  if (lacks.flat().length > 0) throw new Error(lacks.flat().join('\n'));
+  if (failures.flat().length > 0) throw new Error(failures.flat().join('\n'));
 }

@@ -20,21 +20,21 @@ export async function zipOf(files: readonly ZippedFile[]): Promise<Buffer> {
   for (const { path, bytes, isProgram } of files) {
     const packed = await promisify(deflateRaw)(bytes, { chunkSize: 1024 * 1024 });
     const name = Buffer.from(path);
-    const facts = Buffer.concat([
+    const commonFields = Buffer.concat([
       shorts(version, utf8Names, deflated, 0, dosDate),
       longs(crc32(bytes), packed.length, bytes.length),
       shorts(name.length, 0),
     ]);
-    const header = Buffer.concat([longs(0x04034b50), facts, name]);
+    const header = Buffer.concat([longs(0x04034b50), commonFields, name]);
     const mode = isProgram === true ? 0o100755 : 0o100644;
     contents.push(header, packed);
-    directory.push(longs(0x02014b50), shorts(madeOnUnix | version), facts, shorts(0, 0, 0));
+    directory.push(longs(0x02014b50), shorts(madeOnUnix | version), commonFields, shorts(0, 0, 0));
     directory.push(longs(mode * 0x10000, offset), name);
     offset += header.length + packed.length;
   }
-  const listed = Buffer.concat(directory);
-  const end = [longs(0x06054b50), shorts(0, 0, files.length, files.length), longs(listed.length, offset), shorts(0)];
-  return Buffer.concat([...contents, listed, ...end]);
+  const centralDirectory = Buffer.concat(directory);
+  const end = [longs(0x06054b50), shorts(0, 0, files.length, files.length), longs(centralDirectory.length, offset), shorts(0)];
+  return Buffer.concat([...contents, centralDirectory, ...end]);
 }
 
 function shorts(...values: readonly number[]): Buffer {

@@ -9,21 +9,21 @@ import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import type { BrokerOptions } from '../client-options.ts';
-import { readingOf } from '../stored-reading.ts';
-import type { Reading, Sending, Transport } from '../transport.ts';
+import { parseStoredResult } from '../stored-reading.ts';
+import type { ResultSnapshot, Sending, Transport } from '../transport.ts';
 import { messageOf, type ClientMessage } from './client-message.ts';
 import { ClientRedis } from './client-redis.ts';
 import { DirectSender } from './direct-sender.ts';
-import { JoinedCalls } from '#io/redis/joined-calls.ts';
+import { CallBatcher } from '#io/redis/joined-calls.ts';
 import { RabbitSender } from './rabbit-sender.ts';
 import { RedisSender } from './redis-sender.ts';
-import { ResultNotices } from './result-notices.ts';
+import { ResultSubscriptions } from './result-notices.ts';
 
 /** Throws `TypeError` if the options are not a valid connection. */
 export function openBroker({ canvasQueue = 'workflows', ...keys }: BrokerOptions): Transport {
   const given = Object.entries(keys).filter(([, value]) => value !== undefined);
-  const [notText] = given.find(([, value]) => typeof value !== 'string') ?? [];
-  if (notText !== undefined) throw new TypeError(`the options of the client: key ${notText} is no text; give a string`);
+  const [nonStringKey] = given.find(([, value]) => typeof value !== 'string') ?? [];
+  if (nonStringKey !== undefined) throw new TypeError(`the options of the client: key ${nonStringKey} is no text; give a string`);
   const connection = parseConnection(Object.fromEntries(given));
   if (!connection.ok) throw new TypeError(`the options of the client: ${connection.error.message}`);
   return new BrokerTransport(connection.value, canvasQueue);
@@ -42,11 +42,11 @@ class BrokerTransport implements Transport {
   readonly #broker: RedisBroker;
   readonly #keyQueues: RedisKeyQueues;
   readonly #store: RedisResultStore;
-  readonly #notices: ResultNotices;
+  readonly #subscriptions: ResultSubscriptions;
   readonly #rabbit: RabbitSender | undefined;
   readonly #sender: RabbitSender | RedisSender;
   readonly #direct: DirectSender;
-  readonly #reads = new JoinedCalls((ids) => this.#resultsRedis.explained(this.#store.read(ids)));
+  readonly #reads = new CallBatcher((ids) => this.#resultsRedis.withErrorDetail(this.#store.read(ids)));
 
   constructor(connection: Connection, canvasQueue: string) {
     const { broker, results, amqp, ca, keyPrefix, resultKeyPrefix: prefix, priorityLists: told } = connection;
@@ -60,7 +60,7 @@ class BrokerTransport implements Transport {
     this.#broker = new RedisBroker({ ...redis, lists });
     this.#keyQueues = new RedisKeyQueues({ ...redis, lists });
     this.#store = new RedisResultStore({ client: this.#resultsRedis.client, openSubscriber, prefix });
-    this.#notices = new ResultNotices(openSubscriber);
+    this.#subscriptions = new ResultSubscriptions(openSubscriber);
     this.#rabbit = amqp && new RabbitSender(amqp, ca);
     this.#sender = this.#rabbit ?? new RedisSender(this.#brokerRedis, connection);
     const servers = { rules: this.#brokerRedis, results: this.#resultsRedis };
@@ -82,39 +82,39 @@ class BrokerTransport implements Transport {
     );
   }
 
-  async read(id: string): Promise<Reading> {
+  async read(id: string): Promise<ResultSnapshot> {
     const { answer, at } = this.#reads.add(id);
-    return readingOf((await answer)[at]);
+    return parseStoredResult((await answer)[at]);
   }
 
   listen(id: string, changed: () => void): () => void {
-    return this.#notices.listen(this.#resultPrefix + id, changed);
+    return this.#subscriptions.listen(this.#resultPrefix + id, changed);
   }
 
   /** The id is also marked in Redis, because a pool that is scaled to zero has no worker to receive the broadcast. */
   async revoke(id: string, terminate: boolean): Promise<void> {
     await this.#direct.cancel(id);
-    await this.#brokerRedis.explained(this.#broker.revoke(new Set([id]), terminate));
+    await this.#brokerRedis.withErrorDetail(this.#broker.revoke(new Set([id]), terminate));
     await this.#rabbit?.broadcast(revokeRequest([id], terminate));
   }
 
   async revokeUnique(id: string): Promise<void> {
-    for (const each of await this.#brokerRedis.explained(this.#keyQueues.revokeUnique(id))) await this.revoke(each, true);
+    for (const each of await this.#brokerRedis.withErrorDetail(this.#keyQueues.revokeUnique(id))) await this.revoke(each, true);
   }
 
   forget(id: string): Promise<void> {
     this.#reads.flush();
-    return this.#resultsRedis.explained(this.#store.forget([id]));
+    return this.#resultsRedis.withErrorDetail(this.#store.forget([id]));
   }
 
   async check(): Promise<void> {
     await this.#rabbit?.check();
-    for (const redis of [this.#brokerRedis, this.#resultsRedis]) await redis.explained(redis.client.ping());
+    for (const redis of [this.#brokerRedis, this.#resultsRedis]) await redis.withErrorDetail(redis.client.ping());
   }
 
   async close(): Promise<void> {
     this.#reads.flush();
-    this.#notices.close();
+    this.#subscriptions.close();
     this.#brokerRedis.client.disconnect();
     this.#resultsRedis.client.disconnect();
     await this.#rabbit?.close();

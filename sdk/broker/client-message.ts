@@ -21,7 +21,7 @@ import {
 } from '../canvas-node.ts';
 import type { Sending } from '../transport.ts';
 
-export interface MessageFacts {
+export interface MessageContext {
   readonly canvasQueue: string;
   readonly servesHighestFirst: boolean;
   readonly nowMs: number;
@@ -34,19 +34,19 @@ export interface ClientMessage extends Publication {
 
 type Draft = Omit<TaskMessageDraft, 'deliveryTag'>;
 
-export function messageOf(sending: Sending, facts: MessageFacts): ClientMessage {
-  const draft = draftOf(sending, facts);
+export function messageOf(sending: Sending, context: MessageContext): ClientMessage {
+  const draft = draftOf(sending, context);
   const isForOperator = draft.task === runTask;
   // The parent id tells the operator that a canvas may borrow the permit of the run that waits for it.
   const parentId = (isForOperator ? runningTaskId() : undefined) ?? null;
   const headers = new Map([...encodeNamed(sending.trace ?? {}), ...(draft.headers ?? [])]);
-  const whole = { ...draft, headers, parentId, deliveryTag: randomUUID(), origin: 'arpeggio-client' };
+  const complete = { ...draft, headers, parentId, deliveryTag: randomUUID(), origin: 'arpeggio-client' };
   return {
     queue: draft.queue,
     priority: draft.priority ?? 0,
-    text: encodeTaskMessage(whole),
+    text: encodeTaskMessage(complete),
     isForOperator,
-    draft: whole,
+    draft: complete,
   };
 }
 
@@ -54,27 +54,27 @@ export function messageOf(sending: Sending, facts: MessageFacts): ClientMessage 
  * A single task that names its queue goes there directly, as in Celery. Everything else goes to the operator, which has
  * the routes and the result cache.
  */
-function draftOf({ id, what, run }: Sending, facts: MessageFacts): Draft {
+function draftOf({ id, what, run }: Sending, context: MessageContext): Draft {
   if ('template' in what) {
     const kwargsText = objectOf(new Map([...encodeNamed(run), ['parameters', what.parameters]]));
-    return { id, task: runTask, queue: facts.canvasQueue, argsText: stringifyJson([what.template]), kwargsText };
+    return { id, task: runTask, queue: context.canvasQueue, argsText: stringifyJson([what.template]), kwargsText };
   }
   const isPlain = isSingleTask(what) && Object.keys(run).length === 0 && what.options.cache === undefined;
   const queue = isPlain ? what.options.queue : undefined;
-  return queue === undefined ? runDraft(what, { id, run }, facts) : { id, queue, ...taskDraft(what, facts) };
+  return queue === undefined ? runDraft(what, { id, run }, context) : { id, queue, ...taskDraft(what, context) };
 }
 
-function taskDraft({ task, args, kwargs, options }: CanvasNode, facts: MessageFacts): Omit<Draft, 'id' | 'queue'> {
+function taskDraft({ task, args, kwargs, options }: CanvasNode, context: MessageContext): Omit<Draft, 'id' | 'queue'> {
   const { timeLimit = null, softTimeLimit = null, ignoreResult = false, headers = {} } = options;
-  const momentOf = (time: number | Date | undefined): string | null =>
-    time === undefined ? null : isoOf(typeof time === 'number' ? facts.nowMs + time * 1_000 : time.getTime());
+  const isoTimeOf = (time: number | Date | undefined): string | null =>
+    time === undefined ? null : isoOf(typeof time === 'number' ? context.nowMs + time * 1_000 : time.getTime());
   return {
     ...{ task, argsText: arrayOf(args), kwargsText: objectOf(kwargs), ignoreResult },
     // As in Celery, a countdown of 0 counts as absent.
-    eta: momentOf(options.countdown || options.eta),
-    expires: momentOf(options.expires),
+    eta: isoTimeOf(options.countdown || options.eta),
+    expires: isoTimeOf(options.expires),
     timelimit: [timeLimit, softTimeLimit],
-    priority: wirePriority(options.priority, facts.servesHighestFirst),
+    priority: wirePriority(options.priority, context.servesHighestFirst),
     ...headerFields(encodeNamed(headers), new Map()),
   };
 }
@@ -83,7 +83,7 @@ function taskDraft({ task, args, kwargs, options }: CanvasNode, facts: MessageFa
 function runDraft(
   what: CanvasNode,
   { id, run }: Omit<Sending, 'what'>,
-  { canvasQueue, servesHighestFirst }: MessageFacts,
+  { canvasQueue, servesHighestFirst }: MessageContext,
 ): Draft {
   const isSingle = isSingleTask(what);
   const canvas = isSingle ? { ...what, options: { ...what.options, taskId: id } } : what;

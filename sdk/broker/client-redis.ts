@@ -10,23 +10,23 @@ export class ClientRedis {
   readonly client: Redis;
   readonly #address: RedisAddress;
   /** The last connection error. A command that waited for the connection learns only that it was abandoned. */
-  #trouble: string | undefined;
+  #connectionError: string | undefined;
 
   constructor(address: RedisAddress, ca: string | undefined) {
     this.#address = address;
-    this.client = openRedis({ address, ca, name: 'arpeggio-client', onError: (said) => (this.#trouble = said) });
-    this.client.on('ready', () => (this.#trouble = undefined));
+    this.client = openRedis({ address, ca, name: 'arpeggio-client', onError: (message) => (this.#connectionError = message) });
+    this.client.on('ready', () => (this.#connectionError = undefined));
   }
 
   /**
    * Awaits a command, and rethrows its error with the cause. The error is `retryable` unless the server rejects the
    * account or command.
    */
-  async explained<T>(call: Promise<T>): Promise<T> {
+  async withErrorDetail<T>(call: Promise<T>): Promise<T> {
     try {
       return await call;
     } catch (cause) {
-      const error = this.#trouble === undefined ? cause : new Error(this.#trouble);
+      const error = this.#connectionError === undefined ? cause : new Error(this.#connectionError);
       const { reason, message } = describeRedisFailure(this.#address, error);
       throw Object.assign(new Error(message, { cause }), { retryable: reason === 'Unreachable' });
     }

@@ -23,14 +23,14 @@ export interface DirectPorts {
   readonly publish: (message: ClientMessage) => Promise<void>;
 }
 
-interface Direct {
+interface DirectSending {
   readonly planner: DirectPlanner;
   readonly records: RecordWriter;
 }
 
 export class DirectSender {
   readonly #ports: DirectPorts;
-  #known: { readonly direct: Promise<Direct | undefined>; readonly readAtMs: number } | undefined;
+  #cached: { readonly direct: Promise<DirectSending | undefined>; readonly readAtMs: number } | undefined;
 
   constructor(ports: DirectPorts) {
     this.#ports = ports;
@@ -50,7 +50,7 @@ export class DirectSender {
     const [name, reusedIds] = [workflowNameOf(draft.id), meta.steps.flatMap(({ id }) => id ?? [])];
     const verdict = await records.add({ name, meta, message: text, reusedIds, chords }).catch((error: unknown) => {
       // The lost reply may have been `Added`. The operator then finds the name taken, and its audit starts the canvas.
-      this.#known = { direct: Promise.resolve(undefined), readAtMs: performance.now() };
+      this.#cached = { direct: Promise.resolve(undefined), readAtMs: performance.now() };
       return error;
     });
     if (verdict !== 'Added') return false;
@@ -70,15 +70,15 @@ export class DirectSender {
     await (await this.#direct())?.records.request(workflowNameOf(id), 'Cancel').catch(() => false);
   }
 
-  #direct(): Promise<Direct | undefined> {
+  #direct(): Promise<DirectSending | undefined> {
     const readAtMs = performance.now();
     // An account that may not read the rule sends its canvases to the operator.
-    if (this.#known === undefined || readAtMs - this.#known.readAtMs > RULE_CACHE_MS)
-      this.#known = { direct: this.#read().catch(() => undefined), readAtMs };
-    return this.#known.direct;
+    if (this.#cached === undefined || readAtMs - this.#cached.readAtMs > RULE_CACHE_MS)
+      this.#cached = { direct: this.#read().catch(() => undefined), readAtMs };
+    return this.#cached.direct;
   }
 
-  async #read(): Promise<Direct | undefined> {
+  async #read(): Promise<DirectSending | undefined> {
     const { connection, canvasQueue, rules, results } = this.#ports;
     const keys = new BrokerKeys(connection.keyPrefix);
     const [traffic, [ruleText, routesText]] = await Promise.all([

@@ -4,7 +4,7 @@ import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { RabbitQuestions } from '#io/brokers/rabbitmq/rabbit-questions.ts';
+import { RabbitInspector } from '#io/brokers/rabbitmq/rabbit-questions.ts';
 
 /** A client only broadcasts and expects no replies, so it need not track the workers. */
 const noWorkers = {
@@ -17,7 +17,7 @@ const noWorkers = {
 /** The client's connection to RabbitMQ. */
 export class RabbitSender {
   readonly #transport: AmqpTransport;
-  #control: RabbitQuestions | undefined;
+  #control: RabbitInspector | undefined;
 
   constructor(address: AmqpAddress, ca: string | undefined) {
     this.#transport = openAmqp({ address, ca, name: 'arpeggio-client' });
@@ -25,17 +25,17 @@ export class RabbitSender {
 
   /** Resolves to false if the queue does not exist. It is not declared, because nothing would consume it. */
   async publish(publication: Publication): Promise<boolean> {
-    const [fate = 'Unknown'] = await this.#transport.publish([publication]);
-    if (fate === 'Unknown') throw new Error('RabbitMQ did not confirm the message in time; it may have arrived');
-    if (fate === 'Refused')
+    const [outcome = 'Unknown'] = await this.#transport.publish([publication]);
+    if (outcome === 'Unknown') throw new Error('RabbitMQ did not confirm the message in time; it may have arrived');
+    if (outcome === 'Refused')
       throw new Error(
         `RabbitMQ refused a message for the queue ${publication.queue}: it is full, or the headers are too long`,
       );
-    return fate === 'Taken';
+    return outcome === 'Taken';
   }
 
   broadcast(request: ControlRequest): Promise<void> {
-    this.#control ??= new RabbitQuestions({ transport: this.#transport, workers: noWorkers });
+    this.#control ??= new RabbitInspector({ transport: this.#transport, workers: noWorkers });
     return this.#control.broadcast(request);
   }
 

@@ -3,12 +3,12 @@
 import type { Connection } from '#core/connection/connection.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { sendFromClientLua } from '#io/brokers/lua-scripts.ts';
-import { answered } from '#io/brokers/redis/answered.ts';
+import { withBrokerErrors } from '#io/brokers/redis/answered.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { redisScript } from '#io/redis/redis-script.ts';
 import type { ClientMessage } from './client-message.ts';
 import type { ClientRedis } from './client-redis.ts';
-import { JoinedCalls } from '#io/redis/joined-calls.ts';
+import { CallBatcher } from '#io/redis/joined-calls.ts';
 
 const sendFromClient = redisScript(sendFromClientLua);
 
@@ -17,7 +17,7 @@ export class RedisSender {
   readonly #redis: ClientRedis;
   readonly #keys: BrokerKeys;
   readonly #lists: QueueLists;
-  readonly #open = new Map<string, JoinedCalls<boolean>>();
+  readonly #pendingBatches = new Map<string, CallBatcher<boolean>>();
 
   constructor(redis: ClientRedis, { keyPrefix: prefix, priorityLists: told }: Connection) {
     this.#redis = redis;
@@ -32,18 +32,18 @@ export class RedisSender {
   publish({ queue, priority, text, isForOperator }: ClientMessage): Promise<boolean> {
     const list = this.#lists.listFor(queue, priority);
     const name = `${isForOperator} ${list}`;
-    let calls = this.#open.get(name);
+    let calls = this.#pendingBatches.get(name);
     if (calls === undefined) {
       const destination = [queue, list, this.#keys.wakeList(queue), isForOperator ? this.#keys.traffic : ''];
-      calls = new JoinedCalls(async (texts) => {
+      calls = new CallBatcher(async (texts) => {
         // Drop the entry, because a program may use an unbounded number of queues.
-        this.#open.delete(name);
+        this.#pendingBatches.delete(name);
         const call = sendFromClient.run(this.#redis.client, [], [...destination, ...texts]);
-        return (await this.#redis.explained(answered(call))) === 1;
+        return (await this.#redis.withErrorDetail(withBrokerErrors(call))) === 1;
       });
     }
     const { answer } = calls.add(text);
-    this.#open.set(name, calls);
+    this.#pendingBatches.set(name, calls);
     return answer;
   }
 }

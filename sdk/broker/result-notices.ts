@@ -1,14 +1,14 @@
 // Notifies the client through Redis pub/sub when a result is stored, so that `AsyncResult.get` does not depend on
 // polling.
 import type { Redis } from 'ioredis';
-import { JoinedCalls } from '#io/redis/joined-calls.ts';
+import { CallBatcher } from '#io/redis/joined-calls.ts';
 
 /** The subscriptions for any number of task ids, over one connection. */
-export class ResultNotices {
+export class ResultSubscriptions {
   readonly #open: () => Redis;
   readonly #listeners = new Map<string, Set<() => void>>();
   /** The channels that have gained or lost listeners, batched. */
-  readonly #changes = new JoinedCalls((channels) => this.#follow(channels));
+  readonly #changes = new CallBatcher((channels) => this.#syncSubscriptions(channels));
   #subscriber: Redis | undefined;
 
   constructor(open: () => Redis) {
@@ -47,15 +47,15 @@ export class ResultNotices {
    * A result may be stored just before the subscription is active, so listeners are notified once it is. Without a
    * subscription, they poll.
    */
-  async #follow(channels: readonly string[]): Promise<void> {
+  async #syncSubscriptions(channels: readonly string[]): Promise<void> {
     const subscriber = this.#subscriber;
     if (subscriber?.status !== 'ready') return;
-    const wanted = channels.filter((channel) => this.#listeners.has(channel));
-    const left = channels.filter((channel) => !this.#listeners.has(channel));
-    if (left.length > 0) subscriber.unsubscribe(...left).catch(() => undefined);
-    if (wanted.length === 0) return;
-    await subscriber.subscribe(...wanted).catch(() => undefined);
-    for (const channel of wanted) this.#notify(channel);
+    const added = channels.filter((channel) => this.#listeners.has(channel));
+    const removed = channels.filter((channel) => !this.#listeners.has(channel));
+    if (removed.length > 0) subscriber.unsubscribe(...removed).catch(() => undefined);
+    if (added.length === 0) return;
+    await subscriber.subscribe(...added).catch(() => undefined);
+    for (const channel of added) this.#notify(channel);
   }
 
   #notify(channel: string): void {

@@ -21,8 +21,8 @@ import { createObject, deleteObject, patchSpec, readObject } from '#io/kube/verb
 import { unknownOption } from '../call-options.ts';
 import { hasOption } from '../canvas-node.ts';
 import type { KubernetesOptions } from '../client-options.ts';
-import { readingOf } from '../stored-reading.ts';
-import type { Reading, Sending, Transport } from '../transport.ts';
+import { parseStoredResult } from '../stored-reading.ts';
+import type { ResultSnapshot, Sending, Transport } from '../transport.ts';
 import { objectOf, workflowOf, type TaskQueueOf, type WorkflowObject } from '../workflow-object.ts';
 import { readTask, readWorkflow } from './workflow-reading.ts';
 
@@ -59,15 +59,15 @@ class KubernetesTransport implements Transport {
     await createObject(this.#client, resources.workflows, { ...object, metadata }, 'Strict');
   }
 
-  async read(id: string): Promise<Reading> {
+  async read(id: string): Promise<ResultSnapshot> {
     if (decodeTaskId(id) !== undefined) {
-      const stored = await this.#stored(id);
-      return stored === undefined ? readingOf(undefined) : readTask(stored);
+      const stored = await this.#readTaskResult(id);
+      return stored === undefined ? parseStoredResult(undefined) : readTask(stored);
     }
     const workflow = await this.#workflow(id);
-    if (workflow === undefined) return { ...readingOf(undefined), unavailable: this.#missing(id) };
+    if (workflow === undefined) return { ...parseStoredResult(undefined), unavailable: this.#notFoundMessage(id) };
     return readWorkflow(workflow, (taskId) =>
-      this.#stored(taskId).catch((error: unknown) => {
+      this.#readTaskResult(taskId).catch((error: unknown) => {
         // Status is enough for a running Workflow and for a small result. For a large result, a transient error is
         // rethrown so that the read is retried.
         const { status = {} } = workflow;
@@ -83,14 +83,14 @@ class KubernetesTransport implements Transport {
   }
 
   async revoke(id: string): Promise<void> {
-    const workflow = await this.#ownWorkflow(id, 'revoked');
-    if (workflow === undefined) throw new Error(this.#missing(id));
+    const workflow = await this.#wholeWorkflow(id, 'revoked');
+    if (workflow === undefined) throw new Error(this.#notFoundMessage(id));
     if (!hasEnded(workflow)) await patchSpec(this.#client, resources.workflows, workflow, { cancel: true });
   }
 
   /** Deletes the Workflow only if it has ended, because deleting a running one would cancel it. */
   async forget(id: string): Promise<void> {
-    const workflow = await this.#ownWorkflow(id, 'forgotten');
+    const workflow = await this.#wholeWorkflow(id, 'forgotten');
     if (workflow === undefined || !hasEnded(workflow)) return;
     await deleteObject(this.#client, resources.workflows, { namespace: this.#namespace, name: workflowName(id) });
   }
@@ -124,16 +124,16 @@ class KubernetesTransport implements Transport {
     return readObject(this.#client, resources.workflows, { namespace: this.#namespace, name: workflowName(id) });
   }
 
-  #ownWorkflow(id: string, done: string): Promise<(Workflow & KubeObject) | undefined> {
+  #wholeWorkflow(id: string, done: string): Promise<(Workflow & KubeObject) | undefined> {
     if (decodeTaskId(id) === undefined) return this.#workflow(id);
     throw new Error(`${id} is one task of a Workflow, and by the Kubernetes API only a whole canvas can be ${done}`);
   }
 
-  #missing(id: string): string {
+  #notFoundMessage(id: string): string {
     return `there is no Workflow ${workflowName(id)} in the namespace ${this.#namespace}`;
   }
 
-  async #stored(id: string): Promise<TaskResultFields | undefined> {
+  async #readTaskResult(id: string): Promise<TaskResultFields | undefined> {
     try {
       const path = objectPath(taskResults, { namespace: this.#namespace, name: id });
       return JSON.parse(await this.#client.call({ method: 'GET', path })) as TaskResultFields;

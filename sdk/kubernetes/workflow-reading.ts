@@ -3,58 +3,58 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { isPythonJson } from '#core/base/python-json.ts';
 import { readyStatuses } from '#core/celery/result-meta.ts';
-import { endText, progressText } from '#core/from-celery/canvas-state.ts';
+import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/from-celery/canvas-state.ts';
 import { isFields } from '#core/from-celery/wire-signature.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { hasEnded } from '#core/why/has-ended.ts';
-import { readingOf } from '../stored-reading.ts';
-import type { Reading } from '../transport.ts';
+import { parseStoredResult } from '../stored-reading.ts';
+import type { ResultSnapshot } from '../transport.ts';
 
 type Step = NonNullable<WorkflowStatus['steps']>[number];
 
 /**
  * Reads a task's Celery result through the data API. Undefined if there is none, or if this account may not read it.
  */
-export type ReadStored = (id: string) => Promise<TaskResultFields | undefined>;
+export type ReadTaskResult = (id: string) => Promise<TaskResultFields | undefined>;
 
 /** Returns the state that a client of the broker would see for the same canvas. */
-export async function readWorkflow(workflow: Workflow, readStored: ReadStored): Promise<Reading> {
+export async function readWorkflow(workflow: Workflow, readStored: ReadTaskResult): Promise<ResultSnapshot> {
   const { metadata, spec, status = {} } = workflow;
   if (hasEnded(workflow)) return readEnded(metadata.name, status, readStored);
   const { total, steps: [step] = [] } = status;
-  if (total === undefined) return readingOf(undefined);
+  if (total === undefined) return parseStoredResult(undefined);
   // The caller of a single task expects the task's own states.
   if (step !== undefined && isFields(spec) && 'task' in spec) return readStep(step, readStored);
-  return readingOf(progressText(metadata.name, { status, total }));
+  return parseStoredResult(encodeCanvasProgress(metadata.name, { status, total }));
 }
 
-async function readEnded(id: string, status: WorkflowStatus, readStored: ReadStored): Promise<Reading> {
-  const shown = readingOf(endText(id, { status }));
+async function readEnded(id: string, status: WorkflowStatus, readStored: ReadTaskResult): Promise<ResultSnapshot> {
+  const fromStatus = parseStoredResult(encodeCanvasOutcome(id, { status }));
   const { state, resultTaskId } = status;
-  if ((state !== 'Succeeded' && state !== 'Failed') || resultTaskId === undefined) return shown;
+  if ((state !== 'Succeeded' && state !== 'Failed') || resultTaskId === undefined) return fromStatus;
   // Prefer the stored result: status has the value as the API server keeps it, with sorted keys and no traceback.
   const stored = await readStored(resultTaskId);
   const why = `status does not show it, and the data API gives this account no result ${resultTaskId}; allow it to get taskresults, or read that id by the broker`;
   const exact = stored === undefined ? { state: 'SUCCESS', unavailable: why } : readTask(stored);
-  const isShown = state === 'Failed' || 'result' in status;
-  return isShown && !isBetter(exact, shown) ? shown : { ...exact, children: shown.children };
+  const isInStatus = state === 'Failed' || 'result' in status;
+  return isInStatus && !isBetter(exact, fromStatus) ? fromStatus : { ...exact, children: fromStatus.children };
 }
 
-function isBetter(exact: Pick<Reading, 'state' | 'unavailable'>, shown: Reading): boolean {
-  return exact.state === shown.state && exact.unavailable === undefined;
+function isBetter(exact: Pick<ResultSnapshot, 'state' | 'unavailable'>, fromStatus: ResultSnapshot): boolean {
+  return exact.state === fromStatus.state && exact.unavailable === undefined;
 }
 
-async function readStep({ taskId, state }: Step, readStored: ReadStored): Promise<Reading> {
+async function readStep({ taskId, state }: Step, readStored: ReadTaskResult): Promise<ResultSnapshot> {
   const stored = taskId === undefined ? undefined : await readStored(taskId);
   if (stored === undefined) return { state: state === 'Running' ? 'STARTED' : 'PENDING', children: [] };
-  const own = readTask(stored);
+  const taskState = readTask(stored);
   // Only the Workflow's status says when it has ended, because it may still retry a task that has failed.
-  return readyStatuses.has(own.state) || own.unavailable !== undefined ? { state: 'STARTED', children: [] } : own;
+  return readyStatuses.has(taskState.state) || taskState.unavailable !== undefined ? { state: 'STARTED', children: [] } : taskState;
 }
 
-export function readTask({ state, result, error, traceback, bytes }: TaskResultFields): Reading {
+export function readTask({ state, result, error, traceback, bytes }: TaskResultFields): ResultSnapshot {
   if (error !== undefined) {
     const [type = '', ...message] = error.split(': ');
     return { state, failure: { type, message: message.join(': '), traceback }, children: [] };

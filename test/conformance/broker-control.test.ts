@@ -55,7 +55,7 @@ test('a worker whose account may not listen is told so', async () => {
   const results = { db: 0, prefix: '', expiresSeconds: 60 };
   const options = { client: own, openBlocking: openDeaf, db: 0, prefix: '', queues: ['q'], podUid: 'deaf', results };
   const worker = await openRedisConsumer(options);
-  await expect(worker.obey('pool@deaf', () => undefined)).rejects.toThrow(/NOPERM|permission/i);
+  await expect(worker.serveRemoteControl('pool@deaf', () => undefined)).rejects.toThrow(/NOPERM|permission/i);
   worker.close();
 });
 
@@ -65,7 +65,7 @@ test('a worker whose connection broke hears again when it is back', async () => 
   const options = { client: own, openBlocking: client, db: 0, prefix: '', queues: ['q'], podUid: 'cut', results };
   const worker = await openRedisConsumer(options);
   const heard = Promise.withResolvers<readonly string[]>();
-  await worker.obey('pool@cut', (request) => {
+  await worker.serveRemoteControl('pool@cut', (request) => {
     heard.resolve(revokedIds(request));
     return undefined;
   });

@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Broker, Consumer, ControlAnswer } from '#io/brokers/broker.ts';
-import type { Census } from '#io/brokers/census.ts';
+import type { Broker, Consumer, ControlHandler } from '#io/brokers/broker.ts';
+import type { TaskHolders } from '#io/brokers/census.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
@@ -19,7 +19,7 @@ beforeEach(() => void vi.useFakeTimers({ toFake: ['Date'] }));
 afterEach(() => void vi.useRealTimers());
 
 /** Lets the time for answers end as soon as one answer lies in Redis. A broker in memory does not wait. */
-async function withoutSecondAnswer(asking: Promise<Census>): Promise<Census> {
+async function withoutSecondAnswer(asking: Promise<TaskHolders>): Promise<TaskHolders> {
   const server = client();
   let isOver = false;
   const census = asking.finally(() => (isOver = true));
@@ -58,7 +58,7 @@ function onRedis(prefix: string): World {
 }
 
 /** A worker that answers so; undefined is silence. */
-function answering(answers: Readonly<Record<string, unknown>>): ControlAnswer {
+function answering(answers: Readonly<Record<string, unknown>>): ControlHandler {
   return ({ method, arguments: args }) => {
     const answer = answers[method];
     return typeof answer === 'function' ? (answer as (given: unknown) => unknown)(args) : answer;
@@ -66,7 +66,7 @@ function answering(answers: Readonly<Record<string, unknown>>): ControlAnswer {
 }
 
 /** Why nothing is known of what nobody named; empty when it is known. */
-function whyNot({ workers }: Census): string {
+function whyNot({ workers }: TaskHolders): string {
   return workers.ok ? '' : workers.error;
 }
 
@@ -77,12 +77,12 @@ describe.each([
   { name: 'in Redis', open: () => onRedis('') },
   { name: 'in Redis under a prefix', open: () => onRedis('team:') },
 ])('workers of a broker $name', ({ open }) => {
-  async function asked(answers: readonly ControlAnswer[], ids: readonly string[], isOneSilent = false) {
+  async function asked(answers: readonly ControlHandler[], ids: readonly string[], isOneSilent = false) {
     const { broker, consume } = open();
     const workers = await Promise.all(
       answers.map(async (answer, index) => {
         const worker = await consume(`pod-${index}`);
-        await worker.obey(`pool@${index}`, answer);
+        await worker.serveRemoteControl(`pool@${index}`, answer);
         return worker;
       }),
     );
@@ -164,7 +164,7 @@ describe('asking in Redis', () => {
   async function withWorker(ask: (own: Redis) => Promise<void>): Promise<void> {
     const own = client();
     const worker = await onRedis('').consume('pod-x');
-    await worker.obey('pool@x', answering(idle));
+    await worker.serveRemoteControl('pool@x', answering(idle));
     await ask(own);
     worker.close();
   }
@@ -193,7 +193,7 @@ describe('asking in Redis', () => {
       own.disconnect(true);
       return idle.stats;
     };
-    await worker.obey('pool@y', answering({ ...idle, stats }));
+    await worker.serveRemoteControl('pool@y', answering({ ...idle, stats }));
     const asked = new RedisBroker({ client: own, prefix: '', settleMs: 0 }).ask(new Set(['a']));
     // Where the break cut a call off, there is no census at all.
     const said = await asked.then(whyNot, (error: unknown) => (error as Error).message);
@@ -267,7 +267,7 @@ test('an operator that listens for revoked canvases is no worker', async () => {
   const { broker, consume } = onRedis('listened:');
   expect(whyNot(await broker.ask(new Set(['gone'])))).toBe('no worker hears remote control at present');
   const worker = await consume('pod');
-  await worker.obey('pool@pod', answering(idle));
+  await worker.serveRemoteControl('pool@pod', answering(idle));
   const { workers } = await broker.ask(new Set(['gone']));
   expect(workers).toEqual({ ok: true, value: new Map([['pool@pod', 7_000]]) });
   await broker.revoke(new Set(['a', 'b']));

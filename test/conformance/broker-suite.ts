@@ -151,7 +151,7 @@ export function brokerSuite(
       const other = await consume(fresh('pod-'), [queue]);
       expect((await other.claim(1)).map(idOf)).toEqual([ids[1]]);
       // What it has is its own, and may go back.
-      await worker.handBack([held!]);
+      await worker.requeue([held!]);
       // Neither does a new process of that pod.
       expect(await (await consume(podUid, [queue])).claim(9)).toEqual([]);
       const restarted = await consume(podUid, [queue]);
@@ -192,7 +192,7 @@ export function brokerSuite(
     test('puts what was not begun back in front, in its order and as it was', async () => {
       const { worker, ids } = await queueOf(4);
       const taken = await worker.claim(3);
-      await worker.handBack(taken);
+      await worker.requeue(taken);
       const again = await worker.claim(4);
       expect(again.map(idOf)).toEqual(ids);
       expect(again.slice(0, 3).map(({ text }) => text)).toEqual(taken.map(({ text }) => text));
@@ -202,18 +202,18 @@ export function brokerSuite(
       const { worker, broker, ids, queue, podUid, consume } = await queueOf(3);
       await worker.claim(2);
       const next = await consume(podUid, [queue]);
-      expect(await broker.restoreGone(podUid, 'Stopped')).toBe(2);
+      expect(await broker.requeueFromDeadWorkers(podUid, 'Stopped')).toBe(2);
       const again = await next.claim(9);
       expect(again.map(idOf)).toEqual(ids);
-      expect(again.map((each) => lossesIn(each).wasCutOff)).toEqual([true, true, false]);
+      expect(again.map((each) => lossesIn(each).wasInterrupted)).toEqual([true, true, false]);
       expect(again[0]!.text).toContain('"body"');
     });
 
     test('a living incarnation keeps what it holds', async () => {
       const { worker, broker, podUid } = await queueOf(2);
       await worker.claim(2);
-      expect(await broker.restoreGone(podUid)).toBe(0);
-      expect(await broker.restoreGone('nobody')).toBe(0);
+      expect(await broker.requeueFromDeadWorkers(podUid)).toBe(0);
+      expect(await broker.requeueFromDeadWorkers('nobody')).toBe(0);
     });
 
     test('a retired pod holds nothing, and to retire it twice moves nothing twice', async () => {
@@ -227,14 +227,14 @@ export function brokerSuite(
     test('what a silent worker held goes to others, and when it speaks again it takes what is new', async () => {
       const { worker, broker, heldTags, queue, podUid, consume } = await queueOf(3);
       const [first] = await worker.claim(1);
-      expect(await broker.takeBack(podUid)).toBe(1);
+      expect(await broker.requeueFromUnresponsive(podUid)).toBe(1);
       const other = await consume(fresh('pod-'), [queue]);
       const [again] = await other.claim(1);
-      expect([idOf(again!), lossesIn(again!).wasCutOff]).toEqual([idOf(first!), true]);
+      expect([idOf(again!), lossesIn(again!).wasInterrupted]).toEqual([idOf(first!), true]);
       await worker.settle([{ ...nothing, tag: first!.tag }]);
       expect(await heldTags()).toContain(again!.tag);
       const [next] = await worker.claim(1);
-      expect(await broker.restoreGone(podUid)).toBe(0);
+      expect(await broker.requeueFromDeadWorkers(podUid)).toBe(0);
       expect(await heldTags()).toContain(next!.tag);
     });
 
@@ -256,7 +256,7 @@ export function brokerSuite(
       await worker.claim(1);
       await broker.retire(podUid, 'Stopped');
       const [again] = await (await consume(fresh('pod-'), [queue])).claim(1);
-      expect(lossesIn(again!)).toEqual({ wasCutOff: true, deaths: 0 });
+      expect(lossesIn(again!)).toEqual({ wasInterrupted: true, deaths: 0 });
     });
 
     test('a restored message keeps its priority', async () => {
@@ -303,7 +303,7 @@ export function brokerSuite(
       const all = Promise.withResolvers<undefined>();
       for (const name of ['one', 'two']) {
         const worker = await consume(fresh('pod-'), [fresh('q')]);
-        await worker.obey(`pool@${name}`, (request) => {
+        await worker.serveRemoteControl(`pool@${name}`, (request) => {
           heard.push([name, request.method, ...revokedIds(request), String(request.arguments['terminate'])]);
           if (heard.length === 2) all.resolve(undefined);
           return undefined;

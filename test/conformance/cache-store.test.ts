@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { defaultCacheBounds, type CacheBounds, type NewEntry } from '#core/cache/cache-entry.ts';
-import { answerBytes, type CacheStore } from '#io/cache/cache-store.ts';
+import { defaultCacheLimits, type CacheLimits, type NewEntry } from '#core/cache/cache-entry.ts';
+import { maxCacheReplyBytes, type CacheStore } from '#io/cache/cache-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';
 import { CachedValues } from '#io/cache/redis/cached-values.ts';
@@ -15,7 +15,7 @@ const redis = redisOfFile();
 const hour = 3_600_000;
 let namespaces = 0;
 
-function onRedis(bounds: CacheBounds = defaultCacheBounds): RedisCacheStore {
+function onRedis(bounds: CacheLimits = defaultCacheLimits): RedisCacheStore {
   return new RedisCacheStore({ client: redis.client(), prefix: 'p:', namespaceUid: `n${(namespaces += 1)}`, bounds });
 }
 
@@ -37,15 +37,15 @@ async function found(store: CacheStore, keys: string, maxAgeMs = hour): Promise<
 }
 
 describe.each([
-  { name: 'memory', open: (bounds: CacheBounds): CacheStore => new MemoryCacheStore({ nowMs: Date.now, bounds }) },
+  { name: 'memory', open: (bounds: CacheLimits): CacheStore => new MemoryCacheStore({ nowMs: Date.now, bounds }) },
   { name: 'Redis', open: onRedis },
 ])('the cache in $name', ({ open }) => {
-  const bounded = (bounds: Partial<CacheBounds> = {}): CacheStore => open({ ...defaultCacheBounds, ...bounds });
+  const bounded = (bounds: Partial<CacheLimits> = {}): CacheStore => open({ ...defaultCacheLimits, ...bounds });
 
   test('returns the latest entry of a key, whole, and none of another namespace', async () => {
     const store = bounded();
     const { ttlMs: _, ...kept } = entry('a', { result: '[NaN, 1.0]' as JsonText });
-    await store.keep([entry('a'), { ...kept, ttlMs: 8_760 * hour }]);
+    await store.put([entry('a'), { ...kept, ttlMs: 8_760 * hour }]);
     const [first] = await store.find([{ key: 'a', maxAgeMs: hour }], 'run');
     expect(first).toMatchObject(kept);
     expect((first?.expiresAtMs ?? 0) - (first?.storedAtMs ?? 0)).toBe(8_760 * hour);
@@ -54,7 +54,7 @@ describe.each([
 
   test('returns no entry that has expired, or is older than the question allows', async () => {
     const store = bounded();
-    await store.keep([entry('a', { ttlMs: 1 }), entry('b')]);
+    await store.put([entry('a', { ttlMs: 1 }), entry('b')]);
     await expect.poll(() => found(store, 'ab')).toBe('b');
     expect(await found(store, 'b', 1)).toBe('');
   });
@@ -63,24 +63,24 @@ describe.each([
     'drops the entries that were used longest ago: %o',
     async (bounds) => {
       const store = bounded(bounds);
-      await store.keep([entry('a'), entry('b'), entry('c')]);
+      await store.put([entry('a'), entry('b'), entry('c')]);
       await found(store, 'a');
-      expect(await store.keep([entry('d'), entry('d')])).toEqual({ refused: 0, evicted: 1 });
+      expect(await store.put([entry('d'), entry('d')])).toEqual({ refused: 0, evicted: 1 });
       expect(await found(store, 'abcd')).toBe('acd');
     },
   );
 
   test('drops expired entries before others', async () => {
     const store = bounded({ maxEntries: 2 });
-    await store.keep([entry('a'), entry('b', { ttlMs: 1 })]);
+    await store.put([entry('a'), entry('b', { ttlMs: 1 })]);
     await expect.poll(() => found(store, 'b')).toBe('');
-    expect(await store.keep([entry('c')])).toEqual({ refused: 0, evicted: 0 });
+    expect(await store.put([entry('c')])).toEqual({ refused: 0, evicted: 0 });
     expect(await found(store, 'abc')).toBe('ac');
   });
 
   test('drops only entries with large values to make room for another', async () => {
     const store = bounded({ maxLargeBytes: 2 ** 37 });
-    await store.keep([entry('a'), large('b', 2 ** 36), large('c', 2 ** 36), large('d', 1)]);
+    await store.put([entry('a'), large('b', 2 ** 36), large('c', 2 ** 36), large('d', 1)]);
     expect(await found(store, 'abcd')).toBe('acd');
     await store.dropValues(['cache-c', 'cache-none']);
     expect(await found(store, 'abcd')).toBe('ad');
@@ -88,43 +88,43 @@ describe.each([
 
   test('refuses an entry that alone exceeds a bound, and keeps neither it nor the one it replaces', async () => {
     const store = bounded({ maxBytes: 100 });
-    await store.keep([entry('a'), entry('b')]);
-    expect(await store.keep([entry('a', { bytes: 101 })])).toEqual({ refused: 1, evicted: 0 });
+    await store.put([entry('a'), entry('b')]);
+    expect(await store.put([entry('a', { bytes: 101 })])).toEqual({ refused: 1, evicted: 0 });
     expect(await found(store, 'ab')).toBe('b');
-    expect(await bounded({ maxEntries: 0 }).keep([entry('a')])).toEqual({ refused: 1, evicted: 0 });
+    expect(await bounded({ maxEntries: 0 }).put([entry('a')])).toEqual({ refused: 1, evicted: 0 });
   });
 
   test('counts a large value once, however many items share it, and drops them all with it', async () => {
     const store = bounded({ maxLargeBytes: 10 });
-    expect(await store.keep([...sharing('abc', 6), ...sharing('d', 4)])).toEqual({ refused: 0, evicted: 0 });
-    expect(await store.keep(sharing('e', 1))).toEqual({ refused: 0, evicted: 3 });
-    await store.keep(sharing('ab', 5));
+    expect(await store.put([...sharing('abc', 6), ...sharing('d', 4)])).toEqual({ refused: 0, evicted: 0 });
+    expect(await store.put(sharing('e', 1))).toEqual({ refused: 0, evicted: 3 });
+    await store.put(sharing('ab', 5));
     await store.dropValues(['cache-batch-ab']);
-    expect(await store.keep(sharing('f', 5))).toEqual({ refused: 0, evicted: 0 });
+    expect(await store.put(sharing('f', 5))).toEqual({ refused: 0, evicted: 0 });
     expect(await found(store, 'abcdef')).toBe('def');
   });
 
   test('tells of an entry, or of the newest one of a task, and does not count that as a use', async () => {
     const store = bounded({ maxEntries: 2 });
     const { origin } = entry('a');
-    await store.keep([entry('a'), entry('b', { origin: { images: ['app:1'], ...origin } })]);
+    await store.put([entry('a'), entry('b', { origin: { images: ['app:1'], ...origin } })]);
     const questions = [origin, { ...origin, key: 'a' }, { ...origin, key: 'c' }, { ...origin, version: '2' }];
     const newest = { key: 'b', origin: { images: ['app:1'] } };
     expect(await store.peek(questions)).toMatchObject([newest, { key: 'a' }, undefined, undefined]);
-    await store.keep([entry('c')]);
+    await store.put([entry('c')]);
     expect(await found(store, 'abc')).toBe('bc');
   });
 
   test('ends an answer that has become long', async () => {
     const store = bounded();
-    await store.keep(['a', 'b', 'c'].map((key) => entry(key, { bytes: answerBytes })));
+    await store.put(['a', 'b', 'c'].map((key) => entry(key, { bytes: maxCacheReplyBytes })));
     expect(await found(store, 'abc')).toBe('ab');
   });
 });
 
 test('a large value is needed by its entry, and then by the runs that found it', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
-  await store.keep([large('e', 5), large('f', 5)]);
+  await store.put([large('e', 5), large('f', 5)]);
   await found(store, 'e');
   expect(await values.withoutEntry(['cache-e', 'cache-f'])).toEqual(new Map());
   expect(await store.drop(['e', 'f', '0'])).toBe(2);
@@ -138,20 +138,20 @@ test('a large value is needed by its entry, and then by the runs that found it',
 
 test('the value of a batch is needed until the last of its items has gone', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
-  await store.keep(sharing('789', 5).map((each) => (each.key === '9' ? { ...each, ttlMs: 1 } : each)));
+  await store.put(sharing('789', 5).map((each) => (each.key === '9' ? { ...each, ttlMs: 1 } : each)));
   await expect.poll(() => found(store, '9')).toBe('');
   await store.drop(['8', '9']);
   expect(await values.withoutEntry(['cache-batch-789'])).toEqual(new Map());
-  await store.keep([entry('7')]);
+  await store.put([entry('7')]);
   expect([...(await values.withoutEntry(['cache-batch-789'])).keys()]).toEqual(['cache-batch-789']);
 });
 
 test('entries of 0.3.0 leave it unknown whether a task has one, and go with their values', async () => {
   const [store, client] = [onRedis(), redis.client()];
   const keys = cacheKeys('p:', `n${namespaces}`);
-  await store.keep([large('0', 5)]);
+  await store.put([large('0', 5)]);
   await client.multi().del(keys.sharers, keys.newest).hdel(keys.sums, 'olderUntil').exec();
-  await store.keep([entry('a', { origin: { task: 'other', version: '', workflow: 'w' } })]);
+  await store.put([entry('a', { origin: { task: 'other', version: '', workflow: 'w' } })]);
   expect(await store.peek([entry('0').origin])).toEqual(['Unknown']);
   await store.dropValues(['cache-0']);
   expect([await found(store, '0a'), await client.hget(keys.sums, 'large')]).toEqual(['a', '0']);
@@ -159,7 +159,7 @@ test('entries of 0.3.0 leave it unknown whether a task has one, and go with thei
 
 test('runs that need no values any more are no users of a value that keeps its entry', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
-  await store.keep([large('1', 5), large('2', 5)]);
+  await store.put([large('1', 5), large('2', 5)]);
   const questions = ['1', '2'].map((key) => ({ key, maxAgeMs: hour }));
   for (const run of ['gone', 'live', 'old']) await store.find(questions, run);
   const folders = [...Array.from({ length: 499 }, (_, at) => `cache-none${at}`), 'cache-1', 'cache-2'];
@@ -170,7 +170,7 @@ test('runs that need no values any more are no users of a value that keeps its e
 });
 
 test('the keys of a namespace go with its last entry', async () => {
-  await onRedis().keep([entry('a', { ttlMs: 1 })]);
+  await onRedis().put([entry('a', { ttlMs: 1 })]);
   const client = redis.client();
   await expect.poll(() => client.keys(`p:arp:cache:n${namespaces}:*`)).toEqual([]);
 });
@@ -178,7 +178,7 @@ test('the keys of a namespace go with its last entry', async () => {
 test('the operator removes a deleted Workflow from the users of a cached value, and keeps a live one', async () => {
   const client = redis.client();
   const store = new RedisCacheStore({ client, prefix: 'o:', namespaceUid: 'n' });
-  await Promise.all([store.keep([large('3', 5)]), new ValueIndex(client, 'o:').enter('cache-3')]);
+  await Promise.all([store.put([large('3', 5)]), new ValueIndex(client, 'o:').register('cache-3')]);
   for (const run of ['deleted', 'live']) await store.find([{ key: '3', maxAgeMs: hour }], run);
   const values = { url: 's3://results', tls: false, host: 'store', port: 9000 };
   const connection = {
@@ -187,7 +187,7 @@ test('the operator removes a deleted Workflow from the users of a cached value, 
     results: client,
   };
   const list = () => [{ metadata: { uid: 'live' }, spec: {} }];
-  const reflectors = { workflows: { list, listAfresh: list, subscribe: () => () => undefined } };
+  const reflectors = { workflows: { list, listUncached: list, subscribe: () => () => undefined } };
   const objectless = { without: (uids: string[]) => uids };
   const bench = benchOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
   bench.open(connection);

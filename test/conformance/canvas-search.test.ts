@@ -15,7 +15,7 @@ async function searched(queue: string, texts: readonly string[]) {
   const toEnd = async () => {
     const [found, anew]: [FoundMessage[], boolean[]] = [[], []];
     for (let isMore = true; isMore;) {
-      const { messages, isAnew } = await canvases.search(queue, { fromStart: false, readsOn: true });
+      const { messages, isAnew } = await canvases.search(queue, { fromStart: false, fetchesMore: true });
       found.push(...messages);
       anew.push(isAnew);
       isMore = messages.length > 0;

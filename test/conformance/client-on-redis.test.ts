@@ -1,9 +1,9 @@
 import { chain, Client } from 'arpeggio/client';
 import type { Redis } from 'ioredis';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { rulesText } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import { sendersOfMessage } from '#operator/controllers/canvas/read-canvas.ts';
-import { runWithin, type TaskContext } from '#worker/tasks/context.ts';
+import { runWithOrigin, type TaskContext } from '#worker/tasks/context.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const redis = redisOfFile();
@@ -13,7 +13,7 @@ let app: Client;
 beforeEach(async () => {
   admin = redis.client();
   await admin.flushall();
-  await admin.hset('arp:traffic', 'workflows', rulesText({ takesCanvases: true }));
+  await admin.hset('arp:traffic', 'workflows', encodeTrafficRules({ takesCanvases: true }));
   app = new Client({ broker: redis.url(), results: redis.url() });
   await app.connect();
   await admin.config('RESETSTAT');
@@ -45,11 +45,11 @@ test.each([
 
 test('a canvas is refused from the moment at which its queue takes none, and sent from the next at which it does', async () => {
   await canvasOf(1).delay();
-  await admin.hset('arp:traffic', 'workflows', rulesText({ maxInFlight: 1, weight: 2 }));
+  await admin.hset('arp:traffic', 'workflows', encodeTrafficRules({ maxInFlight: 1, weight: 2 }));
   await expect(canvasOf(2).delay()).rejects.toThrow('no TaskQueue takes canvases');
   await admin.del('arp:traffic');
   await expect(canvasOf(3).delay()).rejects.toThrow('no TaskQueue takes canvases');
-  await admin.hset('arp:traffic', 'workflows', rulesText({ takesCanvases: true, isPaused: true }));
+  await admin.hset('arp:traffic', 'workflows', encodeTrafficRules({ takesCanvases: true, isPaused: true }));
   await canvasOf(4).delay();
   expect(await admin.llen('workflows')).toBe(2);
 });
@@ -91,7 +91,7 @@ test('a look is not overtaken by a later forget, and calls are not lost to a lat
 
 test('a canvas names the task that sends it, also among those of others that leave together', async () => {
   const sendIn = (id: string) =>
-    runWithin({ context: () => ({ request: { id } }) as TaskContext, takeError: () => undefined }, async () => {
+    runWithOrigin({ context: () => ({ request: { id } }) as TaskContext, takeError: () => undefined }, async () => {
       await Promise.resolve();
       return canvasOf(1).delay();
     });

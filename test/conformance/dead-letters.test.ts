@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { markLength } from '#core/queue-contents/content-name.ts';
-import { dropOldLetters, sendLetterAgain } from '#io/brokers/redis/dead-letters.ts';
+import { pruneDeadLetters, resendDeadLetter } from '#io/brokers/redis/dead-letters.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { dropOldDeadLetters } from '#operator/maintenance/drop-old-dead-letters.ts';
 import { benchOf } from '../support/job-bench.ts';
@@ -53,13 +53,13 @@ describe('old dead letters', () => {
   ])('$why', async ({ hours, most, sinceHours, kept }) => {
     await bury(...hours);
     const sinceMs = sinceHours === undefined ? undefined : nowMs - sinceHours * hourMs;
-    expect(await dropOldLetters(redis.client(), list, { most, sinceMs })).toBe(hours.length - kept.length);
+    expect(await pruneDeadLetters(redis.client(), list, { most, sinceMs })).toBe(hours.length - kept.length);
     expect(await left()).toEqual(kept);
   });
 
   test('are dropped at once, however many are old', async () => {
     await bury(...new Array<number>(1_700).fill(3), 1);
-    expect(await dropOldLetters(redis.client(), list, { most: 10_000, sinceMs: nowMs - 2 * hourMs })).toBe(1_700);
+    expect(await pruneDeadLetters(redis.client(), list, { most: 10_000, sinceMs: nowMs - 2 * hourMs })).toBe(1_700);
     expect(await left()).toEqual(['1']);
   });
 
@@ -87,7 +87,7 @@ test.each([mergedHeader, uniqueHeader])('a letter with the header %s is sent aga
   const letter = JSON.stringify({ reason: 'Failed', text: JSON.stringify({ headers: { id: 'a', [name]: 'x' } }) });
   const mark = createHash('sha1').update(`${letter.length}:${letter}`).digest('hex').slice(0, markLength);
   await client.lpush(list, letter);
-  await sendLetterAgain(client, { list, mark }, { list: 'mail', bell: undefined });
+  await resendDeadLetter(client, { list, mark }, { list: 'mail', bell: undefined });
   const { headers } = JSON.parse((await client.rpop('mail')) ?? '') as { readonly headers: object };
   expect([headers, name in headers]).toMatchObject([{ id: 'a' }, false]);
 });

@@ -58,7 +58,7 @@ class Sequence {
       take: () => this.#take(),
       succeed: () => this.#withHeld((taken) => this.#succeed(taken)),
       retry: () => this.#withHeld((taken) => this.#retry(taken)),
-      lose: () => this.#withHeld((taken) => queue.handBack(taken)),
+      lose: () => this.#withHeld((taken) => queue.requeue(taken)),
       withdraw: () => this.#withdraw(),
       wait: () => (queue.nowMs += this.#chance.pick([1, 150, 400, 6_000])),
     };

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
 import { parseConnection } from '#core/connection/connection.ts';
 import { connectRedis } from '#io/redis/connect-redis.ts';
-import type { Guard } from '#io/redis/guarded-connector.ts';
+import type { AddressGuard } from '#io/redis/guarded-connector.ts';
 import { describeRedisFailure } from '#io/redis/redis-failure.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
@@ -28,9 +28,9 @@ async function counting(): Promise<{ readonly port: number; readonly came: () =>
 }
 
 /** The operator's clients, for a name that resolves as it is told, anew each time. */
-function connecting(port: number, answers: readonly (readonly string[])[], guard: Guard = {}) {
+function connecting(port: number, answers: readonly (readonly string[])[], guard: AddressGuard = {}) {
   const asked: string[] = [];
-  const resolve: Guard['resolve'] = (name, _options, done) => {
+  const resolve: AddressGuard['resolve'] = (name, _options, done) => {
     const found: LookupAddress[] = (answers[asked.length] ?? answers.at(-1) ?? []).map((address) => ({
       address,
       family: address.includes(':') ? 6 : 4,

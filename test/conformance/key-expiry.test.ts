@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { KeptLog } from '#core/logs/kept-log.ts';
+import type { StoredLog } from '#core/logs/kept-log.ts';
 import { ORPHANED_SECONDS } from '#io/brokers/broker-keys.ts';
-import { KeptLogs } from '#io/logs/kept-logs.ts';
+import { TaskLogStore } from '#io/logs/kept-logs.ts';
 import { renewKeys } from '#io/redis/renew-keys.ts';
 import { keepKeysAlive } from '#operator/maintenance/keep-keys-alive.ts';
 import { trimRecords } from '#operator/maintenance/trim-records.ts';
@@ -72,8 +72,8 @@ test('the operator warns at once and then daily of dead letters that will expire
 
 test('records.maxAge deletes old logs, and the names of runs after ten minutes at the earliest', async () => {
   const client = redis.client();
-  const logs = new KeptLogs(client, '', 'ml');
-  const log: Omit<KeptLog, 'id'> = {
+  const logs = new TaskLogStore(client, '', 'ml');
+  const log: Omit<StoredLog, 'id'> = {
     task: 't',
     retries: 0,
     beganAtMs: 1,

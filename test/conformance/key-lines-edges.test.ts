@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { markRequeued, markYielded } from '#core/celery/redelivery.ts';
-import { handBack } from '../../worker-image/runtime/hand-back.ts';
+import { requeue } from '../../worker-image/runtime/hand-back.ts';
 import type { WorkerPorts } from '../../worker-image/runtime/worker-ports.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { call, headerOf, idsOf, openLab, type Rules } from './key-lines-lab.ts';
@@ -36,7 +36,7 @@ describe('no older call runs after the newest', () => {
 
   test.each(['runs', 'is parked again'])('when the rules are edited while it %s', async (where) => {
     const { lines, one, survivor, taken, setRules, tend } = await running({ unique: [last] }, ['v1', 'v2', 'v3']);
-    if (where !== 'runs') await one.handBack(taken);
+    if (where !== 'runs') await one.requeue(taken);
     await tend();
     await setRules({ unique: [last, { task: 'other' }] });
     await tend();
@@ -66,7 +66,7 @@ describe('a start of the rate of a key', () => {
 
   test('is given back when a worker hands the message back, and only that once', async () => {
     const { one, taken, broker, worker } = await running(hourly, ['m1', 'm2']);
-    await handBack(taken, { consumer: one, lease: { released: () => undefined } } as unknown as WorkerPorts);
+    await requeue(taken, { consumer: one, lease: { released: () => undefined } } as unknown as WorkerPorts);
     expect(idsOf(await one.claim(9))).toBe('m1');
     await broker.retire('pod', 'Stopped');
     expect(idsOf(await (await worker('other')).claim(9))).toBe('');
@@ -90,7 +90,7 @@ describe('one call does a bounded amount of work', () => {
     const { lines, one, survivor, tend } = await running({ unique: [first] }, [...ids(1_500), 'stays']);
     await lines.endPrimary({ ...survivor, outcome: () => 'done' });
     await lines.withdraw('jobs', ids(1_500));
-    expect(await lines.tend('jobs', 0)).toMatchObject({ hasWorkLeft: true });
+    expect(await lines.maintain('jobs', 0)).toMatchObject({ hasWorkLeft: true });
     await tend();
     expect(idsOf(await one.claim(9))).toBe('stays');
   });
@@ -109,6 +109,6 @@ describe('one call does a bounded amount of work', () => {
     const { lines, survivor, setRules } = await running({ unique: [first] }, ids(5));
     await lines.endPrimary({ ...survivor, outcome: () => 'x'.repeat(300_000) });
     await setRules({});
-    expect(await lines.tend('jobs', 0)).toMatchObject({ parked: 3 });
+    expect(await lines.maintain('jobs', 0)).toMatchObject({ parked: 3 });
   });
 });

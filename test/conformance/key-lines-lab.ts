@@ -47,7 +47,7 @@ export async function openLab(connect: () => Redis, rules: Rules) {
   };
   const tend = async () => {
     for (;;) {
-      const reading = await lines.tend('jobs', 10_000);
+      const reading = await lines.maintain('jobs', 10_000);
       if (!reading.hasWorkLeft) return reading;
     }
   };

@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
-import { markUnbegun, yieldedHeader } from '#core/celery/redelivery.ts';
+import { markUnstarted, yieldedHeader } from '#core/celery/redelivery.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import { tagHead } from '#io/brokers/delivery-tag.ts';
+import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { Chance } from '../../tools/simulation/kernel/chance.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -94,7 +94,7 @@ class Sequence {
     for (let round = 0; round < 200 && this.#open.length > 0; round += 1) {
       this.#same(await twins.tend());
       await this.#take(9);
-      for (const delivery of twins.memory.heldUnder('')) await this.#end(delivery);
+      for (const delivery of twins.memory.heldWithTagPrefix('')) await this.#end(delivery);
       twins.nowMs += 1_000;
     }
     expect(this.#open, this.#story).toEqual([]);
@@ -159,7 +159,7 @@ class Sequence {
   }
 
   async #withHeld(act: (delivery: Delivery) => Promise<void>): Promise<void> {
-    const held = this.#twins.memory.heldUnder('');
+    const held = this.#twins.memory.heldWithTagPrefix('');
     if (held.length === 0) return;
     const delivery = this.#chance.pick(held);
     this.#told.push(headersOf(delivery.text).id);
@@ -207,10 +207,10 @@ class Sequence {
   }
 
   async #die(): Promise<void> {
-    const held = this.#twins.memory.heldUnder(tagHead(this.#chance.pick(workers)));
+    const held = this.#twins.memory.heldWithTagPrefix(workerTagPrefix(this.#chance.pick(workers)));
     for (const each of held.toReversed()) {
-      const text = this.#chance.pick([each.text, markUnbegun(each.text, each.tag)]);
-      await this.#twins.handBack({ ...each, text });
+      const text = this.#chance.pick([each.text, markUnstarted(each.text, each.tag)]);
+      await this.#twins.requeue({ ...each, text });
     }
   }
 

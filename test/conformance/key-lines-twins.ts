@@ -53,9 +53,9 @@ export class Twins {
     return this.#redis.release(delivery);
   }
 
-  handBack(delivery: Delivery): Promise<void> {
-    this.memory.handBack(delivery);
-    return this.#redis.handBack(delivery);
+  requeue(delivery: Delivery): Promise<void> {
+    this.memory.requeue(delivery);
+    return this.#redis.requeue(delivery);
   }
 
   report(header: string, id: string, outcome: string | undefined, isUnshared: boolean): Promise<void> {

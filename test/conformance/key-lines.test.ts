@@ -107,7 +107,7 @@ describe('keys', () => {
     const { send, lines } = await lab({ perKey: { key } });
     const long = ['b1', 'b2', 'b3'].map((id) => call(id, `["${'x'.repeat(300_000)}"]`));
     await send([...tenants('a1 a2'), ...long]);
-    expect(await lines.tend('jobs', 0)).toMatchObject({ parked: 3, unsorted: 2 });
+    expect(await lines.maintain('jobs', 0)).toMatchObject({ parked: 3, unsorted: 2 });
   });
 
   test('an early message goes to the schedule without a worker', async () => {
@@ -220,7 +220,7 @@ describe('unique', () => {
     await send([call('v2', '[7, 2]')]);
     expect(idsOf(await one.claim(9))).toBe('');
     await lines.endPrimary({ header: headerOf(first[0], uniqueHeader), id: 'v1', outcome: () => '{}' });
-    await one.handBack(first);
+    await one.requeue(first);
     expect(idsOf(await one.claim(9))).toBe('v2');
   });
 

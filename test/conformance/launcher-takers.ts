@@ -59,7 +59,7 @@ export async function startLauncherTakers() {
         const tags = batch.map(({ tag }) => tag);
         await call(worker, 'end', tags);
       },
-      async handBack(deliveries) {
+      async requeue(deliveries) {
         const tags = deliveries.map(({ tag }) => tag);
         await call(worker, 'hand_back', tags);
       },

@@ -84,7 +84,7 @@ test('a message stays in the books while the key of its queue holds something th
   expect(await broker.retire('pod', 'Stopped')).toBe(0);
   expect(await direct.hlen('unacked')).toBe(1);
   await direct.del('q');
-  expect(await broker.restoreGone('pod', 'Stopped')).toBe(1);
+  expect(await broker.requeueFromDeadWorkers('pod', 'Stopped')).toBe(1);
   expect(await direct.llen('q')).toBe(1);
   direct.disconnect();
 });

@@ -4,7 +4,7 @@ import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import {
-  rememberedMs,
+  recentNameTtlMs,
   type CanvasRunStore,
   type CanvasRunWrite,
   type CanvasRunList,
@@ -13,7 +13,7 @@ import { canvasRunKey, RedisCanvasRunStore } from '#io/objectless/redis/redis-ob
 import { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
-import { RecordWriter, resultKeysOf } from '#io/sent-canvases/redis/record-writer.ts';
+import { RecordWriter, currentResultKeyPrefix } from '#io/sent-canvases/redis/record-writer.ts';
 import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
 import { MemoryObjectlessStore } from '../../tools/simulation/stores/memory-objectless-store.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -60,8 +60,8 @@ describe.each([
     expect(await store.list('Live', { most: 5 })).toEqual([{ atMs: 1, run: changed }]);
     await write(store, 2, { is: 'Remove', name: 'a' });
     expect([await store.read('a'), await store.uids(), await store.apart('uid-a')]).toEqual([undefined, [], 'large']);
-    await store.removeApart('uid-a');
-    expect(await store.apartUids()).toEqual([]);
+    await store.removeOffloadedCanvas('uid-a');
+    expect(await store.offloadedUids()).toEqual([]);
   });
 
   test('a change that builds on an older revision changes nothing', async () => {
@@ -76,7 +76,7 @@ describe.each([
     expect(await write(store, 1, add('a'), ...ended('b', 'Succeeded'), add('a'))).toEqual({ refused: [3] });
     await store.trim({ ...roomy, succeeded: 0 });
     expect(await write(store, 2, add('b'))).toEqual({ refused: [0] });
-    expect(await write(store, rememberedMs + 2, add('b'), add('a'))).toEqual({ refused: [1] });
+    expect(await write(store, recentNameTtlMs + 2, add('b'), add('a'))).toEqual({ refused: [1] });
   });
 
   test('pages neither skip nor repeat runs of the same moment', async () => {
@@ -169,8 +169,8 @@ function recordsInRedis(): RecordPlace {
     chords: new RedisChordCounter(client, prefix),
     claims: new RedisStepClaims(client, prefix),
     addAsClient: (record) => writer.add(record),
-    setResult: (id, text) => client.set(resultKeysOf(prefix) + id, text),
-    hasResult: async (id) => (await client.exists(resultKeysOf(prefix) + id)) === 1,
+    setResult: (id, text) => client.set(currentResultKeyPrefix(prefix) + id, text),
+    hasResult: async (id) => (await client.exists(currentResultKeyPrefix(prefix) + id)) === 1,
     beginRun: (uid) => client.set(new RunKeys(prefix).head(uid), ''),
     setFull: (isFull) => client.config('SET', 'maxmemory', isFull ? '1' : '0'),
   };

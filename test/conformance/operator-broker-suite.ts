@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parseConnection } from '#core/connection/connection.ts';
-import { letterIn } from '#core/queue-contents/list-entry.ts';
+import { parseDeadLetterEntry } from '#core/queue-contents/list-entry.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openOperatorBroker, type OpenBroker } from '#io/brokers/open.ts';
 import type { BrokerTraits } from '#io/brokers/operator-broker.ts';
@@ -56,7 +56,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     );
     const bury = (id: string, at = new Date()): Promise<number> => {
       const letter = { reason: 'Poison', message: id, at: at.toISOString(), text: amqpMessage(queue, id).text };
-      return client.lpush(keys.dead(queue), JSON.stringify(letter));
+      return client.lpush(keys.deadLetters(queue), JSON.stringify(letter));
     };
     return { broker, client, keys, queue, bury, ...broker.contentsOf(queue) };
   }
@@ -106,7 +106,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
       for (const id of ['a', 'b', 'c']) await bury(id);
       const mark = await markOf(dead, 1);
       const found = (await dead.find(mark))!;
-      expect([await dead.count(), found.position, letterIn(found.entry).message]).toEqual([3, 1, 'a']);
+      expect([await dead.count(), found.position, parseDeadLetterEntry(found.entry).message]).toEqual([3, 1, 'a']);
       expect([await found.remove(), await found.remove()]).toEqual([true, false]);
       expect([await dead.count(), await dead.find(mark)]).toEqual([2, undefined]);
     });
@@ -127,7 +127,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
       for (const day of [1, 2, 3, 4]) await bury(`day ${day}`, new Date(Date.UTC(2026, 0, day)));
       expect(await dead.dropOld({ most: 3, sinceMs: undefined })).toBe(1);
       expect(await dead.dropOld({ most: 3, sinceMs: Date.UTC(2026, 0, 4) })).toBe(2);
-      expect(letterIn((await dead.find(await markOf(dead, 1)))!.entry).message).toBe('day 4');
+      expect(parseDeadLetterEntry((await dead.find(await markOf(dead, 1)))!.entry).message).toBe('day 4');
     });
   });
 
@@ -179,13 +179,13 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     const { broker, client, keys } = await open();
     const causes = new DeathCauses(client, keys);
     for (const n of [1, 2, 3]) await causes.began(`dying.${n}`, n * 10_000);
-    await broker.keepEnds('dying', [{ fromMs: 19_000, untilMs: 25_000, cause: 'exit code 1' }]);
+    await broker.recordContainerEnds('dying', [{ fromMs: 19_000, untilMs: 25_000, cause: 'exit code 1' }]);
     await broker.retire('dying');
     const read = () => Promise.all([1, 2, 3, 4].map((n) => causes.read(`dying.${n}`)));
     expect(await read()).toEqual(['Awaited', { cause: 'exit code 1' }, 'Awaited', undefined]);
-    await broker.keepEnds('dying', [{ fromMs: 29_000, untilMs: undefined, cause: 'its pod was deleted' }]);
+    await broker.recordContainerEnds('dying', [{ fromMs: 29_000, untilMs: undefined, cause: 'its pod was deleted' }]);
     expect((await read()).slice(1, 3)).toEqual([{ cause: 'exit code 1' }, { cause: 'its pod was deleted' }]);
-    expect(await client.ttl(keys.lives('dying'))).toBeGreaterThan(86_400);
+    expect(await client.ttl(keys.workerStarts('dying'))).toBeGreaterThan(86_400);
   });
 
   test('shares the place of its rules only with connections to the same keys of the same Redis', async () => {

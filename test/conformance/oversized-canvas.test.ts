@@ -21,7 +21,7 @@ test('a message that is too long for an answer is known by its id, and can be re
   await huge?.remove();
   const [nameless] = await canvases.oldest('flows', 8);
   expect(nameless?.oversizedId).toBe('');
-  await nameless?.bury({ reason: 'TooLarge', message: 'too large' });
+  await nameless?.deadLetter({ reason: 'TooLarge', message: 'too large' });
   expect((await canvases.oldest('flows', 8)).map(({ text }) => text)).toEqual(['next']);
   expect(await client.llen('arp:dead:flows')).toBe(1);
   canvases.close();

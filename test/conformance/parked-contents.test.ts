@@ -67,7 +67,7 @@ describe('a search', () => {
     await send(many(1_500, 'a'));
     if (areSorted) await tend();
     await setRules(later);
-    const found = await searchAll(waiting, undefined, (step) => (step < 2 ? lines.tend('jobs', 0) : tend()));
+    const found = await searchAll(waiting, undefined, (step) => (step < 2 ? lines.maintain('jobs', 0) : tend()));
     expect(new Set(found.map(idOf)).size).toBe(2_200);
   });
 

@@ -110,11 +110,11 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
 
     test('goes on after the server asked to be left alone, and not before', async () => {
       world.network.throttleNextWatch(2);
-      const cutAtMs = world.timers.nowMs();
+      const trimmedUntilMs = world.timers.nowMs();
       world.network.cut();
       await create('after');
       await untilKnown('after');
-      expect(world.timers.nowMs() - cutAtMs).toBeGreaterThanOrEqual(2_000);
+      expect(world.timers.nowMs() - trimmedUntilMs).toBeGreaterThanOrEqual(2_000);
       expect(world.network.lists()).toBe(1);
     });
 
@@ -182,7 +182,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       world.network.mute();
       await remove('first');
       await create('fresh');
-      const afresh = await world.settled(reflector.listAfresh());
+      const afresh = await world.settled(reflector.listUncached());
       expect(afresh.map(({ metadata }) => metadata.name)).toEqual(['fresh']);
     });
 

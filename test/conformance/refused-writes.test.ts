@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { ConnectionKeeper } from '#operator/connections/connection-keeper.ts';
+import { ConnectionSupervisor } from '#operator/connections/connection-keeper.ts';
 import { type ConnectionState, failureOf } from '#operator/connections/connection-state.ts';
 import { startLocalRedis } from '../support/redis-process.ts';
 import type { RunningRedis } from '../support/redis.ts';
@@ -34,7 +34,7 @@ function keep(broker: string, results = broker) {
   const client = { call: () => Promise.resolve(secret) } as unknown as KubeClient;
   const options = { client, allowedHosts: ['127.0.0.1'], mayShare: () => false, log: silent };
   const states: ConnectionState[] = [];
-  const keeper = new ConnectionKeeper({ namespace: 'ml', name: 'arpeggio' }, options, () => states.push(keeper.state));
+  const keeper = new ConnectionSupervisor({ namespace: 'ml', name: 'arpeggio' }, options, () => states.push(keeper.state));
   void keeper.run();
   closing.push(() => keeper.close());
   const untilWell = () =>

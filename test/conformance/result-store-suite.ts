@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { withEndNumber } from '#core/celery/end-number.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
-import { tailBytes, tailFromBytes, type ResultStore } from '#io/results/result-store.ts';
+import { tailBytes, minBytesForTail, type ResultStore } from '#io/results/result-store.ts';
 
 const meta = (status: string, result: string): string => `{"status": "${status}", "result": ${result}, "task_id": "x"}`;
 
@@ -104,7 +104,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       const id = newId();
       const text = meta('FAILURE', JSON.stringify('ü'.repeat(10_000)));
       await store.store([{ id, text }]);
-      const [nothing, glance] = await store.glance([newId(), id]);
+      const [nothing, glance] = await store.preview([newId(), id]);
       expect(nothing).toBeUndefined();
       expect(glance!.bytes).toBe(Buffer.byteLength(text));
       expect(statusOf(glance!.head)).toBe('FAILURE');
@@ -113,13 +113,13 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
     test('shows the end of a large result, and of no other', async () => {
       const store = await open();
       const [small, large] = [newId(), newId()];
-      const text = meta('SUCCESS', JSON.stringify('x'.repeat(tailFromBytes)));
+      const text = meta('SUCCESS', JSON.stringify('x'.repeat(minBytesForTail)));
       const writes = [
         { id: small, text: meta('SUCCESS', '1') },
         { id: large, text },
       ];
       await store.store(writes);
-      const glances = await store.glance([small, large]);
+      const glances = await store.preview([small, large]);
       expect(glances.map((glance) => glance?.tail)).toEqual([undefined, text.slice(-tailBytes)]);
     });
 
@@ -131,7 +131,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(texts.map((text) => /"result": (\d+)/.exec(text ?? '')?.[1])).toEqual(
         ids.map((_id, index) => String(index)),
       );
-      expect((await store.glance(ids)).every((glance) => statusOf(glance?.head ?? '') === 'SUCCESS')).toBe(true);
+      expect((await store.preview(ids)).every((glance) => statusOf(glance?.head ?? '') === 'SUCCESS')).toBe(true);
     });
 
     test("lets the engine's ids be heard with what was stored, and no others", async () => {

@@ -64,7 +64,7 @@ describe("Celery's keys", () => {
     await store.store([{ id, text: '{"status": "STARTED", "result": 1}' }]);
     await own.set(key + id, text);
     expect(await store.read([newId(), id])).toEqual([undefined, text]);
-    expect((await store.glance([newId(), id])).map((glance) => glance?.bytes)).toEqual([undefined, text.length]);
+    expect((await store.preview([newId(), id])).map((glance) => glance?.bytes)).toEqual([undefined, text.length]);
     await expect.poll(() => own.publish(key + next, text)).toBeGreaterThan(0);
     await expect.poll(() => heard).toContain(next);
     hearing.close();

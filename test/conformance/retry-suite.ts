@@ -2,7 +2,7 @@ import type { Redis } from 'ioredis';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { nullText } from '#core/base/json-text.ts';
 import { encodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
-import { nothing } from '#core/execution/settle.ts';
+import { noEffects } from '#core/execution/settle.ts';
 import { BrokerUnavailable, type Settlement } from '#io/brokers/broker.ts';
 import { openRedisConsumer, type RedisConsumerOptions } from '#io/brokers/redis/redis-consumer.ts';
 import type { ResultWrite } from '#io/results/result-store.ts';
@@ -14,7 +14,7 @@ const metaOf = (id: string, status: string): ResultMeta => ({ id, status, result
 /** What a task leaves behind that asks to run again. It has the name of its queue. */
 function retryOf(id: string): Settlement {
   const ended = metaOf(id, 'RETRY');
-  const left = settlementOf({ tag: id, queue: id, text: '{}' }, { ...nothing, store: [ended], ended });
+  const left = settlementOf({ tag: id, queue: id, text: '{}' }, { ...noEffects, store: [ended], ended });
   return { ...left, publications: [{ queue: id, priority: 0, text: '{}' }] };
 }
 

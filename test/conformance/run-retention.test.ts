@@ -106,12 +106,12 @@ test('a run stays while the API server has its Workflow or it has no object, wha
   for (const run of runs) await stores.store.end(run);
   const [unseen, withoutObject] = runs.map(({ uid }) => uid);
   const subscribe = () => () => undefined;
-  const listAfresh = () => [{ metadata: { uid: 'promoted' }, status: { runUid: unseen } }];
+  const listUncached = () => [{ metadata: { uid: 'promoted' }, status: { runUid: unseen } }];
   const without = (uids: string[]) => new Set(uids.filter((uid) => uid !== withoutObject));
   const bench = benchOf(
     { collectRuns },
     {
-      reflectors: { workflows: { subscribe, listAfresh, group: () => [] } },
+      reflectors: { workflows: { subscribe, listUncached, group: () => [] } },
       objectless: { subscribe, without },
       ports: { retentionOn: () => stores.retention },
     },

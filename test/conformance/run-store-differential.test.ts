@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { AdvanceAnswer, AdvanceRequest, StoredRun, Expansion } from '#core/workflow/state/advance.ts';
-import type { RestoreAnswer } from '#core/workflow/recovery/restore.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun, Expansion } from '#core/workflow/state/advance.ts';
+import type { RestoreResponse } from '#core/workflow/recovery/restore.ts';
 import { slotBytes, withSlots } from '#core/workflow/state/slots.ts';
 import type { ExpandedMap, ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
@@ -143,7 +143,7 @@ class Caller {
   }
 }
 
-async function answered(answer: Promise<AdvanceAnswer | RestoreAnswer>): Promise<unknown> {
+async function answered(answer: Promise<AdvanceResponse | RestoreResponse>): Promise<unknown> {
   const given = await answer;
   return 'stored' in given ? { ...given, stored: plain(given.stored) } : given;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { AdvanceRequest, Recorded } from '#core/workflow/state/advance.ts';
+import type { AdvanceRequest, SlotRecord } from '#core/workflow/state/advance.ts';
 import { readSlot, slotBytes, withSlots, type Slots } from '#core/workflow/state/slots.ts';
 import { owningMap, slotIndexWithin } from '#core/workflow/state/expanded-map.ts';
 import { begun, json, newUid, push, request, slot, succeeded } from '../support/run-requests.ts';
@@ -132,7 +132,7 @@ function stretchSuite(open: () => Promise<OpenRunStore>): void {
     const before = [3, 4, 500, 999].map((index) => ({ at: 1 + index, slot: slot('Failed'), keep: json('"stood"') }));
     await store.advance(run, request(fence, 0, { expansions: [huge], records: before }));
     const shuffled = Array.from({ length: 1_000 }, (_, i) => (i * 383) % 1_000);
-    const records: Recorded[] = shuffled.map((index) =>
+    const records: SlotRecord[] = shuffled.map((index) =>
       index % 7 === 0 ? { at: 1 + index, slot: slot('Succeeded') } : succeeded(1 + index, String(index)),
     );
     await store.advance(run, request(fence, 1, { records }));

@@ -4,11 +4,11 @@ import { run48Of } from '#core/base/task-id.ts';
 import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
 import { run48Candidates } from '#io/runs/run-keys.ts';
-import type { BeginAnswer } from '#io/runs/run-store.ts';
+import type { BeginResponse } from '#io/runs/run-store.ts';
 import { begun, json, newUid, outbox, push, request, shard, slot, succeeded } from '../support/run-requests.ts';
 import type { OpenRunStore } from '../support/run-stores.ts';
 
-function accepted(answer: BeginAnswer): Extract<BeginAnswer, { ok: true }> {
+function accepted(answer: BeginResponse): Extract<BeginResponse, { ok: true }> {
   if (!answer.ok) throw new Error(`refused: ${answer.refusal}`);
   return answer;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { KeptText } from '#core/workflow/state/left-texts.ts';
+import type { RetainedText } from '#core/workflow/state/left-texts.ts';
 import { begun, json, outbox, request, slot, succeeded } from '../support/run-requests.ts';
 import type { OpenRunStore } from '../support/run-stores.ts';
 
@@ -24,7 +24,7 @@ export function runStoreTextsSuite(open: () => Promise<OpenRunStore>): void {
     const records = [succeeded(1, '"stays"'), succeeded(0, '"goes"'), succeeded(37, '"stays too"')];
     await store.advance(run, request(fence, 0, { expansions, records }));
     const known = (await store.read(run))!;
-    const kept = new Map<number, KeptText>([
+    const kept = new Map<number, RetainedText>([
       [1, 7],
       [7, json('"new"')],
       [2, 100],

@@ -2,7 +2,7 @@ import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
-import { afterlifeSeconds, RunKeys } from '#io/runs/run-keys.ts';
+import { endedRunTtlSeconds, RunKeys } from '#io/runs/run-keys.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
 import { openMemoryRunStore, openRedisRunStore, redisClient } from '../support/run-stores.ts';
 import { begun, newUid, outbox, push, request, shard, succeeded } from '../support/run-requests.ts';
@@ -99,7 +99,7 @@ describe('what the run store leaves in Redis', () => {
     await store.end(run);
     for (const name of names) {
       const left = await own.ttl(name);
-      expect(left).toBeGreaterThan(afterlifeSeconds - 60);
+      expect(left).toBeGreaterThan(endedRunTtlSeconds - 60);
       expect(left).toBeLessThanOrEqual(7 * 24 * 3600);
     }
   });

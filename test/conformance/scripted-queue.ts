@@ -1,8 +1,8 @@
 import type { Redis } from 'ioredis';
-import { listEndings, prioritySeparator, queueKey } from '#core/celery/queue-key.ts';
-import { rulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
+import { queueKeySuffixes, prioritySeparator, queueKey } from '#core/celery/queue-key.ts';
+import { encodeTrafficRules, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { tagHead } from '#io/brokers/delivery-tag.ts';
+import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import type { KeyQueuesReading } from '#io/brokers/key-lines/key-lines.ts';
 import * as currentScripts from '#io/brokers/lua-scripts.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
@@ -10,7 +10,7 @@ import { redisScript } from '#io/redis/redis-script.ts';
 
 export const queue = 'jobs';
 const keys = new BrokerKeys('');
-const endings = listEndings([prioritySeparator]);
+const endings = queueKeySuffixes([prioritySeparator]);
 
 export interface Taken {
   readonly tag: string;
@@ -43,7 +43,7 @@ export class ScriptedQueue {
 
   async setRules(rules: TrafficRules | undefined): Promise<void> {
     if (rules === undefined) await this.#client.hdel(keys.traffic, queue);
-    else await this.#client.hset(keys.traffic, queue, rulesText(rules));
+    else await this.#client.hset(keys.traffic, queue, encodeTrafficRules(rules));
   }
 
   async openDeath(death: string): Promise<void> {
@@ -57,7 +57,7 @@ export class ScriptedQueue {
   async take(incarnation: string, most: number, scripts: WorkerScripts = currentScripts): Promise<readonly Taken[]> {
     const first = (this.firstTag += 10);
     const { marked: marks, deaths, traffic: rules } = keys;
-    const worker = { tagHead: tagHead(incarnation), lists: '', marks, deaths, rules, rest: 'none', void: 'none' };
+    const worker = { tagHead: workerTagPrefix(incarnation), lists: '', marks, deaths, rules, rest: 'none', void: 'none' };
     const request = { queues: [queue], steps: endings, first, most, atWork: 0 };
     const args = [JSON.stringify(worker), JSON.stringify(request), this.nowMs];
     const take = withClock(scripts.takeFromRedisLua);
@@ -70,7 +70,7 @@ export class ScriptedQueue {
     await this.#client.multi().hdel(keys.unacked, tag).zrem(keys.unackedIndex, tag).exec();
   }
 
-  async handBack(taken: Taken): Promise<void> {
+  async requeue(taken: Taken): Promise<void> {
     await this.release(taken);
     await this.#client.rpush(queueKey(queue, messagePriority(taken.text)), taken.text);
   }

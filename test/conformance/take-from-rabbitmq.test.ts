@@ -2,9 +2,9 @@ import { deflateSync } from 'node:zlib';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { sentAnewHeader } from '#core/celery/amqp-message.ts';
+import { republishedHeader } from '#core/celery/amqp-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { beatSendingHeader, deathsHeader, sentAgainHeader } from '#core/celery/task-message.ts';
+import { beatSendingHeader, deathsHeader, resentHeader } from '#core/celery/task-message.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -88,7 +88,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))('%s
   test.each([
     ['a plain task', one],
     ['a retry with an eta', message('one', { retries: 2, eta: '2020-01-01T00:00:00+00:00', parent_id: "it's" })],
-    ['a dead letter that was sent again', message('one', { [sentAgainHeader]: [1, '2020-01-01T00:00:00.000Z'] })],
+    ['a dead letter that was sent again', message('one', { [resentHeader]: [1, '2020-01-01T00:00:00.000Z'] })],
     ['a task with unusual names', message('a.b#"ü"', { task: 'größe', replaced_task_nesting: 1 }, '["€"]')],
     ['a compressed task', compressed(one)],
   ])('a copy of %s runs neither beside it nor after it', async (_what, text) => {
@@ -104,7 +104,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))('%s
     ['its replacement', message('one', { task: 'other' })],
     ['a call with other arguments', message('one', {}, '[1]')],
     ['a call with another eta', message('one', { eta: '2020-01-01T00:00:00+00:00' })],
-    ['its dead letter', message('one', { [sentAgainHeader]: [1, '2020-01-01T00:00:00.000Z'] })],
+    ['its dead letter', message('one', { [resentHeader]: [1, '2020-01-01T00:00:00.000Z'] })],
   ])('the end of a task does not stop %s, although RabbitMQ has delivered that before', async (_what, text) => {
     await first.take(one);
     await first.finish(one, 3_600);
@@ -251,7 +251,7 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
 
   test('does not record again what the operator has returned', async () => {
     await worker.take(one);
-    await broker.takeBack(worker.podUid);
+    await broker.requeueFromUnresponsive(worker.podUid);
     await worker.compare();
     expect(await idsOf(worker)).toEqual([]);
   });
@@ -260,10 +260,10 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
     await worker.take(one);
     await worker.release(one);
     await client.flushall();
-    await client.set(keys.counter(worker.podUid), 1);
+    await client.set(keys.incarnationCounter(worker.podUid), 1);
     await worker.compare();
     expect(await broker.retire(worker.podUid, 'Stopped')).toBe(1);
-    expect(await client.llen(runtime === 'Celery' ? keys.back : queue)).toBe(1);
+    expect(await client.llen(runtime === 'Celery' ? keys.toRepublish : queue)).toBe(1);
   });
 
   test('needs no more commands for a plain task than the released worker did', async () => {
@@ -308,8 +308,8 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
 });
 
 describe('a Celery worker', () => {
-  const sentAgain = async () => (await client.lrange(keys.back, 0, -1)).map((each) => JSON.parse(each) as Envelope);
-  const marked = [{ headers: { id: 'one', [sentAnewHeader]: true } }];
+  const sentAgain = async () => (await client.lrange(keys.toRepublish, 0, -1)).map((each) => JSON.parse(each) as Envelope);
+  const marked = [{ headers: { id: 'one', [republishedHeader]: true } }];
 
   test.each([
     ['runs a task again', {}, marked],

@@ -129,7 +129,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     await client.lpush('q\x06\x166', message('low', 6));
     const taken = await worker.claim(9);
     await send('later');
-    await worker.handBack(taken);
+    await worker.requeue(taken);
     expect(await client.lrange('q', 0, -1)).toEqual([message('later'), odd[1], odd[0]]);
     expect(await client.lrange('q\x06\x166', 0, -1)).toEqual([message('low', 6)]);
     expect(await client.hlen(worker.book)).toBe(0);
@@ -240,7 +240,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     onTestFinished(async () => {
       await client.config('SET', 'min-replicas-to-write', '0');
     });
-    await expect(worker.handBack(taken)).rejects.toThrow('NOREPLICAS');
+    await expect(worker.requeue(taken)).rejects.toThrow('NOREPLICAS');
     await expect(worker.claim(2)).rejects.toThrow('NOREPLICAS');
     await client.config('SET', 'min-replicas-to-write', '0');
     expect(idsOf(await worker.claim(2))).toEqual(['first', 'second']);

@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { Consumer, Delivery, Settlement } from '#io/brokers/broker.ts';
-import { tagHead } from '#io/brokers/delivery-tag.ts';
+import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import type { BrokerUnderTest } from './broker-suite.ts';
 
 let last = 0;
@@ -52,11 +52,11 @@ export function trafficSuite(name: string, open: () => Promise<BrokerUnderTest>)
       const taken = (await Promise.all([first.claim(2), second.claim(9)])).flat();
       expect(taken).toHaveLength(3);
       expect(await second.claim(9)).toEqual([]);
-      const own = taken.filter(({ tag }) => tag.startsWith(tagHead(first.incarnation)));
+      const own = taken.filter(({ tag }) => tag.startsWith(workerTagPrefix(first.incarnation)));
       const rest = taken.filter((each) => !own.includes(each));
       await first.settle(own.map(done));
       expect(await second.claim(9)).toHaveLength(own.length);
-      await second.handBack(rest);
+      await second.requeue(rest);
       expect(await first.claim(9)).toHaveLength(rest.length);
     });
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { showTrend } from '#core/queue-contents/show-trend.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { poolMeasures, queueMeasures, type Sample } from '#core/trends/measures.ts';
-import { keptMinutes, pageMinutes } from '#core/trends/trend-text.ts';
+import { retainedMinutes, pageMinutes } from '#core/trends/trend-text.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
 import { recordTrends } from '#operator/maintenance/record-trends.ts';
 import { HandClock } from '../support/hand-clock.ts';
@@ -66,10 +66,10 @@ describe('the stored trends', () => {
     const place = newPlace();
     const store = new TrendStore(place);
     for (const after of [0, 1]) await add(store, after, { mail: [1] });
-    expect(await read(store, 'mail', keptMinutes + 1)).toEqual({ 1: [1] });
+    expect(await read(store, 'mail', retainedMinutes + 1)).toEqual({ 1: [1] });
     const [key = ''] = await place.keys();
-    expect(await place.results.ttl(key)).toBeGreaterThan(60 * keptMinutes);
-    expect(await place.results.ttl(key)).toBeLessThanOrEqual(60 * (keptMinutes + pageMinutes));
+    expect(await place.results.ttl(key)).toBeGreaterThan(60 * retainedMinutes);
+    expect(await place.results.ttl(key)).toBeLessThanOrEqual(60 * (retainedMinutes + pageMinutes));
   });
 
   test('write nothing for a thousand idle queues after the first minute of a page', async () => {

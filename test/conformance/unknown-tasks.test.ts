@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Redis } from 'ioredis';
-import { answerWhereKnown, askWhereKnown } from '#io/brokers/redis/unknown-tasks.ts';
-import type { AnswerWhereKnown, TaskLocationStatus, UnknownTask } from '#io/brokers/task-places.ts';
+import { storeTaskLocations, queryTaskLocation } from '#io/brokers/redis/unknown-tasks.ts';
+import type { StoreTaskLocations, TaskLocationStatus, UnknownTask } from '#io/brokers/task-places.ts';
 import { claimDatabase } from '#io/redis/claim.ts';
-import type { AskedTask } from '#io/brokers/broker-depths.ts';
+import type { UnknownTaskReport } from '#io/brokers/broker-depths.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { MemoryInquiries } from '../../tools/simulation/stores/memory-inquiries.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
@@ -23,8 +23,8 @@ afterAll(async () => {
 
 interface Inquiries {
   readonly ask: (asked: UnknownTask) => Promise<TaskLocationStatus>;
-  readonly answer: AnswerWhereKnown;
-  readonly heard: () => Promise<readonly AskedTask[]>;
+  readonly answer: StoreTaskLocations;
+  readonly heard: () => Promise<readonly UnknownTaskReport[]>;
 }
 
 const asked = { queue: 'a "queue"', task: 'tasks.new', podUid: 'pod-1' };
@@ -34,8 +34,8 @@ const unknownIn = async (prefix: string) =>
 async function onRedis(): Promise<Inquiries> {
   await claimDatabase(client, 'p:', 'ml');
   return {
-    ask: (each) => askWhereKnown(client, 'p:', each),
-    answer: (answers) => answerWhereKnown(client, 'p:', answers),
+    ask: (each) => queryTaskLocation(client, 'p:', each),
+    answer: (answers) => storeTaskLocations(client, 'p:', answers),
     heard: () => unknownIn('p:'),
   };
 }
@@ -78,7 +78,7 @@ test('questions and answers do not stay in Redis', async () => {
 });
 
 test('where no operator is, nobody else can know it', async () => {
-  const { known, askedAtMs } = await askWhereKnown(client, 'q:', asked);
+  const { known, askedAtMs } = await queryTaskLocation(client, 'q:', asked);
   expect(known).toEqual({ place: 'Nowhere', atMs: askedAtMs });
   expect(await unknownIn('q:')).toEqual([]);
 });

@@ -1,24 +1,24 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
-import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
-import { keptLimits, otherTasks, ringBytes, stepStart } from '#core/attempts/fold/kept-limits.ts';
-import { judgeSilence } from '#core/attempts/fold/silent-worker.ts';
+import type { TrackedWorker } from '#core/attempts/fold/follow-worker.ts';
+import { attemptRetention, otherTasks, ringBytes, bucketStartOf } from '#core/attempts/fold/kept-limits.ts';
+import { judgeLiveness } from '#core/attempts/fold/silent-worker.ts';
 import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { recordWarnings } from '#core/attempts/show/record-warnings.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { runCostIn } from '#core/cost/run-cost.ts';
-import { AttemptRecord, recordKey } from '#io/attempts/attempt-record.ts';
-import { latestAttempts, searchNames, searchRing } from '#io/attempts/find-attempts.ts';
+import { runCostFromStatus } from '#core/cost/run-cost.ts';
+import { AttemptEventWriter, attemptEventListKey } from '#io/attempts/attempt-record.ts';
+import { latestAttempts, searchTaskSamples, searchRing } from '#io/attempts/find-attempts.ts';
 import { runAggregationPass, type AggregationPassResult, type AggregationPassContext } from '#io/attempts/fold-turn.ts';
-import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
 import { AttemptEventReader } from '#io/attempts/record-turns.ts';
-import type { CostSurroundings } from '#io/cost/fold-cost.ts';
+import type { CostContext } from '#io/cost/fold-cost.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const redis = redisOfFile();
 const nowMs = Date.now();
-const hour = { stepMs: 3_600_000, startMs: stepStart(nowMs, 3_600_000) };
+const hour = { stepMs: 3_600_000, startMs: bucketStartOf(nowMs, 3_600_000) };
 const cluster = { podNamed: () => undefined, taskQueueOf: (name: string) => name, estimateWaitMs: () => undefined };
 
 function noteOf(task: string, more: Partial<AttemptEvent> = {}): AttemptEvent {
@@ -29,7 +29,7 @@ function noteOf(task: string, more: Partial<AttemptEvent> = {}): AttemptEvent {
 /** A record of its own. */
 function openPlace() {
   const [client, prefix] = [redis.client(), `${randomUUID()}:`];
-  const [turns, kept] = [new AttemptEventReader(client, prefix), new KeptAttempts({ client, prefix, namespaceUid: 'uid' })];
+  const [turns, kept] = [new AttemptEventReader(client, prefix), new AttemptStatsStore({ client, prefix, namespaceUid: 'uid' })];
   const fold = (more: Partial<AggregationPassContext> = {}): Promise<AggregationPassResult> =>
     runAggregationPass(turns, { namespaceOf: () => 'ml', open: () => Promise.resolve({ kept, cluster }), nowMs, ...more });
   let serial = 0;
@@ -38,7 +38,7 @@ function openPlace() {
     write: (notes: readonly AttemptEvent[], more: Partial<AttemptEventBatch> = {}) => {
       serial += 1;
       const head = { atMs: nowMs, worker: 'w@pod', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial };
-      return new AttemptRecord(client, prefix).write({ batch: { ...head, notes, ...more }, latest: new Map() });
+      return new AttemptEventWriter(client, prefix).write({ batch: { ...head, notes, ...more }, latest: new Map() });
     },
     drain: async () => {
       while ((await fold()).hasMore);
@@ -79,10 +79,10 @@ test('costs count once whoever ends a turn, and old runs make room unless they a
     const id = encodeTaskId({ run48: runOf(at), round: 0, step: 0, member: 0, attempt: 0, kind: 'Message' });
     return noteOf('add', { id, beganAtMs: nowMs + at, endedAtMs: nowMs + at + 1 });
   };
-  const cost: CostSurroundings = {
+  const cost: CostContext = {
     ...{ kept: kept.costs, history: { maxRuns: 0, maxAgeMs: 0 }, overflowedAtMs: 0, holdsOf: () => [] },
     ...{ podNamed: () => undefined, startOfRun: () => undefined, isLive: (run) => run === runOf(0) },
-    rememberedOf: (run) => (run === runOf(0) ? runCostIn({ slotSeconds: { running: 7, idle: 0 } }) : undefined),
+    rememberedOf: (run) => (run === runOf(0) ? runCostFromStatus({ slotSeconds: { running: 7, idle: 0 } }) : undefined),
   };
   const open = () => Promise.resolve({ kept, cluster, cost });
   await write([stepOf(0)]);
@@ -102,7 +102,7 @@ test('costs count once whoever ends a turn, and old runs make room unless they a
 test('records.maxAge shortens attempts, their counts and the costs of ended runs, and lists warn of it', async () => {
   const { write, fold, kept, turns, client } = openPlace();
   const [maxAgeMs, old, recent] = [600_000, 'a'.repeat(12), 'b'.repeat(12)];
-  const cost: CostSurroundings = {
+  const cost: CostContext = {
     ...{ kept: kept.costs, history: { maxRuns: 9, maxAgeMs: 86_400_000 }, overflowedAtMs: 0, holdsOf: () => [] },
     ...{ podNamed: () => undefined, startOfRun: () => undefined, isLive: () => false, rememberedOf: () => undefined },
   };
@@ -116,7 +116,7 @@ test('records.maxAge shortens attempts, their counts and the costs of ended runs
   }
   expect(await client.zcard(kept.keyOf('succeeded'))).toBe(1);
   expect([...(await kept.costs.runs([old, recent])).keys()]).toEqual([recent]);
-  const minute = { stepMs: 60_000, startMs: stepStart(nowMs, 60_000) };
+  const minute = { stepMs: 60_000, startMs: bucketStartOf(nowMs, 60_000) };
   expect(await client.pttl(kept.keyOf(minute))).toBeLessThanOrEqual(maxAgeMs + 60_000);
   const asked = { namespace: 'ml', sinceMs: nowMs - 2 * maxAgeMs, inUseSinceMs: 0, nowMs };
   expect(recordWarnings(await turns.peek(), asked)).toEqual([expect.stringContaining('older than records.maxAge')]);
@@ -129,7 +129,7 @@ test.each([true, false])('an attempt that was lost and then ends counts once; it
   await write([{ ...begun, attempt: 'Begun' }]);
   await fold();
   const signs = { hasPod, isBusy: false, listeningSinceMs: 0, nowMs };
-  const judge = (worker: FollowedWorker) => judgeSilence({ ...worker, heardAtMs: 0 }, signs);
+  const judge = (worker: TrackedWorker) => judgeLiveness({ ...worker, heardAtMs: 0 }, signs);
   await fold({ swept: ['ml'], open: () => Promise.resolve({ kept, cluster, judge }) });
   await write([noteOf('add')]);
   await fold();
@@ -173,7 +173,7 @@ test('a record that overflowed, and a worker that lost notes, leave gaps that ar
 test('batches of earlier workers count, and other texts in the record stop nothing', async () => {
   const { client, prefix, drain, succeeded, warnings } = openPlace();
   const odd = [null, 7, { attempt: 'Returned', beganAtMs: 'noon' }, { ...noteOf('odd'), id: {}, endedAtMs: 1e300 }];
-  await client.lpush(prefix + recordKey, 'no JSON', JSON.stringify([...odd, noteOf('add')]), '{"notes":7}');
+  await client.lpush(prefix + attemptEventListKey, 'no JSON', JSON.stringify([...odd, noteOf('add')]), '{"notes":7}');
   await drain();
   expect(await succeeded('add')).toBe(1);
   expect(await warnings()).toEqual([expect.stringContaining('notes were unreadable')]);
@@ -211,13 +211,13 @@ test('a flood is counted whole within bounds, and pushes out neither a failure n
   }
   await write(Array.from({ length: 400 }, (_, at) => noteOf(`generated.${at}`)));
   await drain();
-  expect([await succeeded('busy'), await succeeded(otherTasks)]).toEqual([16_000, 402 - keptLimits.names]);
-  expect((await kept.names()).size).toBe(keptLimits.names + 1);
+  expect([await succeeded('busy'), await succeeded(otherTasks)]).toEqual([16_000, 402 - attemptRetention.names]);
+  expect((await kept.names()).size).toBe(attemptRetention.names + 1);
   const entries = await client.zrange(kept.keyOf('succeeded'), '0', '-1');
   expect(entries.join('').length).toBeLessThan(ringBytes.succeeded);
   expect([...(await latestAttempts(kept, [rare.id, failed.id])).keys()]).toEqual([failed.id]);
   const search = { sinceMs: 0, untilMs: Infinity, most: 1, isWanted: ({ task }: { task: string }) => task === 'rare' };
-  expect(await searchNames(kept, ['rare'], search)).toMatchObject([{ id: rare.id }]);
+  expect(await searchTaskSamples(kept, ['rare'], search)).toMatchObject([{ id: rare.id }]);
   const lives = await Promise.all((await client.keys(`${prefix}*`)).map((key) => client.pttl(key)));
   expect(lives).not.toContain(-1);
 });

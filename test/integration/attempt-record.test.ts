@@ -7,7 +7,7 @@ import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
-import { AttemptRecord, recordKey } from '#io/attempts/attempt-record.ts';
+import { AttemptEventWriter, attemptEventListKey } from '#io/attempts/attempt-record.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { CeleryWorkflows, type RunningWorkflow } from '../support/celery-workflows.ts';
@@ -25,7 +25,7 @@ afterAll(() => rmSync(volume, { recursive: true, force: true }));
 
 /** All notes, the oldest first. */
 async function recordIn(client: Redis): Promise<readonly AttemptEvent[]> {
-  return (await client.lrange(recordKey, 0, -1))
+  return (await client.lrange(attemptEventListKey, 0, -1))
     .toReversed()
     .flatMap((batch) => (JSON.parse(batch) as AttemptEventBatch).notes);
 }
@@ -264,20 +264,20 @@ describe('the record in Redis', () => {
 
   test('drops its oldest batches beyond its size', async () => {
     const client = redis.client();
-    const record = new AttemptRecord(client, 'full:');
+    const record = new AttemptEventWriter(client, 'full:');
     for (let at = 0; at < 6; at += 1)
       await record.write({
         batch: { ...head, notes: [{ ...note, id: String(at).repeat(eventLimits.recordBytes / 4) }] },
         latest: new Map(),
       });
-    const kept = await client.lrange(`full:${recordKey}`, 0, -1);
+    const kept = await client.lrange(`full:${attemptEventListKey}`, 0, -1);
     expect(kept.map((batch) => /"id":"(.)/.exec(batch)?.[1])).toEqual(['5', '4', '3']);
   });
 
   test('keeps the note of the attempt that began last, in whatever order notes arrive', async () => {
     const client = redis.client();
     const write = async (changed: Partial<AttemptEvent>): Promise<unknown> => {
-      await new AttemptRecord(client, 'ml').write({
+      await new AttemptEventWriter(client, 'ml').write({
         batch: undefined,
         latest: new Map([['a', { ...note, ...changed }]]),
       });

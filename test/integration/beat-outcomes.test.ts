@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import type { AttemptEvent } from '#core/attempts/attempt-note.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { BeatEntry } from '#core/resources/beat-status.ts';
-import { AttemptRecord } from '#io/attempts/attempt-record.ts';
+import { AttemptEventWriter } from '#io/attempts/attempt-record.ts';
 import { runAggregationPass } from '#io/attempts/fold-turn.ts';
-import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
 import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import { BeatOutcomes } from '#operator/controllers/beat/beat-outcomes.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -20,7 +20,7 @@ const cluster = { podNamed: () => undefined, taskQueueOf: (name: string) => name
  */
 async function failingAfter(story: string, showsErrors = true): Promise<BeatEntry['failing']> {
   const [client, prefix] = [redis.client(), `${randomUUID()}:`];
-  const [turns, kept] = [new AttemptEventReader(client, prefix), new KeptAttempts({ client, prefix, namespaceUid: 'uid' })];
+  const [turns, kept] = [new AttemptEventReader(client, prefix), new AttemptStatsStore({ client, prefix, namespaceUid: 'uid' })];
   let [nowMs, serial, outcomes] = [Date.now(), 0, new BeatOutcomes(undefined, showsErrors)];
   let entry: BeatEntry = { name: 'nightly', task: 'sum', schedule: 'every 1m', sent: 0, missed: 0 };
   const end = async (ids: readonly string[], mark: string): Promise<void> => {
@@ -31,7 +31,7 @@ async function failingAfter(story: string, showsErrors = true): Promise<BeatEntr
     const about = { task: 'sum', queue: 'q', worker: 'w@pod', retries: 0, beganAtMs: nowMs - 5, endedAtMs: nowMs };
     const notes = ids.map((id) => ({ ...how, id, ...about }) as AttemptEvent);
     const head = { atMs: nowMs, worker: 'w@pod', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial: (serial += 1) };
-    await new AttemptRecord(client, prefix).write({ batch: { ...head, notes }, latest: new Map() });
+    await new AttemptEventWriter(client, prefix).write({ batch: { ...head, notes }, latest: new Map() });
     await runAggregationPass(turns, { namespaceOf: () => 'ml', open: () => Promise.resolve({ kept, cluster }), nowMs });
   };
   for (const word of story.split(' ')) {

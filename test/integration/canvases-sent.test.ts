@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { WorkerQuestions } from '#io/brokers/redis/worker-questions.ts';
+import { RedisInspector } from '#io/brokers/redis/worker-questions.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { runPython, startCeleryWorker, type CeleryRelease, type CeleryWorker } from '../support/celery.ts';
@@ -145,7 +145,7 @@ describe.each(['Redis', 'RabbitMQ'])('on %s', (broker) => {
     const slow = await startCeleryWorker({ ...servers(), queues: ['fresh'], concurrency: 1, env });
     try {
       // A worker says that it is there before it listens.
-      const workers = new WorkerQuestions({ client: redis.client(), prefix: '' });
+      const workers = new RedisInspector({ client: redis.client(), prefix: '' });
       const ping = async () => (await workers.ask([{ method: 'ping', arguments: {} }])).replies.flat();
       await expect.poll(ping).toHaveLength(2);
       const questions = await countQuestions(redis.url(), 'registered');

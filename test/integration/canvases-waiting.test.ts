@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
-import { conditionOf, type QueueSeen } from '#core/why/why.ts';
+import { conditionOf, type ObservedQueue } from '#core/why/why.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
@@ -70,7 +70,7 @@ function clientOf(namespace: string, queue: string) {
   const resultOf = async (id: string): Promise<object> =>
     JSON.parse((await client.get(`celery-task-meta-${id}`)) ?? '{}') as object;
   const read = async () =>
-    (await lab.cluster.api.expect('GET', `${namespaces}/${namespace}/taskqueues/${queue}`)) as QueueSeen;
+    (await lab.cluster.api.expect('GET', `${namespaces}/${namespace}/taskqueues/${queue}`)) as ObservedQueue;
   return {
     send: async (canvas: object | string, headers: Partial<TaskMessageDraft> = {}): Promise<string> => {
       const id = randomUUID();

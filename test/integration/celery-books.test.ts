@@ -6,12 +6,12 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { lossesOf } from '#core/celery/redelivery.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { sendLetterAgain } from '#io/brokers/redis/dead-letters.ts';
+import { resendDeadLetter } from '#io/brokers/redis/dead-letters.ts';
 import { DeathCauses } from '#io/brokers/redis/death-causes.ts';
 import { readEntries } from '#io/brokers/redis/list-contents.ts';
-import { factsOf } from '#core/queue-contents/message-facts.ts';
+import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
-import { returnLostMessages } from '#operator/maintenance/return-lost-messages.ts';
+import { requeueLostMessages } from '#operator/maintenance/return-lost-messages.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
@@ -83,7 +83,7 @@ test('the messages of a pod that is gone are at the front of their queue again, 
   expect(await broker.find('celery', new Set(['one']))).toEqual(new Set(['one']));
   expect(await broker.heldIds('pod-a')).toEqual(['one']);
   const held = { text: (await broker.heldMessage('pod-a', 'one')) ?? '', isCut: false };
-  expect(factsOf(held, { maxCharacters: 99 })).toMatchObject({ task: 'wait', id: 'one', kwargs: '{}' });
+  expect(messageFactsOf(held, { maxCharacters: 99 })).toMatchObject({ task: 'wait', id: 'one', kwargs: '{}' });
   expect(await broker.heldMessage('pod-b', 'one')).toBeUndefined();
   expect(await broker.retire('pod-a', 'Stopped')).toBe(1);
   const [next, first] = await client.lrange('celery', 0, -1);
@@ -117,7 +117,7 @@ test('an operator that starts later finds what a vanished pod held', async () =>
   await client.del('arp:w:pod-a.1');
   const ref = { namespace: 'ml', name: 'arpeggio' };
   const pods = { subscribe: () => () => undefined, group: () => [] };
-  const bench = benchOf({ returnLostMessages }, { reflectors: { pods } });
+  const bench = benchOf({ returnLostMessages: requeueLostMessages }, { reflectors: { pods } });
   bench.open({ ref, broker });
   await until(async () => {
     bench.read(ref, await read('pod-a'));
@@ -189,7 +189,7 @@ test('a task that kills its container runs alone, and ends after three deaths; i
     });
     if (pod.child.signalCode !== null) {
       const end = { fromMs, untilMs: Date.now(), cause: `exit code ${n}` };
-      await new DeathCauses(client, new BrokerKeys('')).keep('pod-a', [end]);
+      await new DeathCauses(client, new BrokerKeys('')).recordEnds('pod-a', [end]);
       await broker.retire('pod-a', 'Died', Number(await client.get('arp:i:pod-a')));
     }
     expect(n).toBeLessThan(7);
@@ -220,7 +220,7 @@ test('a dead letter that is sent again runs, and its result takes the place of t
   await start('pod-a');
   await until(async () => expect(await client.get('celery-task-meta-sum')).toContain('PoisonMessage'));
   const [{ mark } = { mark: '' }] = await readEntries(client, 'arp:dead:celery');
-  await sendLetterAgain(client, { list: 'arp:dead:celery', mark }, { list: 'celery', bell: undefined });
+  await resendDeadLetter(client, { list: 'arp:dead:celery', mark }, { list: 'celery', bell: undefined });
   await until(async () => {
     expect(JSON.parse((await client.get('celery-task-meta-sum')) ?? '')).toMatchObject({
       status: 'SUCCESS',
@@ -288,7 +288,7 @@ test('a worker that is asked to stop finishes its task, takes no other, and leav
   expect(await begun()).toEqual(['one']);
   const left = (await client.lrange('celery', 0, -1)).flatMap((text) => {
     const message = decodeTaskMessage(text);
-    return message.ok ? [[message.value.id, lossesOf(message.value).wasCutOff]] : [];
+    return message.ok ? [[message.value.id, lossesOf(message.value).wasInterrupted]] : [];
   });
   expect(new Map(left as [string, boolean][])).toEqual(
     new Map([

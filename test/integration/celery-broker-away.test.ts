@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { sendBack } from '#io/brokers/rabbitmq/send-back.ts';
+import { republishPending } from '#io/brokers/rabbitmq/send-back.ts';
 import { freePorts } from '../../tools/cluster/free-port.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
@@ -67,10 +67,10 @@ test.each([
     await expect.poll(() => log.match(/a task for \S+ waits until the broker/g)).toHaveLength(5);
   } else {
     // The message for an exchange stays with its worker. The other tasks end while RabbitMQ is away.
-    await expect.poll(() => client.llen(keys.back)).toBe(4);
+    await expect.poll(() => client.llen(keys.toRepublish)).toBe(4);
     await expect.poll(() => client.get('celery-task-meta-retry')).toContain('RETRY');
     await expect.poll(() => log).toContain('a task for routed.a waits until');
-    expect(await sendBack({ transport, client, keys })).toBe(4);
+    expect(await republishPending({ transport, client, keys })).toBe(4);
   }
 
   wire.pointAt(port);

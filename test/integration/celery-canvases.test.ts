@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { runWorkflow } from '#cli/testing/run-workflow.ts';
-import { parseSpelled } from '#core/base/json-part.ts';
+import { parseLosslessJson } from '#core/base/json-part.ts';
 import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
 import { runPython, type CeleryRelease } from '../support/celery.ts';
 import type { Canvas } from '../support/celery-canvas/canvas.ts';
@@ -43,7 +43,7 @@ describe.each<CeleryRelease>(['5.7.0', '5.4.0', '5.2.7'])('a canvas of a Celery 
   let described: readonly Described[];
   beforeAll(async () => {
     const printed = await runPython({ release, app, redisUrl: redis.url(0) }, 'import canvases\ncanvases.print_all()');
-    described = printed.split('\n').map((line) => parseSpelled(line) as Described);
+    described = printed.split('\n').map((line) => parseLosslessJson(line) as Described);
   });
 
   test('gives as a Workflow the result that Celery itself gives', async () => {
@@ -60,7 +60,7 @@ describe.each<CeleryRelease>(['5.7.0', '5.4.0', '5.2.7'])('a canvas of a Celery 
   test('with 10,000 members in a header is one map', async () => {
     const printed = await runPython({ release, app, redisUrl: redis.url(0) }, 'import canvases\ncanvases.wide(10_000)');
     expect(printed.length).toBeGreaterThan(1_000_000);
-    expect(specOf(parseSpelled(printed))).toEqual({
+    expect(specOf(parseLosslessJson(printed))).toEqual({
       chain: [{ map: { task: 'square', range: 10_000 } }, { task: 'total' }],
     });
   });
@@ -76,7 +76,7 @@ test('a random canvas means the same as before it was sent, where Celery has no 
   ].join('\n');
   const recording = fileURLToPath(new URL('celery/recording.py', import.meta.url));
   const printed = await runPython({ app: recording, redisUrl: redis.url(0), input: JSON.stringify(canvases) }, source);
-  const sent = printed.split('\n').map((line) => specOf(parseSpelled(line)) as Canvas);
+  const sent = printed.split('\n').map((line) => specOf(parseLosslessJson(line)) as Canvas);
   const differing = canvases.flatMap((canvas, at) => {
     const found = differences(referenceOutcome(sent[at]!), referenceOutcome(canvas));
     return found.size === 0 ? [] : [`${shown(canvas)} was sent as ${shown(sent[at]!)}: ${[...found].join(', ')}`];

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { sentAnewHeader } from '#core/celery/amqp-message.ts';
+import { republishedHeader } from '#core/celery/amqp-message.ts';
 import { deliveriesHeader } from '#core/celery/task-message.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython } from '../support/celery.ts';
@@ -33,7 +33,7 @@ const member = "note.apply_async(['second'], task_id='m', group_id='header', gro
 
 test('on RabbitMQ a redelivered replacement runs, and a copy of the task that it replaced does not', async () => {
   // With this header a message counts as redelivered, as all do after a restart of RabbitMQ.
-  const again = `{'${sentAnewHeader}': True}`;
+  const again = `{'${republishedHeader}': True}`;
   await startPod(
     { amqpUrl: rabbit.url, settings: { doneSeconds: 600 } },
     `delegate.apply_async([${again}], task_id='one')`,

@@ -5,7 +5,7 @@ import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { recordKey } from '#io/attempts/attempt-record.ts';
+import { attemptEventListKey } from '#io/attempts/attempt-record.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
@@ -126,7 +126,7 @@ export class EndingLab {
 
   /** How many ends of each task the record of attempts has. */
   async notedEnds(ids: readonly string[]): Promise<Record<string, number>> {
-    const notes = (await this.client.lrange(recordKey, 0, -1)).flatMap((text) => (JSON.parse(text) as AttemptEventBatch).notes);
+    const notes = (await this.client.lrange(attemptEventListKey, 0, -1)).flatMap((text) => (JSON.parse(text) as AttemptEventBatch).notes);
     const ended = notes.filter(({ attempt }) => attempt !== 'Begun');
     return Object.fromEntries(ids.map((id) => [id, ended.filter((note) => note.id === id).length]));
   }

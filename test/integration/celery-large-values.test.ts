@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { isCopy } from '#core/celery/result-copy.ts';
+import { isResultCopy } from '#core/celery/result-copy.ts';
 import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
@@ -122,7 +122,7 @@ describe.each(kinds)('the pool of an unmodified Celery %s with %s', (release, po
     const { state } = await (await workflows.startPlan(plan)).ended;
     expect(state).toBe('Succeeded');
     await expect.poll(() => workflows.redis.strlen(`celery-task-meta-${queue}-make_text`)).toBeGreaterThan(2 * MIB);
-    expect(await workflows.redis.get(`celery-task-meta-${queue}-make_text`)).toSatisfy((text: string) => isCopy(text));
+    expect(await workflows.redis.get(`celery-task-meta-${queue}-make_text`)).toSatisfy((text: string) => isResultCopy(text));
   });
 
   test('gets the values again in a retry, whose message has the references only', async () => {

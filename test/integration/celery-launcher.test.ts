@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { lastWords } from '#core/why/last-words.ts';
+import { crashMessageOf } from '#core/why/last-words.ts';
 import { packLauncher } from '#operator/desired/runtimes/launcher.ts';
 import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
 import { celeryPython, runPython, withGreenPools, type CeleryRelease } from '../support/celery.ts';
@@ -141,7 +141,7 @@ test('Celery 5.2 ends with a failure after an unrecoverable error, so that its p
   const options = { app, redisUrl: redis.url(3), podUid: 'old-redis', env: { PYTHONPATH: folder } };
   const pod = await launchCelery({ ...options, release: '5.2.7', pool: 'solo' });
   await once(pod.child, 'close');
-  expect([pod.child.exitCode, lastWords(pod.output())]).toEqual([1, expect.stringContaining('requires redis-py')]);
+  expect([pod.child.exitCode, crashMessageOf(pod.output())]).toEqual([1, expect.stringContaining('requires redis-py')]);
 });
 
 test('a traceback names file and line of the launcher, and shows the line', async () => {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { judgeMessage } from '#core/from-celery/judge-message.ts';
+import { classifyCanvasMessage } from '#core/from-celery/judge-message.ts';
 import { chooseDriver } from '#core/sent-canvases/choose-driver.ts';
 import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import { nativeRunOf } from '#core/sent-canvases/native-messages.ts';
@@ -41,7 +41,7 @@ function decoded(text: string): TaskMessage {
 /** The steps that the operator would record for an `arpeggio.run` message. Undefined if it leaves it to the engine. */
 function operatorsStepsOf(text: string, uid: string): RecordMeta['steps'] | undefined {
   const [message, nowMs] = [decoded(text), Date.now()];
-  const judged = judgeMessage(message, { nowMs, taskQueueOf: (queue) => queue });
+  const judged = classifyCanvasMessage(message, { nowMs, taskQueueOf: (queue) => queue });
   if (judged.verdict !== 'Run') throw new Error(`the operator refuses ${message.argsText}`);
   const { canvas } = judged;
   const facts = { bytes: message.argsText.length, settings: {}, nowMs };

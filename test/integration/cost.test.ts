@@ -6,7 +6,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { PoolCost } from '#core/cost/show-pool-cost.ts';
 import type { CanvasRun } from '#core/queue-contents/show-canvas-run.ts';
 import type { PastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
-import type { ShownUse, StatusCost } from '#core/resources/cost.ts';
+import type { UsageReport, StatusCost } from '#core/resources/cost.ts';
 import type { CostSeconds } from '#core/resources/queue-contents/pool-cost.ts';
 import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
@@ -52,7 +52,7 @@ async function poolStatus({ name }: TestNamespace): Promise<WorkerPoolStatus> {
 }
 
 /** A cost in which nothing may be missing. */
-type WholeCost = Required<ShownUse> & Pick<StatusCost, 'settled'> & { readonly steps: readonly Required<ShownUse>[] };
+type WholeCost = Required<UsageReport> & Pick<StatusCost, 'settled'> & { readonly steps: readonly Required<UsageReport>[] };
 
 async function settledCost(space: TestNamespace, workflow: string): Promise<WholeCost> {
   await expect.poll(() => space.workflowStatus(workflow), often).toMatchObject({ cost: { settled: true } });

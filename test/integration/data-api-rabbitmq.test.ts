@@ -6,7 +6,7 @@ import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { sendBack } from '#io/brokers/rabbitmq/send-back.ts';
+import { republishPending } from '#io/brokers/rabbitmq/send-back.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import { amqpMessage } from '../support/amqp-messages.ts';
 import { startTestDataApi } from '../support/data-api.ts';
@@ -54,11 +54,11 @@ test('with RabbitMQ, waiting tasks are counted and dropped, and kubectl says why
 test('with RabbitMQ, a dead letter is sent again by the operator', async () => {
   const { text } = amqpMessage('mail', 'c');
   const letter = { reason: 'Poison', message: '3 workers died', at: '2026-12-23T08:00:00.000Z', text };
-  await client.lpush(keys.dead('mail'), JSON.stringify(letter));
+  await client.lpush(keys.deadLetters('mail'), JSON.stringify(letter));
   await inShop('label', 'deadletters', '--all', 'send=again');
-  expect(await client.exists(keys.dead('mail'))).toBe(0);
+  expect(await client.exists(keys.deadLetters('mail'))).toBe(0);
   // As each operator does in time.
-  expect(await sendBack({ transport, client, keys })).toBe(1);
+  expect(await republishPending({ transport, client, keys })).toBe(1);
   expect(await countOf()).toBe(1);
 });
 
@@ -77,7 +77,7 @@ test('with RabbitMQ, parked tasks are listed and dropped, and the bound is named
   const rules = trafficRulesOf({ perKey: { key: 'task' }, maxParked: '1Ki' });
   await new RedisBroker(place).setRules(new Map([['mail', rules]]));
   await client.lpush(`${place.prefix}mail`, ...'efghijklmn'.split('').map((id) => amqpMessage('mail', id).text));
-  await new RedisKeyQueues({ ...place, lists: new QueueLists(place) }).tend('mail', 0);
+  await new RedisKeyQueues({ ...place, lists: new QueueLists(place) }).maintain('mail', 0);
   const counts = 'jsonpath={.waiting} {.parked} {.beyondMaxParked}';
   expect(await inShop('get', 'backlog', 'mail', '-o', counts)).toBe('11 10 1');
   const said = await kubectlOf(cluster).refused(['-n', 'shop', 'get', 'queuedtasks', '--field-selector', 'taskId=d']);

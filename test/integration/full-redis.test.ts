@@ -179,7 +179,7 @@ describe.each([
   test.runIf(broker === 'RabbitMQ')('new keyed tasks run, and an unreadable canvas is set aside', async () => {
     const sent = await python('send_keyed_and_unreadable()');
     await expect.poll(() => resultsOf(Object.keys(sent)), patiently).toEqual(sent);
-    const dead = new BrokerKeys(booksPrefixOf(servers())).dead('by-engine');
+    const dead = new BrokerKeys(booksPrefixOf(servers())).deadLetters('by-engine');
     await expect.poll(() => client.llen(dead), patiently).toBe(1);
     expect(await isFull()).toBe(true);
   });

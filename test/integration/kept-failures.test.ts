@@ -7,7 +7,7 @@ import { showDeadLetter } from '#core/queue-contents/show-dead-letter.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { contentsOnRabbit } from '#io/brokers/rabbitmq/rabbit-contents.ts';
-import { sendBack } from '#io/brokers/rabbitmq/send-back.ts';
+import { republishPending } from '#io/brokers/rabbitmq/send-back.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { writeRules } from '#io/brokers/redis/write-rules.ts';
@@ -77,7 +77,7 @@ async function labOn(runtime: Runtime, isRabbit: boolean) {
     sendAgain: async (id: string): Promise<void> => {
       const letter = (await letters()).find(({ taskId }) => taskId === id);
       expect(await dead.sendAgain(letter?.mark ?? '', 0)).toBe(true);
-      if (isRabbit) expect(await sendBack({ transport, client, keys })).toBe(1);
+      if (isRabbit) expect(await republishPending({ transport, client, keys })).toBe(1);
     },
   };
 }

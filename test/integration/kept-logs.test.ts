@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { logLimits, type KeptLog } from '#core/logs/kept-log.ts';
-import { KeptLogs } from '#io/logs/kept-logs.ts';
+import { logLimits, type StoredLog } from '#core/logs/kept-log.ts';
+import { TaskLogStore } from '#io/logs/kept-logs.ts';
 import { withGreenPools } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
@@ -81,11 +81,11 @@ async function send({ name: queue, task = 'talk', isOnRabbit = false }: Kind, en
   return id;
 }
 
-async function logsOf({ name }: Kind, id: string): Promise<readonly KeptLog[]> {
-  return (await new KeptLogs(client, '', name).read([[id, id]], 10)).toReversed();
+async function logsOf({ name }: Kind, id: string): Promise<readonly StoredLog[]> {
+  return (await new TaskLogStore(client, '', name).read([[id, id]], 10)).toReversed();
 }
 
-async function untilKept(kind: Kind, id: string, ...states: readonly string[]): Promise<readonly KeptLog[]> {
+async function untilKept(kind: Kind, id: string, ...states: readonly string[]): Promise<readonly StoredLog[]> {
   await until(async () => expect((await logsOf(kind, id)).map(({ state }) => state)).toEqual(states));
   return logsOf(kind, id);
 }
@@ -137,7 +137,7 @@ describe.concurrent('a worker', () => {
     await open(waiting);
     await untilResult(waiting, 'SUCCESS');
     for (const log of await untilKept(kind, again, 'Retried', 'Failed')) expect(log.text).toMatch(allLines(again));
-    const [failed] = (await untilKept(kind, bad, 'Failed')) as [KeptLog];
+    const [failed] = (await untilKept(kind, bad, 'Failed')) as [StoredLog];
     expect(failed).toMatchObject({ task: kind.task ?? 'talk', pod: kind.name, retries: 0, isCut: false });
     expect(failed.text).toMatch(allLines(bad));
     expect(failed.text).toMatch(kind.celery ? /warned [^]*ValueError: no good/ : /rows=12[^]*RangeError/);

@@ -2,7 +2,7 @@ import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { partsOf } from '#core/why/together.ts';
+import { flattenWhy } from '#core/why/together.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import type { RunningOperator } from '#operator/operator.ts';
@@ -211,7 +211,7 @@ describe.concurrent('a queue with rules by key', () => {
     });
     const queue = (await readObject(lab.cluster.api, 'TaskQueue', namespace, 'headers')) as unknown as TaskQueue;
     expect(JSON.stringify(queue)).not.toContain('secret');
-    const answers = partsOf(whyQueue(queue));
+    const answers = flattenWhy(whyQueue(queue));
     expect(answers.map(({ sentence }) => sentence).join()).toContain('25 of 55 messages');
     const command = answers.find(({ sentence }) => sentence.includes('header sent_at differs'))?.command ?? '';
     const patch: unknown = JSON.parse(/ -p '(.*)'$/.exec(command)?.[1] ?? '');

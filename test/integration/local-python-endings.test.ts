@@ -28,7 +28,7 @@ test('under arpeggio run, each way in which a task ends has the result, the runs
     });
     await broker.publish([{ queue: 'celery', priority: 0, text }]);
   }
-  expect(await local.workers.outlast(Promise.resolve(), () => undefined)).toBeUndefined();
+  expect(await local.workers.waitUntilDone(Promise.resolve(), () => undefined)).toBeUndefined();
   const client = redis.client();
   const [runs, errbacks, stored] = await Promise.all([
     client.hgetall('runs'),

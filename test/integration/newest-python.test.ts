@@ -3,8 +3,8 @@ import { execFile } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { judgeEnding } from '#cli/kubectl/init/pod-ending.ts';
-import { descriptionTerms } from '#core/celery/description-terms.ts';
+import { inspectionResultOf } from '#cli/kubectl/init/pod-ending.ts';
+import { describeAppProtocol } from '#core/celery/description-terms.ts';
 import { launcher } from '#operator/desired/runtimes/launcher.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
@@ -29,9 +29,9 @@ test('the tests in python/tests pass', async () => {
 });
 
 test('init describes a task with a lock, whose annotations only a type checker can resolve', async () => {
-  const words = ['-B', '-c', ...launcher.words, descriptionTerms.option, 'newest_python'];
+  const words = ['-B', '-c', ...launcher.words, describeAppProtocol.option, 'newest_python'];
   const { stdout } = await run(await celeryPython(options), words, { cwd: dirname(options.app) });
-  expect(judgeEnding({}, stdout.split('\n'))).toMatchObject({
+  expect(inspectionResultOf({}, stdout.split('\n'))).toMatchObject({
     app: { locks: { double: { library: 'celery-singleton', parameters: [{ name: 'number' }] } } },
   });
 });

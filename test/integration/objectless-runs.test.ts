@@ -145,11 +145,11 @@ test('a canvas that is too large for an object gets an abridged one at once, and
   operator = await operate();
   lab.open('large');
   await site.untilEnd(id, 'SUCCESS');
-  expect([lab.calls('large').length, (await site.stored.apartUids()).length]).toEqual([1, 1]);
+  expect([lab.calls('large').length, (await site.stored.offloadedUids()).length]).toEqual([1, 1]);
   await lab.delete(nameOf(id));
   await operator.stop();
   operator = await operate();
-  await expect.poll(() => site.stored.apartUids()).toEqual([]);
+  await expect.poll(() => site.stored.offloadedUids()).toEqual([]);
 });
 
 test('hidden arguments reach the retry under the next leader, and nothing that a viewer reads', async () => {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { mapCall } from '#core/celery/map-call.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { KeptLogs } from '#io/logs/kept-logs.ts';
+import { TaskLogStore } from '#io/logs/kept-logs.ts';
 import { gatesOfFile } from '../support/gates-of-file.ts';
 import { WorkerHarness, type StoredMeta } from '../support/worker-harness.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
@@ -32,7 +32,7 @@ function podOf(queue: string, concurrency: number, more: Readonly<Record<string,
 }
 
 async function keptLog(id: string): Promise<string> {
-  const logs = new KeptLogs(harness.queues, '', 'own');
+  const logs = new TaskLogStore(harness.queues, '', 'own');
   const look = async (): Promise<string | undefined> =>
     (await logs.read([[id, id]], 10)).find(({ state }) => state !== 'Unfinished')?.text;
   return harness.until(look, `the log of ${id}`);

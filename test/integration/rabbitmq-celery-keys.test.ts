@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, test, vi, type ExpectStatic } from 'vitest';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
-import { rulesText } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
@@ -96,7 +96,7 @@ function rowOn(queue: string, title: string, expect: ExpectStatic) {
 }
 
 const setRules = (queue: string, rules: Rules) =>
-  client.hset(keys.traffic, queue, rulesText(trafficRulesOf(rules) ?? {}));
+  client.hset(keys.traffic, queue, encodeTrafficRules(trafficRulesOf(rules) ?? {}));
 const numbered = (start: string, count: number): string =>
   Array.from({ length: count }, (_, at) => `${start}${at}`).join(' ');
 
@@ -245,7 +245,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await Promise.all([gone.returns('a1', 'a2'), gone.endsAs('a3', 'REVOKED'), gone.endsAs('a4', 'REVOKED')]);
       for (const name of ['b1', 'b2']) await poison.returns(name, { exc_type: 'PoisonMessage' });
       expect([await gone.begun(), await poison.begun()]).toEqual([['a2'], []]);
-      await until(async () => expect(await client.lpop(keys.dead('main'))).toContain(`${poison.row}:b2`));
+      await until(async () => expect(await client.lpop(keys.deadLetters('main'))).toContain(`${poison.row}:b2`));
     });
 
     test('a plain message may expire while a task that was acknowledged early keeps its key', async ({ expect }) => {
@@ -271,7 +271,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await areParked(3);
       await setRules('main', rules);
       await haveBegun('a1 a2 a1');
-      await until(async () => expect(await client.lindex(keys.dead('main'), 0)).toContain('MalformedBody'));
+      await until(async () => expect(await client.lindex(keys.deadLetters('main'), 0)).toContain('MalformedBody'));
       await until(async () => expect(await client.hlen(book)).toBe(0));
     });
 

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { factsOf } from '#core/queue-contents/message-facts.ts';
+import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { sendBack } from '#io/brokers/rabbitmq/send-back.ts';
+import { republishPending } from '#io/brokers/rabbitmq/send-back.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython, type CeleryRelease } from '../support/celery.ts';
@@ -103,7 +103,7 @@ test('the task of a gone pod runs in another one, once the operator has closed t
   expect((await read('pod-a', 'pod-b')).taken).toEqual([{ podUid: 'pod-a', incarnation: 1, queue, count: 1 }]);
   expect(await broker.heldIds('pod-a')).toEqual(['one']);
   const held = { text: (await broker.heldMessage('pod-a', 'one')) ?? '', isCut: false };
-  expect(factsOf(held, { maxCharacters: 99 })).toMatchObject({ task: 'wait', id: 'one', kwargs: '{}' });
+  expect(messageFactsOf(held, { maxCharacters: 99 })).toMatchObject({ task: 'wait', id: 'one', kwargs: '{}' });
   expect(await broker.heldMessage('pod-b', 'one')).toBeUndefined();
   expect(await broker.retire('pod-a', 'Stopped')).toBe(1);
   await until(async () => expect(await begun()).toEqual(['one', 'one']));
@@ -123,8 +123,8 @@ test('a task that kills its container runs alone, and ends after three deaths; i
       expect(isOver, `start ${n}: ${pod.output()}`).toBe(true);
     });
     if (pod.child.signalCode !== null) {
-      await broker.keepEnds('pod-a', [{ fromMs, untilMs: Date.now(), cause: 'exit code 1' }]);
-      await broker.retire('pod-a', 'Died', Number(await client.get(keys.counter('pod-a'))));
+      await broker.recordContainerEnds('pod-a', [{ fromMs, untilMs: Date.now(), cause: 'exit code 1' }]);
+      await broker.retire('pod-a', 'Died', Number(await client.get(keys.incarnationCounter('pod-a'))));
     }
     expect(n).toBeLessThan(7);
   }
@@ -133,7 +133,7 @@ test('a task that kills its container runs alone, and ends after three deaths; i
   });
   await until(async () => expect(await client.get('celery-task-meta-good')).toContain('SUCCESS'));
   expect((await begun()).filter((name) => name === 'kill')).toHaveLength(4);
-  expect(JSON.parse((await client.lindex(keys.dead(queue), 0)) ?? '')).toMatchObject({
+  expect(JSON.parse((await client.lindex(keys.deadLetters(queue), 0)) ?? '')).toMatchObject({
     reason: 'Poison',
     message: expect.stringMatching(/^exit code 1: 3 workers died/) as unknown,
   });
@@ -227,7 +227,7 @@ test.each<CeleryRelease>(['5.7.0', '5.2.7'])(
     await until(async () => expect(await client.exists(keys.lease('pod-b.1'))).toBe(1));
     await pods.pop()?.stop(0);
     expect(await broker.retire('pod-b', 'Stopped')).toBe(1);
-    expect(await sendBack({ transport, client, keys })).toBe(1);
+    expect(await republishPending({ transport, client, keys })).toBe(1);
     expect((await transport.waiting([queue])).get(queue)).toBe(1);
     await transport.close();
   },
@@ -333,7 +333,7 @@ test('after a fail-over the books say what a pod really has, and a queue with on
   await replica.rpush('begun', second).exec();
   await until(async () => expect(await client.hkeys(book)).toEqual([`${second}.0`]));
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
-  expect(await sendBack({ transport, client, keys }).finally(() => transport.close())).toBe(1);
+  expect(await republishPending({ transport, client, keys }).finally(() => transport.close())).toBe(1);
   await client.set('open', '1');
   await until(async () => expect((await begun()).toSorted()).toEqual(['one', 'one', 'three', 'two']));
 });

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { queueKeys } from '#core/celery/queue-key.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
-import { readHeld } from '#io/runs/redis/read-held.ts';
+import { readBacklogCounts } from '#io/runs/redis/read-held.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
 
 let server: RunningRedis;
@@ -99,7 +99,7 @@ describe('the depth of queues', () => {
   test('sums what is held over all shards', async () => {
     await redis.hset('arp:q:0:gpu', 'run-a', '3', 'run-b', '4');
     await redis.hset('arp:q:255:gpu', 'run-c', '5');
-    expect(await readHeld(redis, '', ['gpu', 'cpu'])).toEqual(
+    expect(await readBacklogCounts(redis, '', ['gpu', 'cpu'])).toEqual(
       new Map([
         ['gpu', 12],
         ['cpu', 0],
@@ -113,6 +113,6 @@ describe('the depth of queues', () => {
     await redis.hset('arp:q:7:q449', 'run', '2');
     const { waiting } = await readBrokerDepths(redis, '', { queues, podUids: [] });
     expect([waiting.size, waiting.get('q449')]).toEqual([450, 1]);
-    expect((await readHeld(redis, '', queues)).get('q449')).toBe(2);
+    expect((await readBacklogCounts(redis, '', queues)).get('q449')).toBe(2);
   });
 });

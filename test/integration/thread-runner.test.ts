@@ -21,7 +21,7 @@ const support: CallSupport = {
   signal: () => new AbortController().signal,
   isRevoked: () => false,
   onStop: () => undefined,
-  onCut: () => undefined,
+  onKill: () => undefined,
 };
 
 test('modules that cannot be loaded again lose the call: the log hears of it, and none of their words', async () => {
@@ -29,7 +29,7 @@ test('modules that cannot be loaded again lose the call: the log hears of it, an
   try {
     const tasksPath = join(folder, 'tasks.mjs');
     await writeFile(tasksPath, 'export const load = () => new Promise(() => undefined);');
-    const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onLeft: () => undefined });
+    const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onBackgroundError: () => undefined });
     const first = runner.run(call, support);
     await writeFile(tasksPath, 'throw new Error("secret");');
     const second = await runner.run(call, support);
@@ -49,7 +49,7 @@ test('a task that prints faster than its text is written waits, so that the text
   const source = `export const load = () => {
     for (let at = 0; at < 40; at += 1) process.stdout.write(String(process.hrtime.bigint()).padEnd(2 ** 20)); };`;
   await writeFile(tasksPath, source);
-  const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onLeft: () => undefined });
+  const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onBackgroundError: () => undefined });
   const times: { readonly printed: bigint; readonly written: bigint }[] = [];
   const write = vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
     // A slow reader of the pipe.
@@ -71,7 +71,7 @@ async function threadsOf(limits: ThreadLimits, calls: number): Promise<readonly 
       const kept = [];
       export const load = () => { kept.push(Buffer.alloc(30 * 2 ** 20)); return threadId; };`;
     await writeFile(tasksPath, source);
-    const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onLeft: () => undefined, limits });
+    const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onBackgroundError: () => undefined, limits });
     const threads: string[] = [];
     for (let n = 0; n < calls; n += 1) {
       const outcome = await runner.run(call, support);
@@ -103,7 +103,7 @@ test('a burst of calls of a task that is not known yet starts no thread for each
   onTestFinished(() => rm(folder, { recursive: true }));
   const tasksPath = join(folder, 'tasks.mjs');
   await writeFile(tasksPath, "import { threadId } from 'node:worker_threads'; export const load = () => threadId;");
-  const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onLeft: () => undefined });
+  const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onBackgroundError: () => undefined });
   // Without timers no time passes, however slow the machine is.
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const outcomes = await Promise.all(Array.from({ length: 64 }, () => runner.run(call, support))).finally(() =>
@@ -120,7 +120,7 @@ test('calls that each wait only briefly for a thread still get one more', async 
   const source = `import { threadId } from 'node:worker_threads';
     export const load = () => new Promise((resolve) => setTimeout(resolve, 2, threadId));`;
   await writeFile(tasksPath, source);
-  const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onLeft: () => undefined });
+  const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onBackgroundError: () => undefined });
   const threads = new Set<string>();
   const keepBusy = async (): Promise<void> => {
     while (threads.size < 2) threads.add(JSON.stringify(await runner.run(call, support)));
@@ -139,7 +139,7 @@ test('a thread that ran out of memory says so', async () => {
       parentPort.on('message', () => { throw Object.assign(new Error('no'), { code: 'ERR_WORKER_OUT_OF_MEMORY' }); });
       parentPort.postMessage({ kind: 'Ready', tasks: [] });`;
     await writeFile(path, source);
-    const runner = await ThreadRunner.open({ url: pathToFileURL(path), tasksPath: path, onLeft: () => undefined });
+    const runner = await ThreadRunner.open({ url: pathToFileURL(path), tasksPath: path, onBackgroundError: () => undefined });
     expect(await runner.run(call, support)).toMatchObject({ kind: 'Lost', isOutOfMemory: true });
     await runner.close();
   } finally {
@@ -180,7 +180,7 @@ describe('quick calls that come together', () => {
     folder = await mkdtemp(join(tmpdir(), 'tasks-'));
     const tasksPath = join(folder, 'tasks.mjs');
     await writeFile(tasksPath, stepSource);
-    runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onLeft: () => undefined });
+    runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onBackgroundError: () => undefined });
   }, 60_000);
   beforeEach(async () => {
     await Promise.all(['calls', 'free'].map((name) => rm(join(folder, name), { force: true })));
@@ -249,11 +249,11 @@ describe('quick calls that come together', () => {
       await rm(join(folder, 'calls'), { force: true });
       await beQuick();
       let isRevoked = false;
-      const onCut = (cut: () => void): void => {
+      const onKill = (cut: () => void): void => {
         isRevoked = true;
         cut();
       };
-      const both = await Promise.all([step(['block'], { onCut }), step(['', 'b'], { isRevoked: () => isRevoked })]);
+      const both = await Promise.all([step(['block'], { onKill }), step(['', 'b'], { isRevoked: () => isRevoked })]);
       await step(['', 'c']);
       return [both.map(({ kind }) => kind), await calls()];
     };
@@ -262,7 +262,7 @@ describe('quick calls that come together', () => {
   }, 60_000);
 
   test('succeed after one that is cut off', async () => {
-    const outcomes = await Promise.all([step(), step(['block'], { onCut: (cut) => cut() }), step(['', 'c'])]);
+    const outcomes = await Promise.all([step(), step(['block'], { onKill: (cut) => cut() }), step(['', 'c'])]);
     expect(outcomes.map(({ kind }) => kind)).toEqual(['Succeeded', 'Lost', 'Succeeded']);
     expect(await calls()).toEqual(['c']);
   }, 60_000);
@@ -299,7 +299,7 @@ describe('a thread that is blocked by what a call has left', { timeout: 60_000 }
     const tasksPath = join(folder, 'tasks.mjs');
     await writeFile(tasksPath, leaveSource);
     const log = { warn: (_: object, text: string) => void warnings.push(text) };
-    runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onLeft: () => undefined, log });
+    runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onBackgroundError: () => undefined, log });
   }, 60_000);
   afterEach(async () => {
     vi.useRealTimers();
@@ -340,6 +340,6 @@ describe('a thread that is blocked by what a call has left', { timeout: 60_000 }
     await expect.poll(() => warnings.length, { timeout: 50_000 }).toBe(4);
     await runner.close();
     expect(await waiting).toMatchObject({ kind: 'Lost' });
-    await expect.poll(() => runner.mayHoldProcess, { timeout: 50_000 }).toBe(false);
+    await expect.poll(() => runner.mayBlockExit, { timeout: 50_000 }).toBe(false);
   });
 });

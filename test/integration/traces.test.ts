@@ -4,7 +4,7 @@ import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { OtlpTraces } from '#io/telemetry/otlp-traces.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { runWithin, type TaskContext } from '#worker/tasks/context.ts';
+import { runWithOrigin, type TaskContext } from '#worker/tasks/context.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { celeryPython, runPython, startCeleryWorker, withOpenTelemetry } from '../support/celery.ts';
 import { kubectlOf } from '../support/kubectl.ts';
@@ -119,7 +119,7 @@ test.each([
     const [square, baggage] = [app.task('square', { queue: 'on-wire' }), app.task('baggage', { queue: 'on-wire' })];
     // As a task without an SDK does it.
     const context = () => ({ request: { headers } }) as unknown as TaskContext;
-    const result = await runWithin({ context, takeError: () => undefined }, () =>
+    const result = await runWithOrigin({ context, takeError: () => undefined }, () =>
       chain(square.s(3), baggage.s()).delay(),
     );
     expect(await result.get()).toBe('tenant=a');

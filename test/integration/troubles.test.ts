@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { inTypedContext } from '#cli/kubectl/typed-context.ts';
-import { partsOf } from '#core/why/together.ts';
+import { withClusterFlags } from '#cli/kubectl/typed-context.ts';
+import { flattenWhy } from '#core/why/together.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { tryCommand, type CommandOutcome } from '../../tools/cluster/command.ts';
 import { readObject, untilCondition } from '../support/conditions.ts';
@@ -93,7 +93,7 @@ const stateOf = async (name: string): Promise<unknown> =>
 test('the command for each reason of a condition reaches its cluster and namespace', async () => {
   await admin(['create', 'namespace', 'ml']);
   const destination = { options: {}, cluster: { context: 'right one' } };
-  const parts = everyReason().flatMap(({ why }) => partsOf(inTypedContext(destination, why)));
+  const parts = everyReason().flatMap(({ why }) => flattenWhy(withClusterFlags(destination, why)));
   const commands = new Set(parts.flatMap(({ command }) => command ?? []));
   expect(commands.size).toBeGreaterThan(20);
   for (const command of commands) {

@@ -10,7 +10,7 @@ import { RunWorld } from '../scenarios/run-world.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const redis = redisOfFile();
-const seenBytes = 8 * 1024 * 1024;
+const unprocessedResultBytes = 8 * 1024 * 1024;
 const tasks = 30;
 const result = JSON.stringify('x'.repeat(900 * 1024)) as JsonText;
 const spec = { group: Array.from({ length: tasks }, () => ({ task: 'a' })) };
@@ -44,7 +44,7 @@ function watched(mayAdvance: Promise<void>): { readonly ports: Partial<RunPorts>
     most = Math.max(most, undecided);
     return texts;
   };
-  return { ports: { store, results, seenBytes, clock: realTime }, most: () => most };
+  return { ports: { store, results, unprocessedResultBytes, clock: realTime }, most: () => most };
 }
 
 test('an operator that starts fetches as much of the results that wait for it as it has room for', async () => {
@@ -70,7 +70,7 @@ test('an operator that starts fetches as much of the results that wait for it as
   const engine = await world.engine({ ...ports, log: { info: () => undefined, warn } });
   const driver = await world.begin(engine, spec);
   await until('the run ends', 60_000, () => Promise.resolve(driver.run.view.evaluation.stage === 'Ended'));
-  expect(most()).toBeGreaterThan(seenBytes / 2);
-  expect(most()).toBeLessThan(seenBytes * 1.5);
+  expect(most()).toBeGreaterThan(unprocessedResultBytes / 2);
+  expect(most()).toBeLessThan(unprocessedResultBytes * 1.5);
   engine.close();
 }, 300_000);

@@ -110,11 +110,11 @@ describe.each([
       writeFileSync(join(folder, run, 'value'), '1');
     }
     const books = new ValueIndex(redis.client({ db }), '');
-    await books.enter(left);
+    await books.register(left);
     // Names that are paths come from a client that writes into the Redis by itself.
-    for (const run of [left, '', '.', '../team']) await books.leaveToWorkers(run);
+    for (const run of [left, '', '.', '../team']) await books.requestDeletion(run);
     const child = await start(redis.url(db));
-    await expect.poll(() => books.anyLeft(), { timeout: 120_000 }).toBeUndefined();
+    await expect.poll(() => books.nextDeletionRequest(), { timeout: 120_000 }).toBeUndefined();
     child.kill('SIGKILL');
     expect(existsSync(join(folder, left))).toBe(false);
     expect(readdirSync(join(folder, needed))).toEqual(['value']);
@@ -144,7 +144,7 @@ test('a Celery worker reports a full volume, and the failure names it in place o
     const { summary } = await workflows.run({ task: 'large', timeLimit: '20s' });
     const says = 'the volume of the PersistentVolumeClaim large is full';
     expect(summary.why).toMatchObject({ type: 'ValueNotStored', message: expect.stringContaining(says) as string });
-    expect(await new ValueIndex(redis.client({ db: 5 }), '').trouble()).toContain(says);
+    expect(await new ValueIndex(redis.client({ db: 5 }), '').volumeError()).toContain(says);
   } finally {
     workflows.close();
     await pod.stop(0);
@@ -165,10 +165,10 @@ test('a TypeScript worker reports a volume that does not work, and takes that ba
   const books = new ValueIndex(redis.client({ db: 6 }), '');
   try {
     expect(await workflows.run({ task: 'make_text', args: [2] })).toMatchObject({ state: 'Failed' });
-    expect(await books.trouble()).toContain('PersistentVolumeClaim large is not mounted');
+    expect(await books.volumeError()).toContain('PersistentVolumeClaim large is not mounted');
     mkdirSync(mountPath);
     expect(await workflows.run({ task: 'make_text', args: [2] })).toMatchObject({ state: 'Succeeded' });
-    expect(await books.trouble()).toBeUndefined();
+    expect(await books.volumeError()).toBeUndefined();
   } finally {
     workflows.close();
     await worker.stop('SIGKILL');

@@ -180,7 +180,7 @@ describe('in a queue with perKey and unique', () => {
     await client.lpush('tenants', textOf('pickled', 'report').replace('application/json', 'application/x-pickle'));
     // The operator sorts only the queues of pools.
     const lines = new RedisKeyQueues({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
-    await until('all is sorted', within.timeout, async () => (await lines.tend('tenants', 0)).parked === 604);
+    await until('all is sorted', within.timeout, async () => (await lines.maintain('tenants', 0)).parked === 604);
     const depth = () => kubectl('get', 'tq', 'tenants', asViewer, '-o', 'jsonpath={.status.waiting}').catch(String);
     await until('a viewer sees the count', within.timeout, async () => (await depth()) === '604');
   });

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test 
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { sendLetterAgain } from '#io/brokers/redis/dead-letters.ts';
+import { resendDeadLetter } from '#io/brokers/redis/dead-letters.ts';
 import { readEntries } from '#io/brokers/redis/list-contents.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { gatesOfFile } from '../support/gates-of-file.ts';
@@ -269,7 +269,7 @@ describe('a worker', () => {
     expect(JSON.parse(letter)).toMatchObject({ reason: 'Poison' });
     const [{ mark } = { mark: '' }] = await readEntries(queues, 'arp:dead:celery');
     const again = { list: 'celery', bell: 'arp:bell:celery' };
-    expect(await sendLetterAgain(queues, { list: 'arp:dead:celery', mark }, again)).toBe(true);
+    expect(await resendDeadLetter(queues, { list: 'arp:dead:celery', mark }, again)).toBe(true);
     expect(await metaOf(id, /SUCCESS/)).toMatchObject({ result: 2 });
   });
 

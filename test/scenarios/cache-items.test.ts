@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { defaultCacheBounds } from '#core/cache/cache-entry.ts';
-import { cacheWords } from '#core/cache/cache-words.ts';
-import { outlooksOf } from '#operator/forecast/cache-outlooks.ts';
+import { defaultCacheLimits } from '#core/cache/cache-entry.ts';
+import { describeCacheUse } from '#core/cache/cache-words.ts';
+import { cacheOutlooksOf } from '#operator/forecast/cache-outlooks.ts';
 import { cacheKeyOf } from '#io/cache/cache-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { settle } from '../support/hand-clock.ts';
@@ -43,7 +43,7 @@ describe('a cached map with batches', () => {
     const driver = await world.start(await world.engine(), 'b', spec);
     expect(await work(world)).toBe('22,23 24');
     expect(shown(driver)).toMatchObject({ result: tenfold(over), cached: 2, steps: [{ cachedItems: 3 }] });
-    expect(cacheWords(shown(driver).steps?.[0] ?? {})).toBe('2 cached (3 items)');
+    expect(describeCacheUse(shown(driver).steps?.[0] ?? {})).toBe('2 cached (3 items)');
     await world.start(await world.engine(), 'c', embed(over));
     expect(await work(world)).toBe('');
   });
@@ -86,7 +86,7 @@ describe('a cached map with batches', () => {
       origin: { task: 'embed', version: '', workflow: 'old' },
       ...{ ttlMs: 3_600_000, bytes: 700, largeBytes: 0, folder: '' },
     }));
-    await world.cache.keep(older);
+    await world.cache.put(older);
     const driver = await world.start(engine, 'b', embed([20, 1, 4, 5, 2, 21, 8]));
     expect(await work(world)).toBe('20,21');
     expect(shown(driver).result).toEqual([200, 10, 40, 50, 20, 210, 80]);
@@ -95,7 +95,7 @@ describe('a cached map with batches', () => {
   test.each([{ maxEntries: 6 }, { maxBytes: 4_000 }])(
     'keeps whole batches if its items exceed %o, and leaves room for other entries',
     async (bound) => {
-      const [world, bounds] = [new CacheWorld(), { ...defaultCacheBounds, ...bound }];
+      const [world, bounds] = [new CacheWorld(), { ...defaultCacheLimits, ...bound }];
       const store = new MemoryCacheStore({ nowMs: () => world.clock.nowMs(), bounds });
       const engine = await world.engine({ cache: { store, bounds, hasValue: () => Promise.resolve(true) } });
       const many = [1, 2, 3, 1, 5, 6, 7, 8, 9, 10, 11];
@@ -240,7 +240,7 @@ describe('the image of an entry', () => {
       { map: { task: 'train', cache: { ...cache, sameImage: true } } },
     ];
     const { run } = await world.start(engine, 'b', { chain: [{ task: 'load' }, ...steps] });
-    const outlooks = [...(await outlooksOf(run.view, ofEngine, () => 'q')).values()];
+    const outlooks = [...(await cacheOutlooksOf(run.view, ofEngine, () => 'q')).values()];
     const minutes = outlooks.map(({ untilMs }) => Math.round((untilMs - world.clock.nowMs()) / 60_000));
     expect(minutes).toEqual([60, -Infinity, 1, -Infinity, -Infinity]);
     expect(outlooks.map(({ isExact }) => isExact)).toEqual([true, true, false, false, false]);

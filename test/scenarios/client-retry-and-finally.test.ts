@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { runWorkflow } from '#cli/testing/testing-api.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
-import { judgeMessage } from '#core/from-celery/judge-message.ts';
+import { classifyCanvasMessage } from '#core/from-celery/judge-message.ts';
 import { messageOf } from '../../sdk/broker/client-message.ts';
 import { Canvas, contentsOf, sendWith, type Sender } from '../../sdk/canvas.ts';
 import { chain, Client, group, map, type RunOutcome, type SendOptions } from '../../sdk/client-api.ts';
@@ -72,7 +72,7 @@ test.each<{ options: SendOptions; spec: object }>([
   await sendWith(send, contentsOf(flaky.s(1), 'task').node, [], { queue: 'work', ...options });
   const message = decodeTaskMessage(text);
   const taskQueueOf = (queue: string): string => (queue === 'Big_Memory' ? 'big' : queue);
-  const verdict = message.ok && judgeMessage(message.value, { nowMs: 0, taskQueueOf });
+  const verdict = message.ok && classifyCanvasMessage(message.value, { nowMs: 0, taskQueueOf });
   expect(verdict).toMatchObject({ verdict: 'Run', translation: { spec, notes: [] } });
 });
 

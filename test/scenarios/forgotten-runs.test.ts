@@ -3,7 +3,7 @@ import type { Log } from '#core/base/log.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchStatus } from '#io/kube/status.ts';
 import { createObject } from '#io/kube/verbs.ts';
-import { ForgottenRuns } from '#operator/controllers/workflow/forgotten-runs.ts';
+import { OrphanedRuns } from '#operator/controllers/workflow/forgotten-runs.ts';
 import { openReflectors, type Reflectors } from '#operator/observed/reflectors.ts';
 import { aWorkflow } from '../conformance/kube-objects-suite.ts';
 import type { KubeWorld } from '../conformance/kube-world.ts';
@@ -50,7 +50,7 @@ describe('a run that has ended', () => {
     const uid = await endedWorkflow();
     const former = await world.engine();
     const leader = await world.engine();
-    const forgotten = new ForgottenRuns({ reflectors, objectless: noObjectlessRuns(), log: silent });
+    const forgotten = new OrphanedRuns({ reflectors, objectless: noObjectlessRuns(), log: silent });
     forgotten.watch({ namespace: kube.namespace, name: 'arpeggio' }, leader);
     const driver = await world.begin(leader, spec, uid);
     await world.workAll();

@@ -4,7 +4,7 @@ import { stringifyJson } from '#core/base/json-text.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { stepsByClientId } from '#cli/kubectl/logs/given-steps.ts';
 import { readCanvas } from '#operator/controllers/canvas/read-canvas.ts';
-import { outlined, plannedWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
+import { withOutlinedSpec, planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import { canvasFacts, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
 import { planOfSent, rawMessagesOf } from './sent-run.ts';
 
@@ -52,7 +52,7 @@ describe.each<[string, object]>([
     const { workflow, apart, notes } = read(canvas);
     expect(visibleIn(workflow)).not.toContain(secret);
     expect(notes).toEqual([]);
-    const [real, shown] = [planOfSent(workflow, apart), planOfSent(outlined(workflow))];
+    const [real, shown] = [planOfSent(workflow, apart), planOfSent(withOutlinedSpec(workflow))];
     expect(JSON.stringify(real.steps)).toContain(secret);
     expect(shown.steps.map(({ path }) => path)).toEqual(real.steps.map(({ path }) => path));
   });
@@ -83,7 +83,7 @@ test('each member of a wide group gets its own text', async () => {
 test('a Workflow never runs with the marks in place of its arguments', () => {
   const { workflow } = read(logIn());
   for (const apart of [undefined, read(logIn({}, 'other')).apart])
-    expect(plannedWorkflow(workflow, apart)).toHaveProperty('error', expect.stringContaining('send the canvas again'));
+    expect(planWorkflow(workflow, apart)).toHaveProperty('error', expect.stringContaining('send the canvas again'));
 });
 
 test('a call that hides arguments leaves no key in the cache by which to check a guess, and says so', () => {

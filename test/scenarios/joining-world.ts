@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
-import { goesToStore, joinHeader, joinOf } from '#core/celery/join-header.ts';
+import { shouldUseValueStore, joinHeader, joinOf } from '#core/celery/join-header.ts';
 import { referenceArgumentsHeader, markKey, referenceText, valuesInHeader } from '#core/celery/large-value.ts';
-import { resolvedText } from '#core/celery/list-parts.ts';
+import { resolveReferences } from '#core/celery/list-parts.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import { goneResults } from '#core/connection/value-store-refusals.ts';
+import { missingResultsMessage } from '#core/connection/value-store-refusals.ts';
 import { MemoryJoinCounter } from '#io/values/memory/memory-join-books.ts';
 import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
 import { settle } from '../support/hand-clock.ts';
@@ -47,7 +47,7 @@ export class JoiningWorld extends RunWorld {
     const message = decoded(taken.raw);
     const given = await this.#given(message).catch(() => undefined);
     if (given === undefined) {
-      const failure = { exc_type: 'ValueUnavailable', exc_message: [goneResults], exc_module: 'arpeggio' };
+      const failure = { exc_type: 'ValueUnavailable', exc_message: [missingResultsMessage], exc_module: 'arpeggio' };
       return this.#store(taken, { status: 'FAILURE', resultText: JSON.stringify(failure) as JsonText });
     }
     const task = tasks[message.task] ?? (() => this.got.push(given));
@@ -59,7 +59,7 @@ export class JoiningWorld extends RunWorld {
   async #given({ headers, argsText, kwargsText }: TaskMessage): Promise<unknown[]> {
     const [mark] = JSON.parse(headers.get(referenceArgumentsHeader) ?? '[]') as string[];
     const kept = `[${argsText},${kwargsText}]`.replaceAll(`{"${markKey}":"${mark}",`, '{\t') as JsonText;
-    const text = await resolvedText(kept, {
+    const text = await resolveReferences(kept, {
       kept: async (fields) => (await this.#books.kept(runOf(headers), fields)).map(found),
       stored: ({ url }) => Promise.resolve(found(this.objects.get(url))),
     });
@@ -70,7 +70,7 @@ export class JoiningWorld extends RunWorld {
   async #result({ headers }: TaskMessage, result: unknown) {
     const [text, join] = [JSON.stringify(result) as JsonText, joinOf(headers.get(joinHeader))];
     const count = () => this.#books.count(runOf(headers), join?.key ?? '', headers.get(keyHeader) ?? '', text.length);
-    if (join === undefined || !(await goesToStore(join, text.length, count))) return { resultText: text };
+    if (join === undefined || !(await shouldUseValueStore(join, text.length, count))) return { resultText: text };
     const url = `memory://values/${headers.get(valuesInHeader)?.slice(1, -1) ?? 'run'}/${createHash('sha256').update(text).digest('hex')}`;
     this.objects.set(url, text);
     const items = join.isList ? (result as unknown[]).length : undefined;

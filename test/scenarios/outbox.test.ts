@@ -145,12 +145,12 @@ describe('a message of which nobody knows whether its broker has it', () => {
     const next = await world.engine({ broker: lost.broker });
     for (let looks = 0; looks < 2; looks += 1) {
       const [key] = await next.registered();
-      await next.endForgotten(key!, row.queues);
+      await next.endOrphan(key!, row.queues);
       expect(next.heldBack()).toEqual(new Map());
     }
     expect(world.waiting).toHaveLength(1);
     lost.isAway = false;
-    await next.endForgotten(driver.run.key, row.queues);
+    await next.endOrphan(driver.run.key, row.queues);
     expect(await next.registered()).toEqual([]);
     expect({ waiting: world.waiting.length, revoked: world.revoked.size }).toEqual(row.left);
   });
@@ -198,7 +198,7 @@ test('a forgotten run that left nothing in its outbox ends whether its broker an
   const { engine, driver } = await world.begun({ task: 'a' }, { broker });
   engine.close();
   const next = await world.engine({ broker });
-  await next.endForgotten(driver.run.key, ['q']);
+  await next.endOrphan(driver.run.key, ['q']);
   expect([await next.registered(), next.heldBack()]).toEqual([[], new Map()]);
 });
 
@@ -282,7 +282,7 @@ test('what an ended run still asks its broker for leaves the places of its next 
   world.broker = 'Refuses';
   isAway = true;
   await world.clock.turn(minute);
-  expect([driver.isConcluded, driver.run.outbox.isInDoubt]).toEqual([true, true]);
+  expect([driver.isConcluded, driver.run.outbox.mayHaveLostData]).toEqual([true, true]);
   await engine.end(driver);
   world.broker = 'Takes';
   world.settings = { ...world.settings, retryFailed: 1 };

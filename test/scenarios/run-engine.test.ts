@@ -67,7 +67,7 @@ describe('a run', () => {
     const results = Object.assign(Object.create(world.results) as MemoryResultStore, {
       store: world.results.store.bind(world.results),
       read: world.results.read.bind(world.results),
-      glance: world.results.glance.bind(world.results),
+      glance: world.results.preview.bind(world.results),
       hear: deaf.subscribe.bind(deaf),
     });
     const driver = await world.begin(await world.engine({ results }), chain);
@@ -94,7 +94,7 @@ describe('a run', () => {
     const results = Object.assign(Object.create(world.results) as MemoryResultStore, {
       store: world.results.store.bind(world.results),
       read,
-      glance: world.results.glance.bind(world.results),
+      glance: world.results.preview.bind(world.results),
       hear: world.results.subscribe.bind(world.results),
     });
     const driver = await world.begin(await world.engine({ results }), canvas);

@@ -6,7 +6,7 @@ import { fail } from '#core/base/result.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import type { Census } from '#io/brokers/census.ts';
+import type { TaskHolders } from '#io/brokers/census.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
@@ -51,7 +51,7 @@ export class RunWorld {
   slots: number | undefined = 1_000;
   readonly revoked = new Set<string>();
   /** What its workers answer, where they are asked. */
-  census: (ids: ReadonlySet<string>) => Census = () => ({ holders: new Map(), workers: fail('nobody answers') });
+  census: (ids: ReadonlySet<string>) => TaskHolders = () => ({ holders: new Map(), workers: fail('nobody answers') });
   /** A worker says that it leaves. */
   leaves: (nodename: string) => void = () => undefined;
   settings: RunSettings = {

@@ -8,7 +8,7 @@ import { resolveTemplate } from '#core/resources/templates/resolve-template.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { followsHeaderOf } from '#core/workflow/publish/follows-header.ts';
 import { CanvasReader } from '#operator/controllers/canvas/canvas-reader.ts';
-import { idsOfMessage, readCanvas } from '#operator/controllers/canvas/read-canvas.ts';
+import { clientIdsOfMessage, readCanvas } from '#operator/controllers/canvas/read-canvas.ts';
 import type { Route } from '#operator/runs/ports/route.ts';
 import type { RunEngine } from '#operator/runs/run-engine.ts';
 import { settle } from '../support/hand-clock.ts';
@@ -195,7 +195,7 @@ test('the id of a task of another run is not used, with a warning, and no refusa
   const reading = readCanvas(text, canvasFacts);
   expect(await messagesOf(workflowOf(reading))).toMatchObject([{ id: expect.stringMatching(/^aaaaaaaa-/) as string }]);
   expect(reading).toHaveProperty('notes.0', expect.stringContaining('has the task_id of a task of a Workflow'));
-  expect(idsOfMessage(text).ids).toEqual([]);
+  expect(clientIdsOfMessage(text).ids).toEqual([]);
 });
 
 test('a wide group gets the result before it again after a loss of data', async () => {

@@ -3,13 +3,13 @@ import type { Plan } from '#core/canvas/plan.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { plannedWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
+import { planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import type { Route } from '#operator/runs/ports/route.ts';
 import { settle } from '../support/hand-clock.ts';
 import { RunWorld } from './run-world.ts';
 
 export function planOfSent(workflow: Workflow, apart?: string): Plan {
-  const planned = plannedWorkflow(workflow, apart);
+  const planned = planWorkflow(workflow, apart);
   if (!planned.ok) throw new Error(planned.error);
   return planned.value.plan;
 }

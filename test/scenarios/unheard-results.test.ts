@@ -7,7 +7,7 @@ import { settle } from '../support/hand-clock.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';
 
-const seenBytes = 256 * 1024;
+const unprocessedResultBytes = 256 * 1024;
 const large = 'x'.repeat(4096);
 /** More than there is room for, with the last part that is read although there is hardly any room. */
 const members = 100;
@@ -21,7 +21,7 @@ function watched(world: RunWorld): { readonly results: MemoryResultStore; readon
   const read: number[] = [];
   const results = Object.create(world.results) as MemoryResultStore;
   results.store = world.results.store.bind(world.results);
-  results.glance = world.results.glance.bind(world.results);
+  results.preview = world.results.preview.bind(world.results);
   results.subscribe = world.results.subscribe.bind(world.results);
   results.read = async (ids) => {
     const texts = await world.results.read(ids);
@@ -53,10 +53,10 @@ describe('results that nobody decides on yet', () => {
     while (world.waiting.length > 0) await world.succeed(world.take(), large);
     const { results, read } = watched(world);
     const goOn = holdBack(world);
-    const driver = await world.begin(await world.engine({ results, seenBytes }), wide);
+    const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), wide);
     await world.clock.turn(1_000);
-    expect(sum(read)).toBeGreaterThanOrEqual(seenBytes);
-    expect(sum(read)).toBeLessThan(seenBytes * 1.2);
+    expect(sum(read)).toBeGreaterThanOrEqual(unprocessedResultBytes);
+    expect(sum(read)).toBeLessThan(unprocessedResultBytes * 1.2);
     goOn();
     await world.clock.turn(1_000);
     expect(stage(driver)).toBe('Ended');
@@ -66,7 +66,7 @@ describe('results that nobody decides on yet', () => {
   test('are not taken from hints either; a sweep finds them', async () => {
     const world = new RunWorld();
     const { results, read } = watched(world);
-    const driver = await world.begin(await world.engine({ results, seenBytes }), wide);
+    const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), wide);
     const goOn = holdBack(world);
     while (world.waiting.length > 0) await world.succeed(world.take(), large);
     expect(read).toEqual([]);
@@ -79,7 +79,7 @@ describe('results that nobody decides on yet', () => {
   test('of a run that stands still make room for those of others', async () => {
     const world = new RunWorld();
     const { results } = watched(world);
-    const engine = await world.engine({ results, seenBytes });
+    const engine = await world.engine({ results, unprocessedResultBytes });
     const stuck = await world.begin(engine, wide);
     const stuckIds = Array.from({ length: members }, () => world.take());
     const driver = await world.begin(engine, { task: 'b' }, other);
@@ -98,7 +98,7 @@ describe('results that nobody decides on yet', () => {
 
   test('of a run that was stopped take up nothing', async () => {
     const world = new RunWorld();
-    const engine = await world.engine({ seenBytes });
+    const engine = await world.engine({ unprocessedResultBytes });
     const stopped = await world.begin(engine, wide);
     const ids = Array.from({ length: members }, () => world.take());
     stopped.stop({ reason: 'SpecChanged', message: 'for a test' });
@@ -111,7 +111,7 @@ describe('results that nobody decides on yet', () => {
 
   test('of a run that has ended take up nothing', async () => {
     const world = new RunWorld();
-    const engine = await world.engine({ seenBytes });
+    const engine = await world.engine({ unprocessedResultBytes });
     const over = await world.begin(engine, wide);
     await world.workAll();
     await engine.end(over);
@@ -136,7 +136,7 @@ describe('a result beyond what a run keeps', () => {
     first.close();
     await world.succeed(world.take(), `${megabyte}x`);
     const { results, read } = watched(world);
-    const driver = await world.begin(await world.engine({ results, seenBytes }), {
+    const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), {
       chain: [{ task: 'a', onFailure: 'Continue' }, { task: 'b' }],
     });
     await world.clock.turn(1_000);
@@ -157,7 +157,7 @@ describe('a result beyond what a run keeps', () => {
     const text = encodeResultMeta({ id, status: 'SUCCESS', resultText: '1' as JsonText, children, dateDone: null });
     await world.results.store([{ id, text }]);
     const { results, read } = watched(world);
-    const driver = await world.begin(await world.engine({ results, seenBytes }), { task: 'a' });
+    const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), { task: 'a' });
     await world.clock.turn(1_000);
     await settle();
     expect([stage(driver), driver.run.view.evaluation.states[0], read[0]]).toEqual(['Ended', 'Succeeded', text.length]);
@@ -166,7 +166,7 @@ describe('a result beyond what a run keeps', () => {
   test('with more beside it than anybody reads is too large as a whole, heard or found', async () => {
     const world = new RunWorld();
     const { results, read } = watched(world);
-    const driver = await world.begin(await world.engine({ results, seenBytes }), { task: 'a' });
+    const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), { task: 'a' });
     const { id } = world.take();
     const children = [JSON.stringify('x'.repeat(17 * 1024 * 1024)) as JsonText];
     const text = encodeResultMeta({ id, status: 'SUCCESS', resultText: '1' as JsonText, children, dateDone: null });
@@ -189,7 +189,7 @@ test.each([
   const engine = await world.engine({ results, log });
   await world.begin(engine, { task: 'a' });
   const glance = Promise.withResolvers<never>();
-  results.glance = () => glance.promise;
+  results.preview = () => glance.promise;
   await world.clock.turn(11_000);
   if (isClosed) engine.close();
   glance.reject(new Error('Connection is closed.'));

@@ -72,7 +72,7 @@ describe('the window before a queue', () => {
     await world.begin(await world.engine(), wide, large);
     const second = await world.engine();
     const [key] = await second.registered();
-    await second.endForgotten(key!, ['q']);
+    await second.endOrphan(key!, ['q']);
     expect(second.heldBack()).toEqual(new Map());
   });
 

@@ -3,7 +3,7 @@ import type { Broker } from '#io/brokers/broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { openRabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { openRabbitWorkers } from '#io/brokers/rabbitmq/rabbit-workers.ts';
-import { SureSender } from '#io/brokers/rabbitmq/sure-sender.ts';
+import { ReliableSender } from '#io/brokers/rabbitmq/sure-sender.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { rabbitOfFile, type RabbitRelease } from '../support/rabbitmq.ts';
@@ -31,7 +31,7 @@ function onRabbit(release: RabbitRelease, type: 'classic' | 'quorum'): () => Pro
   return () => {
     const client = redis.client();
     const transport = connect();
-    const sender = new SureSender({
+    const sender = new ReliableSender({
       publish: (messages) => transport.publish(messages),
       prepare: ({ queue }) => transport.prepare({ queue, type }),
     });
@@ -53,9 +53,9 @@ function onRabbit(release: RabbitRelease, type: 'classic' | 'quorum'): () => Pro
         await books.revoke(ids);
       },
       ask: (ids) => workers.ask(ids),
-      restoreGone: (podUid, end) => books.restoreGone(podUid, end),
+      requeueFromDeadWorkers: (podUid, end) => books.requeueFromDeadWorkers(podUid, end),
       retire: (podUid, end, upTo) => books.retire(podUid, end, upTo),
-      takeBack: (podUid) => books.takeBack(podUid),
+      requeueFromUnresponsive: (podUid) => books.requeueFromUnresponsive(podUid),
       rest: (podUids, forMs) => books.rest(podUids, forMs),
       resume: (podUids) => books.resume(podUids),
       setRules: (rules) => books.setRules(rules),

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import type { Log } from '#core/base/log.ts';
 import { KubeClient, type KubeRequest } from '#io/kube/client.ts';
 import { Lease } from '#io/kube/lease.ts';
-import { leaseTimes, runLeaderGate } from '#operator/control/leader-gate.ts';
+import { leaseTimes, runLeaderElection } from '#operator/control/leader-gate.ts';
 import { openFaultyApi, type FaultyApi } from '../support/faulty-api.ts';
 import { HandClock, settle } from '../support/hand-clock.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
@@ -95,7 +95,7 @@ async function contend(leaseName: string, pod: string = randomUUID()): Promise<C
     if (!term.aborted) await new Promise((resolve) => term.addEventListener('abort', resolve, { once: true }));
     isLeading = false;
   };
-  const running = runLeaderGate({ lease, log: silent, lead, timers }, stopping.signal);
+  const running = runLeaderElection({ lease, log: silent, lead, timers }, stopping.signal);
   const stop = async (): Promise<void> => {
     stopping.abort();
     await running;

@@ -1,11 +1,11 @@
 import type { Redis } from 'ioredis';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { markedAsSentAnew } from '#core/celery/amqp-message.ts';
+import { markAsRepublished } from '#core/celery/amqp-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { markRequeued } from '#core/celery/redelivery.ts';
 import { deathsHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import { nothing } from '#core/execution/settle.ts';
+import { noEffects } from '#core/execution/settle.ts';
 import type { Delivery, Publication, Settlement } from '#io/brokers/broker.ts';
 import { attemptKey, messageId } from '#io/brokers/message-text.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
@@ -14,7 +14,7 @@ import { InFlightRecorder } from '#io/brokers/rabbitmq/held-messages/message-boo
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
-import { perform } from '#worker/runtime/perform.ts';
+import { applyEffects } from '#worker/runtime/perform.ts';
 import { startLauncher } from '../conformance/rabbitmq-books/takers.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -181,16 +181,16 @@ describe('a worker on RabbitMQ', () => {
     await transport.publish([sent]);
     const held = await dead.claim(1);
     await dead.transport.close();
-    await dead.handBack(held);
+    await dead.requeue(held);
     await expect.poll(left).toBe(1);
     const [returned] = await worker.claim(1);
     const part = { taskId: 'member', groupId: queue, index: 0, status: 'SUCCESS', resultText: '1' as JsonText };
-    const leavings = { ...nothing, chordParts: 'embed' in more ? [{ ...part, body: '{}' as JsonText }] : [] };
+    const leavings = { ...noEffects, chordParts: 'embed' in more ? [{ ...part, body: '{}' as JsonText }] : [] };
     const ports = {
       chords: new RedisChordCounter(client, ''),
       settler: { settle: (one: Settlement) => worker.settle([one]) },
     };
-    await perform(returned!, {} as TaskMessage, leavings, { ports, context: {} } as never);
+    await applyEffects(returned!, {} as TaskMessage, leavings, { ports, context: {} } as never);
     await transport.publish([message(queue, `${queue}-after`)]);
     await expect.poll(left).toBe(2);
     expect(idsOf(await worker.claim(2))).toEqual([`${queue}-after`]);
@@ -233,7 +233,7 @@ describe('a worker on RabbitMQ', () => {
       await client.del(`${prefix}arp:attempts`);
     };
     await transport.publish([message(queue, 'n1')]);
-    await other.handBack(await other.claim(1));
+    await other.requeue(await other.claim(1));
     await claimInVain();
     const taken = await worker.claim(1);
     expect(idsOf(taken)).toEqual(['n1']);
@@ -250,7 +250,7 @@ describe('a worker on RabbitMQ', () => {
 
   test.each([
     ['with a result', {}],
-    ['without a result', { results: [], endsUnproven: true }],
+    ['without a result', { results: [], endsWithoutProof: true }],
   ])('drops a message whose connection broke as it arrived, if its copy has ended %s', async (_how, end) => {
     const { queue, transport, open, left } = await place();
     const [worker, other] = [await open('pod-v'), await open('pod-w')];
@@ -277,7 +277,7 @@ describe('a worker on RabbitMQ', () => {
     const sent = message(queue, 'x1');
     await transport.publish([sent]);
     const [first] = await worker.claim(1);
-    await worker.settle([ended(first, { results: [], endsUnproven: true })]);
+    await worker.settle([ended(first, { results: [], endsWithoutProof: true })]);
     const secondsOver = () => client.ttl(`${prefix}arp:call:${callOf(sent.text, '').call}`);
     await expect.poll(secondsOver).toBeLessThan(60);
     await worker.transport.close();
@@ -293,7 +293,7 @@ describe('a worker on RabbitMQ', () => {
     const celery = await launcher.open('Current', redis.url(), 'pod-celery', prefix);
     const [worker, sent] = [await open('pod-z'), message(queue, 'z1')];
     await celery.take(sent.text);
-    await transport.publish([{ ...sent, text: markedAsSentAnew(sent.text) }]);
+    await transport.publish([{ ...sent, text: markAsRepublished(sent.text) }]);
     expect(await worker.claim(1)).toEqual([]);
     // A worker without room does not ask again.
     await expect.poll(left).toBe(1);
@@ -345,7 +345,7 @@ describe('a worker on RabbitMQ', () => {
     const taken = await other.claim(1);
     expect(await worker.claim(1)).toEqual([]);
     const wokenByReturn = worker.awaitWork(signal);
-    await other.handBack(taken);
+    await other.requeue(taken);
     await wokenByReturn;
     expect(idsOf(await worker.claim(1))).toEqual(['h1']);
   });

@@ -31,17 +31,17 @@ async function open() {
 
 test('what gone Celery workers left is sent once, however many pods are looked after at the same time', async () => {
   const { broker, client, waiting } = await open();
-  await client.rpush(keys.back, message(queue, 'a').text);
+  await client.rpush(keys.toRepublish, message(queue, 'a').text);
   await Promise.all(['pod-a', 'pod-b', 'pod-c'].map((podUid) => broker.retire(podUid, 'Stopped')));
   expect(await waiting()).toBe(1);
 });
 
 test('what a Celery worker left is sent although no pod is gone', async () => {
   const { broker, client, waiting } = await open();
-  await client.rpush(keys.back, message(queue, 'a').text);
+  await client.rpush(keys.toRepublish, message(queue, 'a').text);
   await broker.readDepths({ queues: [queue], podUids: [] });
   await expect.poll(waiting).toBe(1);
-  await expect.poll(() => client.llen(keys.back)).toBe(0);
+  await expect.poll(() => client.llen(keys.toRepublish)).toBe(0);
 });
 
 test('returned messages of every priority go where Celery workers get them', async () => {

@@ -11,7 +11,7 @@ import { messageId } from '#io/brokers/message-text.ts';
 import type { QueueDeclaration } from '#io/brokers/operator-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { callOf } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
-import { ParkMessages } from '#io/brokers/rabbitmq/parking/park-messages.ts';
+import { ParkingBuffer } from '#io/brokers/rabbitmq/parking/park-messages.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
@@ -77,7 +77,7 @@ async function lab(rules: Partial<KeyRules> = {}, wish: Omit<QueueDeclaration, '
   };
   /** Takes from RabbitMQ and parks, and the connection breaks before the acknowledgement. */
   const parkUnacknowledged = async (count: number): Promise<void> => {
-    const [tap, messages] = [transport.tap(queue), new ParkMessages({ client, prefix, queue })];
+    const [tap, messages] = [transport.tap(queue), new ParkingBuffer({ client, prefix, queue })];
     while (messages.waiting < count) messages.add((await tap.take(1)).deliveries);
     await messages.parkAll(tap, {});
     await tap.close();
@@ -168,7 +168,7 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
         expect((await read()).linedQueues).toEqual(new Set());
       });
     await returnAll();
-    await one.handBack(held);
+    await one.requeue(held);
     expect((await read()).linedQueues).toEqual(new Set([queue]));
     await returnAll();
     const [feed, got] = [transport.feed([queue]), [] as { text: string }[]];
@@ -284,7 +284,7 @@ describe.concurrent('parking', () => {
     const tags = (await claimAll(one, 1)).map(({ tag }) => tag);
     await client.del(keys.unacked, keys.unackedIndex, ...(await client.keys(keys.call('*'))));
     expect(await one.findLost(tags)).toEqual([]);
-    await broker.takeBack('pod');
+    await broker.requeueFromUnresponsive('pod');
     expect(await one.findLost(tags)).toEqual(tags);
   });
 

@@ -52,7 +52,7 @@ async function lab(type: 'classic' | 'quorum', byApp = false) {
   const [queue, prefix, client, transport] = [`q${labs}`, `lab${labs}:`, redis.client(), connect()];
   const wish = { queue, type, arguments: { 'x-single-active-consumer': true } };
   const wished = new DeclaredQueues({ transport, client, prefix });
-  await (byApp ? connect().prepare(wish) : wished.make(wish));
+  await (byApp ? connect().prepare(wish) : wished.declare(wish));
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
   const broker = operatorBrokerOnRabbit({ transport, books, client, prefix, settleMs: 0 });
   ends.push(() => broker.close());
@@ -141,7 +141,7 @@ test('a worker gets nothing from a classic queue while a consumer of the app is 
   const [ofApp, end] = [connect().tap(queue), new AbortController()];
   ofApp.listen(end.signal, 1, () => undefined);
   await send('a b');
-  await expect.poll(() => ofApp.hasWoken).toBe(true);
+  await expect.poll(() => ofApp.hasPushed).toBe(true);
   const ours = await worker('ours');
   expect(await ours.claim(4)).toEqual([]);
   end.abort();
@@ -177,7 +177,7 @@ test('a worker keeps its lock although it may not read another queue', async () 
   await rabbit.manage('PUT', `/users/${user}`, { password: user, tags: '' });
   ends.push(() => rabbit.manage('DELETE', `/users/${user}`));
   await rabbit.manage('PUT', `/permissions/VHOST/${user}`, { configure: '.*', write: '.*', read: `^${queue}$` });
-  await wished.make({ queue: 'closed' });
+  await wished.declare({ queue: 'closed' });
   const only = await worker('only', [queue, 'closed'], { ...rabbit.address, username: user, password: user });
   await expect(only.claim(1)).rejects.toMatchObject({ isForbidden: true });
   await expectRenewal(client, keys.activeWorker(queue), only);
@@ -201,7 +201,7 @@ test.each(['drains', 'is cordoned', 'no longer serves the queue'])(
   async (how) => {
     const { worker, send, queue, wished, broker, client, keys } = await lab('classic');
     const plain = `${queue}-plain`;
-    await wished.make({ queue: plain });
+    await wished.declare({ queue: plain });
     const [leaving, next] = [await worker('leaving', [queue, plain]), await worker('next')];
     await send('long', plain);
     expect(idsOf(await take(leaving, 1))).toBe('long');
@@ -221,7 +221,7 @@ test.each(['classic', 'quorum'] as const)('all workers serve a %s queue once its
   const [first, second] = [await worker('first'), await worker('second')];
   for (const each of [first, second]) expect(await each.claim(1)).toEqual([]);
   await rabbit.manage('DELETE', `/queues/VHOST/${queue}`);
-  await wished.make({ queue, type });
+  await wished.declare({ queue, type });
   await send('a b');
   expect([...(await take(first, 1)), ...(await take(second, 1))]).toHaveLength(2);
   await expect.poll(() => transport.singleActiveQueues.has(queue), { timeout: 60_000 }).toBe(false);

@@ -96,8 +96,8 @@ test('workers of a full queue do not wait for room that only they can make', asy
 
 test('a worker makes a deleted queue again as its TaskQueue wishes, without an operator', async () => {
   const { worker, queues } = await openWorker('served');
-  await queues.make({ queue: 'wished', type: 'classic', maxPriority: 7 });
-  await queues.make({ queue: 'served', type: 'quorum' });
+  await queues.declare({ queue: 'wished', type: 'classic', maxPriority: 7 });
+  await queues.declare({ queue: 'served', type: 'quorum' });
   const typeOf = async (queue: string): Promise<unknown> => {
     const found = (await rabbit.manage('GET', `/queues/VHOST/${queue}`)) as { arguments: Record<string, unknown> };
     return [found.arguments['x-queue-type'], found.arguments['x-max-priority']];

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { sendBack } from '#io/brokers/rabbitmq/send-back.ts';
+import { republishPending } from '#io/brokers/rabbitmq/send-back.ts';
 import { amqpMessage as message } from '../support/amqp-messages.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -25,8 +25,8 @@ test('does not keep back what gone workers left for others', async () => {
   const keys = new BrokerKeys('books:');
   const client = redis.client();
   const lost = Array.from({ length: 100 }, (_each, index) => message('missing', `${index}`));
-  await client.rpush(keys.back, ...[...lost, message('q', 'a')].map(({ text }) => text));
-  expect(await sendBack({ transport, client, keys })).toBe(1);
+  await client.rpush(keys.toRepublish, ...[...lost, message('q', 'a')].map(({ text }) => text));
+  expect(await republishPending({ transport, client, keys })).toBe(1);
   expect(await transport.waiting(['q'])).toEqual(new Map([['q', 1]]));
-  expect(await client.llen(keys.back)).toBe(100);
+  expect(await client.llen(keys.toRepublish)).toBe(100);
 });

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { encodePast } from '#core/history/past-run.ts';
+import { encodePastRunPart } from '#core/history/past-run.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import type { HistoryLocation } from '#io/history/redis/redis-history.ts';
 import { forgetUncopied, readUncopied } from '#io/history/redis/uncopied-runs.ts';
@@ -25,7 +25,7 @@ async function addToPostgres(namespaceUid: string, run: Ended): Promise<void> {
   const { summary, details } = partsOf(run);
   const { uid, endedAtMs } = run;
   await postgres.prepare();
-  await postgres.add([{ namespaceUid, uid, endedAtMs, summary: encodePast(summary), details: encodePast(details) }]);
+  await postgres.add([{ namespaceUid, uid, endedAtMs, summary: encodePastRunPart(summary), details: encodePastRunPart(details) }]);
 }
 
 describe('the history in PostgreSQL', () => {

@@ -6,7 +6,7 @@ import {
   addJson,
   CONFIG,
   finishLayout,
-  imageIn,
+  readImage,
   LAYER,
   MANIFEST,
   readJson,
@@ -28,7 +28,7 @@ export function pushBaseImage(registryHost: string): Promise<string> {
   return push(registryHost, async (layout) => {
     await provideBase();
     await buildah(['push', '--quiet', '--compression-level', '1', BASE_IMAGE, `oci:${layout}`]);
-    const { digest } = imageIn(layout);
+    const { digest } = readImage(layout);
     const { mediaType = MANIFEST } = readJson(layout, digest) as Partial<Descriptor>;
     const size = readFileSync(blobPath(layout, digest)).length;
     return [{ mediaType, digest, size, platform: { os: 'linux', architecture: OWN } }, await emptyBase(layout, OTHER)];

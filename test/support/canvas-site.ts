@@ -11,7 +11,7 @@ import { redisHistoryStore } from '#io/history/redis/redis-history.ts';
 import { RedisCanvasRunStore } from '#io/objectless/redis/redis-objectless-store.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { readSlots } from '#io/runs/redis/read-slots.ts';
-import { AllRuns } from '#operator/data-api/contents/all-runs.ts';
+import { CombinedCanvasRunReader } from '#operator/data-api/contents/all-runs.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { objectPath } from './conditions.ts';
 import type { LabOnRedis } from './workflow-lab.ts';
@@ -46,7 +46,7 @@ export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, 
   const stored = new RedisCanvasRunStore({ ...place, connection: 'arpeggio' });
   const results = new RedisResultStore({ ...place, openSubscriber: () => client });
   const reading = { ref: { namespace, name: 'arpeggio' }, queues: [], servesHighestFirst: false };
-  const store = new AllRuns({ ...reading, store: stored, results });
+  const store = new CombinedCanvasRunReader({ ...reading, store: stored, results });
   const resultOf = async (id: string): Promise<{ status?: string; result?: unknown }> =>
     JSON.parse((await client.get(`celery-task-meta-${id}`)) ?? '{}') as object;
   const kindOf = async (id: string): Promise<RunKind | undefined> => {

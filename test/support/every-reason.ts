@@ -1,7 +1,7 @@
 import { resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
 import type { Condition } from '#core/resources/condition.ts';
-import { runSeenOf } from '#core/why/run-troubles.ts';
-import type { NamespaceSeen } from '#core/why/troubles.ts';
+import { observedRunOf } from '#core/why/run-troubles.ts';
+import type { ObservedNamespace } from '#core/why/troubles.ts';
 import { whyPool } from '#core/why/why-pool.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
 import { whySchedule } from '#core/why/why-schedule.ts';
@@ -16,7 +16,7 @@ export interface ReasonCase {
   readonly kind: ResourceKind;
   readonly type: string;
   readonly reason: string;
-  readonly seen: NamespaceSeen;
+  readonly seen: ObservedNamespace;
   readonly why: Why;
 }
 
@@ -56,7 +56,7 @@ type Make = (conditions: Condition[], reason: string) => Pick<ReasonCase, 'seen'
 const makers: Readonly<Record<ResourceKind, Make>> = {
   Workflow: (conditions, reason) => {
     const run = workflow(reason, said, { conditions, state: reason });
-    return { seen: { runs: [runSeenOf(run, {})] }, why: whyWorkflow(run) };
+    return { seen: { runs: [observedRunOf(run, {})] }, why: whyWorkflow(run) };
   },
   WorkflowTemplate: (conditions) => {
     const template = { metadata, status: { conditions } };

@@ -1,5 +1,5 @@
 import type { JsonText } from '#core/base/json-text.ts';
-import type { AdvanceRequest, Publish, Recorded } from '#core/workflow/state/advance.ts';
+import type { AdvanceRequest, Publish, SlotRecord } from '#core/workflow/state/advance.ts';
 import type { Slot } from '#core/workflow/state/slots.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 
@@ -22,7 +22,7 @@ export function slot(state: Slot['state'], given: Partial<Slot> = {}): Slot {
   return { state, lost: 0, carried: false, attempt: 0, atTicks: 4_000_000, ...given };
 }
 
-export function succeeded(at: number, text: string): Recorded {
+export function succeeded(at: number, text: string): SlotRecord {
   return { at, slot: slot('Succeeded'), keep: json(text) };
 }
 

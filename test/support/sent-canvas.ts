@@ -3,7 +3,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import type { CanvasFacts, CanvasReading } from '#operator/controllers/canvas/read-canvas.ts';
+import type { CanvasParseContext, ParsedCanvas } from '#operator/controllers/canvas/read-canvas.ts';
 
 /** Signatures as Celery serialises them. */
 export const sig = (task: string, args: readonly unknown[] = [], more: object = {}) => ({ task, args, ...more });
@@ -14,7 +14,7 @@ export const group = (tasks: readonly object[], options = {}) =>
 export const chord = (header: readonly object[], body: object, options = {}) =>
   sig('celery.chord', [], { kwargs: { kwargs: {}, header, body }, options });
 
-export const canvasFacts: CanvasFacts = {
+export const canvasFacts: CanvasParseContext = {
   queue: {
     metadata: { name: 'workflows', namespace: 'a' },
     spec: { connection: 'arpeggio', canvases: {} },
@@ -30,7 +30,7 @@ export function runMessage(canvas: object | string, more: Partial<TaskMessageDra
 }
 
 /** The Workflow of a reading, as if it had been created. */
-export function workflowOf(reading: CanvasReading): Workflow {
+export function workflowOf(reading: ParsedCanvas): Workflow {
   if (reading.is !== 'Workflow') throw new Error(JSON.stringify(reading));
   const { wanted } = reading;
   const metadata = { ...wanted.metadata, uid: 'uid', creationTimestamp: '2027-01-01T00:00:00Z' };

@@ -1,11 +1,11 @@
 import { messageId } from '#io/brokers/message-text.ts';
 import type { WaitingMessages } from '#io/brokers/queue-contents.ts';
-import type { FoundMessage, SearchOrder } from '#io/brokers/waiting-search.ts';
+import type { FoundMessage, WaitingSearchOptions } from '#io/brokers/waiting-search.ts';
 
 /** Searches a queue to its end. `between` runs before each step. */
 export async function searchAll(
   waiting: WaitingMessages,
-  order: SearchOrder = { matches: () => true },
+  order: WaitingSearchOptions = { matches: () => true },
   between: (step: number) => Promise<unknown> = () => Promise.resolve(),
 ): Promise<readonly FoundMessage[]> {
   const found: FoundMessage[] = [];

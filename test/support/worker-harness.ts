@@ -3,7 +3,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
-import { WorkerQuestions } from '#io/brokers/redis/worker-questions.ts';
+import { RedisInspector } from '#io/brokers/redis/worker-questions.ts';
 import { startRedis, type RunningRedis } from './redis.ts';
 import { startWorker, type WorkerOptions, type WorkerProcess } from './worker-process.ts';
 
@@ -79,7 +79,7 @@ export class WorkerHarness {
    * is sent only once.
    */
   async untilHeardBy(workers: number): Promise<void> {
-    const questions = new WorkerQuestions({ client: this.queues, prefix: '' });
+    const questions = new RedisInspector({ client: this.queues, prefix: '' });
     await this.until(async () => {
       const [answers = []] = (await questions.ask([{ method: 'ping', arguments: {} }])).replies;
       return answers.length >= workers ? true : undefined;

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import type { ClusterFacts } from '#core/attempts/fold/follow-worker.ts';
-import { chanceOf } from '#core/base/chance.ts';
-import { AttemptRecord } from '#io/attempts/attempt-record.ts';
+import { hashFraction } from '#core/base/chance.ts';
+import { AttemptEventWriter } from '#io/attempts/attempt-record.ts';
 import { runAggregationPass } from '#io/attempts/fold-turn.ts';
-import { KeptAttempts, type AttemptStatsLocation } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore, type AttemptStatsLocation } from '#io/attempts/kept-attempts.ts';
 import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 
 export interface FillOptions extends AttemptStatsLocation {
@@ -41,8 +41,8 @@ const tasks: readonly (readonly [name: string, ms: number, error?: (n: number) =
  */
 export async function fillTasks(options: FillOptions): Promise<void> {
   const { client, prefix, namespace, count, queue = 'celery' } = options;
-  const [record, turns] = [new AttemptRecord(client, prefix), new AttemptEventReader(client, prefix)];
-  const folded = { kept: new KeptAttempts(options), cluster };
+  const [record, turns] = [new AttemptEventWriter(client, prefix), new AttemptEventReader(client, prefix)];
+  const folded = { kept: new AttemptStatsStore(options), cluster };
   const nowMs = Date.now();
   let serial = 0;
   const write = async (worker: string, notes: readonly AttemptEvent[]): Promise<void> => {
@@ -81,7 +81,7 @@ export async function fillTasks(options: FillOptions): Promise<void> {
 const cluster: ClusterFacts = {
   podNamed: (pod) => ({ uid: pod, ...releases[pod.includes(releases[0].revision) ? 0 : 1] }),
   taskQueueOf: (wireName) => wireName,
-  estimateWaitMs: (_, atMs) => Math.round(2_000 * chanceOf(String(atMs)) ** 3),
+  estimateWaitMs: (_, atMs) => Math.round(2_000 * hashFraction(String(atMs)) ** 3),
 };
 
 function workerOf(release: 0 | 1, n: number): string {
@@ -92,7 +92,7 @@ function endedNote(n: number, { count, queue, nowMs }: { count: number; queue: s
   const [task = '', usualMs = 0, errorOf] = tasks[n % tasks.length] ?? [];
   const endedAtMs = Math.round(nowMs - (2 * dayMs * (count - 1 - n)) / count);
   const release = endedAtMs > nowMs - dayMs ? 1 : 0;
-  const ranMs = Math.round(usualMs * (0.5 + chanceOf(`ran ${n}`)) * (release === 1 && task === slowerTask ? 3 : 1));
+  const ranMs = Math.round(usualMs * (0.5 + hashFraction(`ran ${n}`)) * (release === 1 && task === slowerTask ? 3 : 1));
   const note = {
     id: randomUUID(),
     task,

@@ -1,6 +1,6 @@
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
-import { rulesText } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { until } from '../cluster/kube-api.ts';
 import { benchQueue, type Bench } from './bench.ts';
@@ -20,7 +20,7 @@ export async function setRules({ client, redis, options }: Bench, rules: Rules):
     body: JSON.stringify(patch),
   });
   const given = trafficRulesOf(rules);
-  const wanted = given === undefined ? null : rulesText(given);
+  const wanted = given === undefined ? null : encodeTrafficRules(given);
   const hasLines = (rules.perKey ?? rules.unique) !== undefined;
   await until(`the queue has the rules ${JSON.stringify(rules)}`, patienceMs(options), async () => {
     const stored = await redis.hget(keys.traffic, benchQueue);

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { errorText } from '#core/base/error-text.ts';
-import { boardRows } from '../../scripts/generated/grafana-board.ts';
+import { dashboardRows } from '../../scripts/generated/grafana-board.ts';
 import { buildBoardPage, type DrawnPanel } from './board-page.ts';
 import { linesOf, withoutVariables, type Series } from './panel-lines.ts';
 
@@ -27,7 +27,7 @@ async function draw(prometheus: string): Promise<void> {
   const now = Math.floor(Date.now() / 1_000);
   const times = Array.from({ length: STEPS + 1 }, (_, at) => now - (STEPS - at) * STEP_SECONDS);
   const drawn: DrawnPanel[] = [];
-  for (const [row, panels] of Object.entries(boardRows)) {
+  for (const [row, panels] of Object.entries(dashboardRows)) {
     for (const panel of panels) {
       const asked = panel.queries.map(async ([query, legend]) =>
         linesOf(await ask(prometheus, query, times), legend, times),

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { durationText, ROOT, runAloud, type Command } from '../../scripts/command.ts';
+import { durationText, ROOT, runWithOutput, type Command } from '../../scripts/command.ts';
 
 const bin = (name: string): string => join(ROOT, 'node_modules', '.bin', name);
 
@@ -13,7 +13,7 @@ const steps: readonly Command[] = [
 let failed = 0;
 for (const step of steps) {
   console.log(`fixing ${step.name}`);
-  const { code, durationMs } = await runAloud(step);
+  const { code, durationMs } = await runWithOutput(step);
   if (code !== 0) failed += 1;
   console.log(`  ${code === 0 ? 'ok  ' : 'left'} ${step.name.padEnd(16)} ${durationText(durationMs)}`);
 }

@@ -1,7 +1,7 @@
 import { allChecks, runChecks } from './checks.ts';
-import { durationText, endOnSignals } from '../../scripts/command.ts';
+import { durationText, exitOnSignals } from '../../scripts/command.ts';
 
-endOnSignals();
+exitOnSignals();
 const started = performance.now();
 const outcomes = await runChecks(allChecks);
 const failed = outcomes.filter(({ code }) => code !== 0);

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { ROOT, runAloud } from '../../scripts/command.ts';
+import { ROOT, runWithOutput } from '../../scripts/command.ts';
 import { withPythonChecks } from '../../test/support/celery.ts';
 import { NEWEST_PYTHON } from '../../test/support/python-interpreters.ts';
 import { pythonWith } from '../../test/support/python-venv.ts';
@@ -37,6 +37,6 @@ if (commands === undefined) {
 }
 const python = await pythonWith(withPythonChecks);
 for (const words of commands) {
-  const { code } = await runAloud({ name, argv: [python, '-B', '-m', ...words] });
+  const { code } = await runWithOutput({ name, argv: [python, '-B', '-m', ...words] });
   if (code !== 0) process.exitCode = 1;
 }

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
@@ -42,7 +42,7 @@ export async function awaitPods(client: KubeClient, { namespace, objects, timeou
     if (Date.now() < untilMs) continue;
     const names = open.map(({ name }) => name).join(', ') || 'the cluster does not answer';
     const way = `kubectl describe pods -n ${namespace} says more, and --timeout gives more time`;
-    throw new Error([`not ready after ${durationText(timeoutMs)}: ${names}`, ...warnings, way].join('\n'));
+    throw new Error([`not ready after ${formatDuration(timeoutMs)}: ${names}`, ...warnings, way].join('\n'));
   }
 }
 

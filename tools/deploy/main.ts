@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CommanderError } from 'commander';
-import { failureText } from '#cli/kubectl/failure-text.ts';
+import { formatCommandError } from '#cli/kubectl/failure-text.ts';
 import { readClientSettings } from '#cli/kubectl/read-client-settings.ts';
 import { version } from '#cli/version.ts';
 import { errorText } from '#core/base/error-text.ts';
-import { shellWord } from '#core/why/commands.ts';
-import { endOnSignals } from '../../scripts/command.ts';
+import { shellQuote } from '#core/why/commands.ts';
+import { exitOnSignals } from '../../scripts/command.ts';
 import { connectedIn } from './chart-plan.ts';
 import { deploy } from './deploy.ts';
 import { LOCAL_REPOSITORY } from './local-images.ts';
@@ -35,7 +35,7 @@ async function nextSteps(request: Request, { chart, cluster, local }: Plan): Pro
   const image = local?.appImages[0]?.name ?? 'IMAGE';
   const [namespace, ...otherNamespaces] = redis ?? connectedIn(chart.objects);
   const flags = Object.entries({ context, kubeconfig }).flatMap(([name, value]) =>
-    value === undefined ? [] : [`--${name}=${shellWord(value)}`],
+    value === undefined ? [] : [`--${name}=${shellQuote(value)}`],
   );
   const kubectl = (args: string): string => ['kubectl', args, ...flags].join(' ');
   const clients =
@@ -70,12 +70,12 @@ async function carryOut(request: Request, plan: Plan): Promise<void> {
     await deploy(request, plan, scratch);
   } catch (error) {
     const again = 'What was done stays. Run the command again when that is fixed.';
-    throw new Error(`${failureText(error) ?? errorText(error)}\n${again}`, { cause: error });
+    throw new Error(`${formatCommandError(error) ?? errorText(error)}\n${again}`, { cause: error });
   }
   console.log(await nextSteps(request, plan));
 }
 
-endOnSignals();
+exitOnSignals();
 try {
   await main();
 } catch (error) {

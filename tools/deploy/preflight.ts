@@ -1,5 +1,5 @@
 import { openCluster, type Cluster } from '#cli/kubectl/cluster.ts';
-import { failureText } from '#cli/kubectl/failure-text.ts';
+import { formatCommandError } from '#cli/kubectl/failure-text.ts';
 import { defined } from '#core/base/defined.ts';
 import { errorText } from '#core/base/error-text.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -48,7 +48,7 @@ class Lacks {
     try {
       return await work();
     } catch (error) {
-      this.sentences.push(failureText(error) ?? errorText(error));
+      this.sentences.push(formatCommandError(error) ?? errorText(error));
       return undefined;
     }
   }

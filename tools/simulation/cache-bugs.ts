@@ -68,7 +68,7 @@ function spoilt<Name extends 'find' | 'keep'>(
   });
 }
 
-function* byMember(this: Grouping): ReturnType<Grouping['stretches']> {
+function* byMember(this: Grouping): ReturnType<Grouping['ranges']> {
   for (let nth = 0; nth < this.count; nth += 1) yield { nth, from: 0, count: this.sizeOf(nth) };
 }
 
@@ -113,7 +113,7 @@ function wrongEntry(ports: RunPorts): RunPorts {
   const spoiltStore = {
     find,
     peek: store.peek.bind(store),
-    keep: store.keep.bind(store),
+    keep: store.put.bind(store),
     dropValues: store.dropValues.bind(store),
   };
   return { ...ports, cache: { ...ports.cache, store: spoiltStore } };

@@ -1,6 +1,6 @@
 import { markLost } from '#core/celery/redelivery.ts';
 import type { WorkerEnd } from '#io/brokers/broker.ts';
-import { tagHead } from '#io/brokers/delivery-tag.ts';
+import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
 import type { PlantedBug } from './planted-bug.ts';
@@ -59,7 +59,7 @@ function neighboursPay(): () => void {
     (restoreGone) =>
       function (this: MemoryBroker, podUid, end = 'Died') {
         if (end === 'Stopped') return restoreGone.call(this, podUid, end);
-        const gone = this.heldUnder(tagHead(`${podUid}.`).slice(0, -1));
+        const gone = this.heldWithTagPrefix(workerTagPrefix(`${podUid}.`).slice(0, -1));
         for (const { tag, queue, text } of gone) {
           this.release(tag);
           const marked = markLost(text, { isDeath: true }) ?? text;

@@ -42,7 +42,7 @@ function wrongPlace(): () => void {
     RunRoutes.prototype,
     'findLanded',
     () =>
-      function (this: RunRoutes, ...[plan, { state }, slot, routes]: Parameters<RunRoutes['findLanded']>) {
+      function (this: RunRoutes, ...[plan, { state }, slot, routes]: Parameters<RunRoutes['findForEndedAttempt']>) {
         return this.find({ plan, state }, slot, routes);
       },
   );

@@ -1,4 +1,4 @@
-import type { AdvanceAnswer, AdvanceRequest } from '#core/workflow/state/advance.ts';
+import type { AdvanceResponse, AdvanceRequest } from '#core/workflow/state/advance.ts';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import type { Lease } from '#io/kube/lease.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -51,7 +51,7 @@ function deafLease(lease: Lease): Lease {
 function unfenced(ports: RunPorts): RunPorts {
   const { store } = ports;
   // Higher than any that is given out: it is never refused.
-  const advance = (run: RunKey, request: AdvanceRequest): Promise<AdvanceAnswer> =>
+  const advance = (run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse> =>
     store.advance(run, { ...request, fence: request.fence + 1_000_000 });
   return { ...ports, store: replaced<RunStore>(store, { advance }) };
 }

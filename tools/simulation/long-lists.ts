@@ -1,4 +1,4 @@
-import { RangedList } from '#core/workflow/values/ranged-list.ts';
+import { ReferenceList } from '#core/workflow/values/ranged-list.ts';
 import type { Canvas, Element, FoldedMap, Task } from './canvas/canvas.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { replaced } from './replaced.ts';
@@ -56,8 +56,8 @@ export const listBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       ...withLongLists,
       spoil: () =>
-        replaced(RangedList.prototype, 'addKept', (real) => {
-          return function (this: RangedList, slot: number, length: number) {
+        replaced(ReferenceList.prototype, 'addKept', (real) => {
+          return function (this: ReferenceList, slot: number, length: number) {
             for (let times = slot % 7 === 0 ? 2 : 1; times > 0; times -= 1) real.call(this, slot, length);
           };
         }),

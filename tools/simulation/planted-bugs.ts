@@ -1,7 +1,7 @@
 import { decodeTaskId, encodeTaskId } from '#core/base/task-id.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { AdvanceAnswer, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { ResultListener, ResultStore } from '#io/results/result-store.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import { decodeOutboxEntry, type OutboxEntry } from '#io/brokers/outbox-entry.ts';
@@ -119,7 +119,7 @@ function resultsWith(ports: RunPorts, changes: Partial<ResultStore>): RunPorts {
   const all: ResultStore = {
     store: (writes) => results.store(writes),
     read: (ids) => results.read(ids),
-    glance: (ids) => results.glance(ids),
+    preview: (ids) => results.preview(ids),
     forget: (ids, options) => results.forget(ids, options),
     subscribe: (listener, options) => results.subscribe(listener, options),
     ...changes,
@@ -158,7 +158,7 @@ function counterJoin(ports: RunPorts): RunPorts {
 
 function missingDedupe(ports: RunPorts): RunPorts {
   let last: readonly OutboxEntry[] = [];
-  const advance = async (run: RunKey, request: AdvanceRequest): Promise<AdvanceAnswer> => {
+  const advance = async (run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse> => {
     const answer = await ports.store.advance(run, request);
     if (request.records.length > 0) last = messagesOf(request);
     return answer;
@@ -179,7 +179,7 @@ function messagesOf({ publishes }: AdvanceRequest): readonly OutboxEntry[] {
 }
 
 function ackBeforeRecord(ports: RunPorts): RunPorts {
-  const advance = async (run: RunKey, request: AdvanceRequest): Promise<AdvanceAnswer> => {
+  const advance = async (run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse> => {
     const answer = await ports.store.advance(run, request);
     const entries = request.publishes.flatMap(({ dispatch }) => (dispatch.by === 'Outbox' ? [dispatch.entry] : []));
     if (answer.ok && entries.length > 0) await ports.store.clearOutbox(run, entries);
@@ -210,7 +210,7 @@ function staleRead(ports: RunPorts): RunPorts {
 }
 
 function edgeTriggered(ports: RunPorts): RunPorts {
-  return resultsWith(ports, { glance: (ids) => Promise.resolve(ids.map(() => undefined)) });
+  return resultsWith(ports, { preview: (ids) => Promise.resolve(ids.map(() => undefined)) });
 }
 
 function nonAtomicPublish(ports: RunPorts): RunPorts {
@@ -231,9 +231,9 @@ function recordLater(ports: RunPorts): RunPorts {
 /** Two calls where the deciding script makes one. */
 function publishingApart(
   ports: RunPorts,
-  both: (record: () => Promise<AdvanceAnswer>, send: () => Promise<void>) => Promise<AdvanceAnswer>,
+  both: (record: () => Promise<AdvanceResponse>, send: () => Promise<void>) => Promise<AdvanceResponse>,
 ): RunPorts {
-  const advance = (run: RunKey, request: AdvanceRequest): Promise<AdvanceAnswer> => {
+  const advance = (run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse> => {
     if (request.publishes.length === 0) return ports.store.advance(run, request);
     const published = request.publishes.map(({ at, slot }) => ({ at, slot }));
     const recording = { ...request, records: [...request.records, ...published], publishes: [] };

@@ -1,4 +1,4 @@
-import type { ShownRun } from '#operator/runs/recovery/recovery.ts';
+import type { RunInStatus } from '#operator/runs/recovery/recovery.ts';
 import { LiveRun } from '#operator/runs/run/live-run.ts';
 import { RunEngine } from '#operator/runs/run-engine.ts';
 import type { Canvas, Task } from './canvas/canvas.ts';
@@ -70,7 +70,7 @@ function beginsAnew(): () => void {
 }
 
 /** Engines remember nothing, and get a changed account of the status. */
-function takingUpWith(change: (shown: ShownRun | undefined) => ShownRun | undefined): () => void {
+function takingUpWith(change: (shown: RunInStatus | undefined) => RunInStatus | undefined): () => void {
   return replaced(
     RunEngine.prototype,
     'begin',

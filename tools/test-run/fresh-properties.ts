@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, runAloud } from '../../scripts/command.ts';
+import { ROOT, runWithOutput } from '../../scripts/command.ts';
 import { SEED_VARIABLE } from '../../test/support/property-seeds.ts';
 
 /** Checks every property of fast-check with a new seed. Resolves to whether all of them hold. */
@@ -11,7 +11,7 @@ export async function checkPropertiesAfresh(): Promise<boolean> {
     readFileSync(join(ROOT, file), 'utf8').includes('fc.assert('),
   );
   console.log(`\nchecking the properties of ${files.length} test files with ${SEED_VARIABLE}=${seed}`);
-  const { code } = await runAloud({
+  const { code } = await runWithOutput({
     name: 'vitest',
     env: { [SEED_VARIABLE]: seed },
     argv: ['node', join(ROOT, 'node_modules', '.bin', 'vitest'), 'run', ...files],

@@ -1,5 +1,5 @@
 import { errorText } from '#core/base/error-text.ts';
-import { durationText, endOnSignals } from '../../scripts/command.ts';
+import { durationText, exitOnSignals } from '../../scripts/command.ts';
 import { dearestFiles, keepAsUsual } from './file-times.ts';
 import { stagesOf, type Batch } from './lanes.ts';
 import { LAST_RUNS, noteLastRuns } from './last-runs.ts';
@@ -62,7 +62,7 @@ function selectionOf(request: Request): Selection {
   }
 }
 
-endOnSignals();
+exitOnSignals();
 // check-machine.mjs has refused unknown words already.
 const request = requestOf(process.argv.slice(2));
 const selection = selectionOf(request);

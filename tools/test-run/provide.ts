@@ -1,6 +1,6 @@
 import { setPriority } from 'node:os';
 import { errorText } from '#core/base/error-text.ts';
-import { durationText, endOnSignals } from '../../scripts/command.ts';
+import { durationText, exitOnSignals } from '../../scripts/command.ts';
 import type { ProvisionName } from './provisions.ts';
 
 /** A program: makes the provision that its argument names, unless the cache has it. */
@@ -42,7 +42,7 @@ const makers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
 
 const WORTH_SAYING_MS = 5_000;
 
-endOnSignals();
+exitOnSignals();
 // Tests that can run already come first.
 setPriority(10);
 const name = process.argv[2] as ProvisionName;

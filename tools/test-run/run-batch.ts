@@ -3,7 +3,7 @@ import { cpus, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { runChecks, staticChecks } from '../checks/checks.ts';
 import { CONTROL_PLANE_SLACK, withTimerSlack } from '../cluster/timer-slack.ts';
-import { ROOT, runAloud, runLineBuffered, type Command } from '../../scripts/command.ts';
+import { ROOT, runWithOutput, runLineBuffered, type Command } from '../../scripts/command.ts';
 import { TIMES_FILE, type FileTime } from './file-times.ts';
 import type { Batch } from './lanes.ts';
 import {
@@ -70,7 +70,7 @@ async function runVitest(batch: Batch, files: readonly string[], isAlone: boolea
         ...['--reporter=default', '--reporter=json', `--outputFile.json=${reportFile}`],
       ],
     };
-    const { code } = await withTimerSlack(timerSlackMs, () => (isAlone ? runAloud : runLineBuffered)(command));
+    const { code } = await withTimerSlack(timerSlackMs, () => (isAlone ? runWithOutput : runLineBuffered)(command));
     const [report] = jsonLines<VitestReport>(reportFile);
     const failures = failuresOf(report, code, paths).map(({ file, test }) => ({ file: relative(ROOT, file), test }));
     const skippedTests = skippedTestsOf(report).map((each) => ({ ...each, file: relative(ROOT, each.file) }));

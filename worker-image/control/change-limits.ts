@@ -1,10 +1,10 @@
 // Handles Celery's remote control commands `rate_limit` and `time_limit` in the TypeScript worker.
-import type { Command } from './controlled-worker.ts';
+import type { ControlCommand } from './controlled-worker.ts';
 
 const unknownTask = { error: 'unknown task' };
 
 /** Changes the rate limit of a task in this worker: `5/m`, or 0 for none. */
-export const rateLimit: Command = ({ arguments: args }, worker) => {
+export const rateLimit: ControlCommand = ({ arguments: args }, worker) => {
   const { task_name: task, rate_limit: given } = args;
   if (typeof task !== 'string' || !worker.tasks.has(task)) return unknownTask;
   const text = typeof given === 'string' || typeof given === 'number' ? String(given) : '0';
@@ -14,10 +14,10 @@ export const rateLimit: Command = ({ arguments: args }, worker) => {
 };
 
 /** Changes the time limits of a task in this worker. A limit that is left out is removed, as in Celery. */
-export const timeLimit: Command = ({ arguments: args }, worker) => {
+export const timeLimit: ControlCommand = ({ arguments: args }, worker) => {
   const { task_name: task, hard, soft } = args;
   if (typeof task !== 'string' || !worker.tasks.has(task)) return unknownTask;
-  worker.limitTime(task, { timeLimit: secondsOf(hard), softTimeLimit: secondsOf(soft) });
+  worker.setTimeLimits(task, { timeLimit: secondsOf(hard), softTimeLimit: secondsOf(soft) });
   return { ok: 'time limits set successfully' };
 };
 

@@ -1,12 +1,12 @@
 // Handles Celery's remote control commands `add_consumer` and `cancel_consumer` in the TypeScript worker.
-import type { Command } from './controlled-worker.ts';
+import type { ControlCommand } from './controlled-worker.ts';
 
-const nameless = { error: 'the name of the queue is missing' };
+const missingQueueName = { error: 'the name of the queue is missing' };
 
 /** Consumes from one more queue until this worker exits, as Celery's workers do. */
-export const addConsumer: Command = ({ arguments: args }, { queues }) => {
+export const addConsumer: ControlCommand = ({ arguments: args }, { queues }) => {
   const { queue, exchange, routing_key: routingKey } = args;
-  if (typeof queue !== 'string' || queue === '') return nameless;
+  if (typeof queue !== 'string' || queue === '') return missingQueueName;
   // A client that does not set them sends null.
   if ([exchange, routingKey].some((name) => typeof name === 'string' && name !== queue))
     return {
@@ -17,9 +17,9 @@ export const addConsumer: Command = ({ arguments: args }, { queues }) => {
 };
 
 /** Stops consuming from a queue. Tasks that this worker has already claimed run to completion. */
-export const cancelConsumer: Command = ({ arguments: args }, { queues }) => {
+export const cancelConsumer: ControlCommand = ({ arguments: args }, { queues }) => {
   const { queue } = args;
-  if (typeof queue !== 'string' || queue === '') return nameless;
+  if (typeof queue !== 'string' || queue === '') return missingQueueName;
   queues.cancel(queue);
   return { ok: `no longer consuming from ${queue}` };
 };

@@ -3,11 +3,11 @@
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { LogicalClock } from '#core/celery/logical-clock.ts';
 import type { TaskInfos } from '../runtime/call-runner.ts';
-import type { Delayed } from '../runtime/delayed.ts';
+import type { DelayBuffer } from '../runtime/delayed.ts';
 import type { RateLimits } from '../runtime/rate-limits.ts';
 import type { ServedQueues } from '../runtime/served-queues.ts';
 import type { TaskEvents } from '../runtime/task-events.ts';
-import type { TaskRuns } from '../runtime/task-runs.ts';
+import type { TaskExecutor } from '../runtime/task-runs.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { WorkerPorts, WorkerSettings } from '../runtime/worker-ports.ts';
 
@@ -17,8 +17,8 @@ export type TimeLimits = Pick<TaskInfo, 'timeLimit' | 'softTimeLimit'>;
 export interface ControlledWorker {
   readonly settings: WorkerSettings;
   readonly startedMs: number;
-  readonly runs: Pick<TaskRuns, 'running' | 'tally'>;
-  readonly delayed: Pick<Delayed, 'held'>;
+  readonly runs: Pick<TaskExecutor, 'running' | 'tally'>;
+  readonly delayed: Pick<DelayBuffer, 'held'>;
   readonly tasks: TaskInfos;
   readonly queues: Pick<ServedQueues, 'names' | 'add' | 'cancel'>;
   readonly revoked: readonly string[];
@@ -28,7 +28,7 @@ export interface ControlledWorker {
   /** The messages in the schedule that this worker reports to clients. Throws `BrokerUnavailable`. */
   listScheduled(): Promise<readonly string[]>;
   /** Changes the time limits of a task, in seconds. They apply where the sender of a message set none. */
-  limitTime(task: string, limits: TimeLimits): void;
+  setTimeLimits(task: string, limits: TimeLimits): void;
   revoke(ids: readonly string[], options: { readonly terminate: boolean }): readonly string[];
 }
 
@@ -36,4 +36,4 @@ export interface ControlledWorker {
 export type ControlPorts = Pick<WorkerPorts, 'nowMs' | 'heart' | 'onShutDown' | 'consumer' | 'log'>;
 
 /** Handles one command, and returns the reply as JSON in the form that a Celery worker uses. */
-export type Command = (request: ControlRequest, worker: ControlledWorker, ports: ControlPorts) => unknown;
+export type ControlCommand = (request: ControlRequest, worker: ControlledWorker, ports: ControlPorts) => unknown;

@@ -8,11 +8,11 @@ import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { decodeMessage } from '../runtime/inflate.ts';
 import type { WorkerSettings } from '../runtime/worker-ports.ts';
-import type { Command, ControlledWorker } from './controlled-worker.ts';
+import type { ControlCommand, ControlledWorker } from './controlled-worker.ts';
 
 /** The running tasks. */
-export const active: Command = ({ arguments: args }, { runs, settings }) => {
-  const read = args['safe'] === true ? shown : parsePythonJson;
+export const active: ControlCommand = ({ arguments: args }, { runs, settings }) => {
+  const read = args['safe'] === true ? truncated : parsePythonJson;
   return runs.running.map(({ message, startedMs }) => ({
     ...taskInfo(message, settings, read),
     time_start: startedMs / 1_000,
@@ -24,7 +24,7 @@ export const active: Command = ({ arguments: args }, { runs, settings }) => {
  * The tasks that wait for their eta in this worker and, unless the request comes from the operator, the first ones in
  * the schedule of its queues.
  */
-export const scheduled: Command = ({ arguments: args }, worker) => {
+export const scheduled: ControlCommand = ({ arguments: args }, worker) => {
   const entryOf = (text: string, dueMs?: number): readonly object[] => {
     const message = messageOf({ text });
     if (message === undefined) return [];
@@ -39,26 +39,26 @@ export const scheduled: Command = ({ arguments: args }, worker) => {
 };
 
 /** For each of the given ids that this worker knows: whether the task is active or scheduled, and its details. */
-export const queryTask: Command = ({ arguments: args }, worker) => {
+export const queryTask: ControlCommand = ({ arguments: args }, worker) => {
   const { ids } = args;
-  const asked = new Set<unknown>(Array.isArray(ids) ? (ids as unknown[]) : [ids]);
-  return Object.fromEntries([...runningOf(worker, asked), ...waitingOf(worker, asked)]);
+  const requestedIds = new Set<unknown>(Array.isArray(ids) ? (ids as unknown[]) : [ids]);
+  return Object.fromEntries([...runningOf(worker, requestedIds), ...waitingOf(worker, requestedIds)]);
 };
 
-type Known = readonly [id: string, [state: string, info: object]];
+type TaskEntry = readonly [id: string, [state: string, info: object]];
 
-function runningOf({ runs, settings }: ControlledWorker, asked: ReadonlySet<unknown>): readonly Known[] {
+function runningOf({ runs, settings }: ControlledWorker, requestedIds: ReadonlySet<unknown>): readonly TaskEntry[] {
   return runs.running
-    .filter(({ message }) => asked.has(message.id))
+    .filter(({ message }) => requestedIds.has(message.id))
     .map(({ message, startedMs }) => {
       const times = { time_start: startedMs / 1_000, worker_pid: process.pid };
       return [message.id, ['active', { ...taskInfo(message, settings), ...times }]];
     });
 }
 
-function waitingOf({ delayed, settings }: ControlledWorker, asked: ReadonlySet<unknown>): readonly Known[] {
+function waitingOf({ delayed, settings }: ControlledWorker, requestedIds: ReadonlySet<unknown>): readonly TaskEntry[] {
   return delayed.held
-    .filter(({ id }) => asked.has(id))
+    .filter(({ id }) => requestedIds.has(id))
     .flatMap(({ delivery }) => {
       const message = messageOf(delivery);
       return message === undefined ? [] : [[message.id, ['scheduled', taskInfo(message, settings)]]];
@@ -66,10 +66,10 @@ function waitingOf({ delayed, settings }: ControlledWorker, asked: ReadonlySet<u
 }
 
 /** Celery truncates `argsrepr` to the same length. */
-const shownCharacters = 1_024;
+const maxArgsLength = 1_024;
 
-function shown(text: string): string {
-  return text.length > shownCharacters ? `${text.slice(0, shownCharacters)}…` : text;
+function truncated(text: string): string {
+  return text.length > maxArgsLength ? `${text.slice(0, maxArgsLength)}…` : text;
 }
 
 /**

@@ -3,18 +3,18 @@
 import { release, type } from 'node:os';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
-import type { Command } from './controlled-worker.ts';
+import type { ControlCommand } from './controlled-worker.ts';
 
-export const clock: Command = (_request, { logicalClock }) => ({ clock: logicalClock.value });
+export const clock: ControlCommand = (_request, { logicalClock }) => ({ clock: logicalClock.value });
 
 /** The settings under Celery's names. With `with_defaults`, also those that are the same in every worker. */
-export const conf: Command = ({ arguments: args }, { settings: { facts } }) => ({
+export const conf: ControlCommand = ({ arguments: args }, { settings: { facts } }) => ({
   ...facts?.conf,
   ...(args['with_defaults'] === true ? facts?.defaults : {}),
 });
 
 /** What people paste into a bug report. */
-export const report: Command = (_request, { settings: { facts } }) => {
+export const report: ControlCommand = (_request, { settings: { facts } }) => {
   const { version = 'unknown', conf: settings = {} } = facts ?? {};
   const lines = [
     '',
@@ -28,7 +28,7 @@ export const report: Command = (_request, { settings: { facts } }) => {
   return { ok: `${lines.join('\n')}\n` };
 };
 
-export const stats: Command = (_request, { settings, startedMs, runs, logicalClock }, { nowMs }) => {
+export const stats: ControlCommand = (_request, { settings, startedMs, runs, logicalClock }, { nowMs }) => {
   const { concurrency, facts } = settings;
   const { byTask, processed: total, active } = runs.tally;
   return {
@@ -83,9 +83,9 @@ function usage(): object {
 }
 
 /** How much memory the worker uses, with all its threads. */
-export const memorySample: Command = () => `${(process.memoryUsage.rss() / 1024 ** 2).toFixed(2)}MB`;
+export const memorySample: ControlCommand = () => `${(process.memoryUsage.rss() / 1024 ** 2).toFixed(2)}MB`;
 
-export const activeQueues: Command = (_request, { queues }) => queues.names.map(queueInfo);
+export const activeQueues: ControlCommand = (_request, { queues }) => queues.names.map(queueInfo);
 
 /** A queue as kombu's `Queue.as_dict` shows it. */
 function queueInfo(name: string): object {
@@ -121,15 +121,15 @@ function queueInfo(name: string): object {
   };
 }
 
-const usualItems = ['exchange', 'routing_key', 'rate_limit'];
+const defaultTaskInfoItems = ['exchange', 'routing_key', 'rate_limit'];
 /** Tasks of Celery itself that our worker has as well. */
 const builtins = ['celery.accumulate', 'celery.map', 'celery.starmap'];
 
 /** The names of the tasks, each with those of the requested attributes that it has: `add [rate_limit=5/m]`. */
-export const registered: Command = ({ arguments: args }, { tasks }) => {
-  const { taskinfoitems: asked } = args;
-  const items = Array.isArray(asked) && asked.length > 0 ? (asked as unknown[]) : usualItems;
-  const own = [...tasks.values()].map((info) => {
+export const registered: ControlCommand = ({ arguments: args }, { tasks }) => {
+  const { taskinfoitems: requested } = args;
+  const items = Array.isArray(requested) && requested.length > 0 ? (requested as unknown[]) : defaultTaskInfoItems;
+  const taskNames = [...tasks.values()].map((info) => {
     const attributes = attributesOf(info);
     const attributePairs = items.flatMap((item) => {
       const value = typeof item === 'string' ? attributes.get(item) : undefined;
@@ -137,19 +137,19 @@ export const registered: Command = ({ arguments: args }, { tasks }) => {
     });
     return attributePairs.length === 0 ? info.name : `${info.name} [${attributePairs.join(' ')}]`;
   });
-  return [...own, ...(args['builtins'] === true ? builtins : [])].toSorted();
+  return [...taskNames, ...(args['builtins'] === true ? builtins : [])].toSorted();
 };
 
 /** The attributes of a task by Celery's names, in Python's notation. */
 function attributesOf(info: TaskInfo): ReadonlyMap<string, string> {
-  const truth = (value: boolean): string => (value ? 'True' : 'False');
+  const pythonBool = (value: boolean): string => (value ? 'True' : 'False');
   const { name, trackStarted, timeLimit, softTimeLimit, priority } = info;
   const attributes = {
     ...info.retries,
     name,
-    acks_late: truth(true),
-    ignore_result: truth(info.ignoreResult === true),
-    track_started: trackStarted === undefined ? undefined : truth(trackStarted),
+    acks_late: pythonBool(true),
+    ignore_result: pythonBool(info.ignoreResult === true),
+    track_started: trackStarted === undefined ? undefined : pythonBool(trackStarted),
     rate_limit: info.rateLimit,
     time_limit: timeLimit,
     soft_time_limit: softTimeLimit,

@@ -1,10 +1,10 @@
 // Subscribes the TypeScript worker to Celery's remote control (`celery inspect` and `celery control`), and dispatches
 // each command to its handler.
 import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
-import { unknownMethod } from '#core/celery/inspection.ts';
+import { unknownMethodError } from '#core/celery/inspection.ts';
 import { addConsumer, cancelConsumer } from './change-queues.ts';
 import { rateLimit, timeLimit } from './change-limits.ts';
-import type { Command, ControlledWorker, ControlPorts } from './controlled-worker.ts';
+import type { ControlCommand, ControlledWorker, ControlPorts } from './controlled-worker.ts';
 import { active, queryTask, scheduled } from './inspect-tasks.ts';
 import { activeQueues, clock, conf, memorySample, registered, report, stats } from './inspect-worker.ts';
 import {
@@ -12,7 +12,7 @@ import {
   enableEvents,
   heartbeat,
   hello,
-  refusal,
+  poolManagedCommand,
   revoke,
   revokeUnique,
   shutdown,
@@ -20,16 +20,16 @@ import {
 } from './steer-worker.ts';
 
 /** Always empty: every message that this worker holds is either running or scheduled. */
-const reserved: Command = () => [];
-const revoked: Command = (_request, worker) => worker.revoked;
+const reserved: ControlCommand = () => [];
+const revoked: ControlCommand = (_request, worker) => worker.revoked;
 
 /** The handlers by Celery's command names. Old clients use a second name for some. */
-const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
+const commands: ReadonlyMap<string, ControlCommand> = new Map<string, ControlCommand>([
   ['active', active],
   ['dump_active', active],
   ['active_queues', activeQueues],
   ['add_consumer', addConsumer],
-  ['autoscale', refusal('spec.autoscaling')],
+  ['autoscale', poolManagedCommand('spec.autoscaling')],
   ['cancel_consumer', cancelConsumer],
   ['clock', clock],
   ['conf', conf],
@@ -40,8 +40,8 @@ const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['hello', hello],
   ['memsample', memorySample],
   ['ping', () => ({ ok: 'pong' })],
-  ['pool_grow', refusal('spec.concurrency')],
-  ['pool_shrink', refusal('spec.concurrency')],
+  ['pool_grow', poolManagedCommand('spec.concurrency')],
+  ['pool_shrink', poolManagedCommand('spec.concurrency')],
   ['query_task', queryTask],
   ['rate_limit', rateLimit],
   ['registered', registered],
@@ -62,13 +62,13 @@ const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
 ]);
 
 /** Serves commands for as long as the worker's consumer is open. Never rejects. */
-export async function obeyControl(worker: ControlledWorker, ports: ControlPorts): Promise<void> {
+export async function serveRemoteControl(worker: ControlledWorker, ports: ControlPorts): Promise<void> {
   const { consumer, log } = ports;
   try {
-    await consumer.obey(worker.settings.hostname, (request) => {
+    await consumer.serveRemoteControl(worker.settings.hostname, (request) => {
       worker.logicalClock.adjust(request.clock ?? 0);
       const command = commands.get(request.method);
-      return command === undefined ? { error: unknownMethod(request.method) } : command(request, worker, ports);
+      return command === undefined ? { error: unknownMethodError(request.method) } : command(request, worker, ports);
     });
   } catch (error) {
     log.warn({ error: (error as Error).message }, 'this worker hears no remote control, and so of no revoked task');

@@ -4,7 +4,7 @@ type Fields = Readonly<Record<string, unknown>>;
  * The static information that a worker reports to `celery inspect`: its version, settings and broker. It contains no
  * password.
  */
-export interface WorkerFacts {
+export interface WorkerInfo {
   readonly version: string;
   /** This worker's configuration, under the names of Celery's settings. */
   readonly conf: Fields;

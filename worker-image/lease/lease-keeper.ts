@@ -2,12 +2,12 @@
 // thread informed of which messages the worker holds.
 import { Worker } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
-import type { Heart, LeaseTracker, WorkerLog } from '../runtime/worker-ports.ts';
+import type { Heartbeat, LeaseTracker, WorkerLog } from '../runtime/worker-ports.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 
-const ENDED_WITHIN_MS = 2_000;
+const SHUTDOWN_TIMEOUT_MS = 2_000;
 /** Changes are sent to the lease thread after this delay. A message that is released meanwhile is never sent to it. */
-const SEND_WITHIN_MS = 20;
+const FLUSH_DELAY_MS = 20;
 
 /** The script of the lease thread is next to this file, both in the sources and in the bundle. */
 const leaseThreadUrl = new URL(
@@ -17,7 +17,7 @@ const leaseThreadUrl = new URL(
 
 export interface LeaseEvents {
   /** These messages no longer belong to this worker. Another one may have claimed them. */
-  readonly onGone: (tags: readonly string[]) => void;
+  readonly onLost: (tags: readonly string[]) => void;
   /** The lease thread has ended, so nothing renews the lease any more. */
   readonly onEnd: (why: string) => void;
   /**
@@ -26,35 +26,35 @@ export interface LeaseEvents {
   readonly mayBlock: () => boolean;
 }
 
-export class LeaseKeeper implements LeaseTracker, Heart {
+export class LeaseManager implements LeaseTracker, Heartbeat {
   readonly #worker: Worker;
-  readonly #begun = Promise.withResolvers<undefined>();
+  readonly #started = Promise.withResolvers<undefined>();
   #isEnding = false;
   readonly #mayBlock: () => boolean;
-  #took = new Set<string>();
+  #claimed = new Set<string>();
   #released: string[] = [];
-  #isTimed = false;
+  #isFlushScheduled = false;
   #isCheckDue = false;
 
   constructor(data: LeaseThreadData, log: WorkerLog, events: LeaseEvents) {
     this.#mayBlock = events.mayBlock;
     this.#worker = new Worker(leaseThreadUrl, { workerData: data, name: 'arpeggio-lease' });
     this.#worker.on('message', (message: FromLeaseThread) => {
-      if (message.kind === 'Begun') this.#begun.resolve(undefined);
-      else if (message.kind === 'Gone') events.onGone(message.tags);
+      if (message.kind === 'Begun') this.#started.resolve(undefined);
+      else if (message.kind === 'Gone') events.onLost(message.tags);
       else log.warn({ error: message.message }, 'the lease could not be renewed; trying again');
     });
-    this.#worker.on('error', (error: unknown) => this.#ended(events, errorText(error)));
-    this.#worker.on('exit', (code) => this.#ended(events, `code ${code}`));
+    this.#worker.on('error', (error: unknown) => this.#onThreadExit(events, errorText(error)));
+    this.#worker.on('exit', (code) => this.#onThreadExit(events, `code ${code}`));
   }
 
   /** Resolves when the lease thread runs. From then on it renews every message that this worker claims. */
   async begun(): Promise<void> {
-    await this.#begun.promise;
+    await this.#started.promise;
   }
 
-  took(tags: readonly string[]): void {
-    for (const tag of tags) this.#took.add(tag);
+  claimed(tags: readonly string[]): void {
+    for (const tag of tags) this.#claimed.add(tag);
     this.#scheduleFlush();
     if (this.#isCheckDue) return;
     this.#isCheckDue = true;
@@ -65,17 +65,17 @@ export class LeaseKeeper implements LeaseTracker, Heart {
   }
 
   released(tags: readonly string[]): void {
-    for (const tag of tags) if (!this.#took.delete(tag)) this.#released.push(tag);
+    for (const tag of tags) if (!this.#claimed.delete(tag)) this.#released.push(tag);
     this.#scheduleFlush();
   }
 
   #scheduleFlush(): void {
-    if (this.#isTimed) return;
-    this.#isTimed = true;
+    if (this.#isFlushScheduled) return;
+    this.#isFlushScheduled = true;
     setTimeout(() => {
-      this.#isTimed = false;
+      this.#isFlushScheduled = false;
       this.#flush();
-    }, SEND_WITHIN_MS).unref();
+    }, FLUSH_DELAY_MS).unref();
   }
 
   reportCapacity(capacity: number | undefined): void {
@@ -95,7 +95,7 @@ export class LeaseKeeper implements LeaseTracker, Heart {
     this.#isEnding = true;
     const ended = new Promise<void>((resolve) => {
       this.#worker.once('exit', () => resolve());
-      setTimeout(resolve, ENDED_WITHIN_MS).unref();
+      setTimeout(resolve, SHUTDOWN_TIMEOUT_MS).unref();
     });
     this.#post({ kind: 'End' });
     await ended;
@@ -103,8 +103,8 @@ export class LeaseKeeper implements LeaseTracker, Heart {
   }
 
   #flush(): void {
-    const [took, released] = [[...this.#took], this.#released];
-    this.#took = new Set();
+    const [took, released] = [[...this.#claimed], this.#released];
+    this.#claimed = new Set();
     this.#released = [];
     if (took.length + released.length > 0) this.#post({ kind: 'Held', took, released });
   }
@@ -113,7 +113,7 @@ export class LeaseKeeper implements LeaseTracker, Heart {
     this.#worker.postMessage(message);
   }
 
-  #ended(events: LeaseEvents, why: string): void {
+  #onThreadExit(events: LeaseEvents, why: string): void {
     if (this.#isEnding) return;
     this.#isEnding = true;
     events.onEnd(why);

@@ -1,7 +1,7 @@
 // The messages between the worker's main thread and the thread that renews its lease (`lease-thread.ts`).
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
-import type { HeartData } from './heart.ts';
+import type { HeartbeatData } from './heart.ts';
 
 /** The `workerData` of the lease thread. */
 export interface LeaseThreadData {
@@ -15,7 +15,7 @@ export interface LeaseThreadData {
   readonly pool: string;
   readonly slots: number;
   readonly queues: readonly string[];
-  readonly heart: HeartData;
+  readonly heart: HeartbeatData;
 }
 
 export type ToLeaseThread =

@@ -7,9 +7,9 @@ import { RabbitEvents } from '#io/brokers/rabbitmq/rabbit-events.ts';
 import { RedisEvents } from '#io/brokers/redis/redis-events.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
-import { amqpAgain, redisAgain } from '../mounted-connection.ts';
-import { TaskTally } from '../runtime/task-tally.ts';
-import { Heart } from './heart.ts';
+import { amqpCredentialReloader, redisCredentialReloader } from '../mounted-connection.ts';
+import { TaskCounters } from '../runtime/task-tally.ts';
+import { HeartbeatSender } from './heart.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 
 const RENEW_INTERVAL_MS = 2_000;
@@ -17,14 +17,14 @@ const RENEW_INTERVAL_MS = 2_000;
 const port = parentPort;
 if (port === null) throw new Error('lease-thread is started by the worker, not by itself');
 
-const { address, amqp, ca, prefix, incarnation, pool, slots, queues, heart: about } = workerData as LeaseThreadData;
+const { address, amqp, ca, prefix, incarnation, pool, slots, queues, heart: heartbeatData } = workerData as LeaseThreadData;
 const { connectionFolder } = workerData as LeaseThreadData;
 const name = `arpeggio-lease:${incarnation}`;
-const client = openRedis({ address, ca, name, readAgain: redisAgain(connectionFolder, 'broker', address) });
+const client = openRedis({ address, ca, name, readAgain: redisCredentialReloader(connectionFolder, 'broker', address) });
 const lease = new RedisLease(client, prefix, incarnation);
-const carrier = amqp && openAmqp({ address: amqp, ca, name, readAgain: amqpAgain(connectionFolder, amqp) });
-const heart = new Heart(about, carrier ? new RabbitEvents(carrier) : new RedisEvents({ client, db: about.db, prefix }));
-const { work } = new TaskTally(about.tally);
+const amqpConnection = amqp && openAmqp({ address: amqp, ca, name, readAgain: amqpCredentialReloader(connectionFolder, amqp) });
+const heartbeats = new HeartbeatSender(heartbeatData, amqpConnection ? new RabbitEvents(amqpConnection) : new RedisEvents({ client, db: heartbeatData.db, prefix }));
+const { work } = new TaskCounters(heartbeatData.tally);
 const held = new Set<string>();
 let isOnline = false;
 let room: number | undefined;
@@ -39,8 +39,8 @@ async function renew(): Promise<void> {
     const text = { pool, slots, busy: held.size, room, queues, ...work.read(Date.now()) };
     const missing = await lease.renew(text, tags);
     // A message that was released while the request was in progress is not lost.
-    const gone = missing.filter((tag) => held.delete(tag));
-    if (gone.length > 0) post({ kind: 'Gone', tags: gone });
+    const lost = missing.filter((tag) => held.delete(tag));
+    if (lost.length > 0) post({ kind: 'Gone', tags: lost });
   } catch (error) {
     post({ kind: 'Trouble', message: (error as Error).message });
   }
@@ -50,7 +50,7 @@ let isRenewing = false;
 
 /** Renews the lease unless a renewal is still in progress, so that a slow server gets no second request. */
 function tick(): void {
-  if (isOnline) void heart.send('worker-heartbeat');
+  if (isOnline) void heartbeats.send('worker-heartbeat');
   if (isRenewing) return;
   isRenewing = true;
   void renew().finally(() => {
@@ -73,18 +73,18 @@ function trackInFlight(message: ToLeaseThread): void {
 function sendWorkerEvents(message: ToLeaseThread): void {
   if (message.kind === 'Online') {
     isOnline = true;
-    void heart.send('worker-online');
+    void heartbeats.send('worker-online');
   }
-  if (message.kind === 'Beat' && isOnline) void heart.send('worker-heartbeat');
+  if (message.kind === 'Beat' && isOnline) void heartbeats.send('worker-heartbeat');
 }
 
 async function end(): Promise<void> {
   clearInterval(timer);
-  const offlineSent = isOnline ? heart.send('worker-offline') : undefined;
+  const offlineSent = isOnline ? heartbeats.send('worker-offline') : undefined;
   await lease.end().catch(() => undefined);
-  if (carrier !== undefined) {
+  if (amqpConnection !== undefined) {
     await offlineSent;
-    await carrier.close();
+    await amqpConnection.close();
   }
   client.disconnect();
   port?.close();

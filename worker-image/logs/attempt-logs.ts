@@ -3,83 +3,83 @@
 // file (`journal.ts`).
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import { logLimits, type KeptLog, type LogState } from '#core/logs/kept-log.ts';
+import { logLimits, type StoredLog, type LogState } from '#core/logs/kept-log.ts';
 import { logTaskFailure } from '../runtime/log-failure.ts';
 import { pause, type WorkerClock } from '../runtime/worker-clock.ts';
-import type { LoggedRun, RunLogs } from '../runtime/worker-ports.ts';
+import type { LoggedCall, CallLogCapture } from '../runtime/worker-ports.ts';
 import type { CallLogging, LogLevel } from '../tasks/call.ts';
-import { journalEnd, type LoggedAttempt, type Rescued } from './journal.ts';
+import { journalEnd, type LoggedAttempt, type RecoveredLog } from './journal.ts';
 import { formatLogLine } from './kept-line.ts';
-import { LogSender, type SenderPorts } from './log-sender.ts';
+import { LogSender, type LogSenderPorts } from './log-sender.ts';
 import { LogTail } from './log-tail.ts';
 
-export interface AttemptLogsOptions extends WorkerClock, Pick<SenderPorts, 'write' | 'log'> {
+export interface AttemptLogsOptions extends WorkerClock, Pick<LogSenderPorts, 'write' | 'log'> {
   readonly pod: string;
   readonly pool: string;
   readonly keepsSuccesses: boolean;
 }
 
-interface Written {
+interface CapturedOutput {
   readonly tail: LogTail;
   hasGrown: boolean;
   wasSaved: boolean;
 }
 
 /** An unreachable Redis must not keep the worker from starting or exiting. */
-const FLUSH_MS = 2_000;
+const FLUSH_TIMEOUT_MS = 2_000;
 /** Shorter tasks skip the journal, whose writes would slow them noticeably. */
-const QUICK_MS = 50;
+const QUICK_TASK_MS = 50;
 
 /** An attempt that writes nothing and succeeds costs only one map lookup. */
-export class AttemptLogs implements RunLogs {
+export class AttemptLogs implements CallLogCapture {
   readonly #options: AttemptLogsOptions;
   readonly #sender: LogSender;
-  readonly #written = new ChurnMap<LoggedRun, Written>();
+  readonly #outputs = new ChurnMap<LoggedCall, CapturedOutput>();
   /** The names of tasks whose last call with any output succeeded quickly. */
-  readonly #quick = new Set<string>();
+  readonly #quickTasks = new Set<string>();
   #isSaveDue = false;
 
   constructor(options: AttemptLogsOptions) {
     this.#options = options;
-    const onDone = (log: KeptLog): void => {
+    const onDone = (log: StoredLog): void => {
       if (log.state !== 'Unfinished') journalEnd(log);
     };
     this.#sender = new LogSender({ ...options, onDone });
   }
 
   /** If a quick task kills its worker after all, its message is redelivered, and that attempt uses the journal. */
-  begin(run: LoggedRun): CallLogging {
-    run.isJournaled = run.message.redelivered || !this.#quick.has(run.message.task);
+  begin(run: LoggedCall): CallLogging {
+    run.isJournaled = run.message.redelivered || !this.#quickTasks.has(run.message.task);
     return run.isJournaled ? Math.floor(run.startedMs) : 'InMemory';
   }
 
-  add(run: LoggedRun, text: string): void {
+  add(run: LoggedCall, text: string): void {
     if (text === '') return;
-    const written = this.#written.get(run) ?? { tail: new LogTail(), hasGrown: true, wasSaved: false };
-    this.#written.set(run, written);
-    written.tail.add(text);
-    written.hasGrown = true;
+    const output = this.#outputs.get(run) ?? { tail: new LogTail(), hasGrown: true, wasSaved: false };
+    this.#outputs.set(run, output);
+    output.tail.add(text);
+    output.hasGrown = true;
     this.#saveLater();
   }
 
-  ended(run: LoggedRun, outcome: Outcome): void {
+  ended(run: LoggedCall, outcome: Outcome): void {
     if (outcome.kind !== 'Succeeded') this.#addFailure(run, outcome);
-    const written = this.#written.get(run);
-    if (written === undefined) return;
-    this.#written.delete(run);
+    const output = this.#outputs.get(run);
+    if (output === undefined) return;
+    this.#outputs.delete(run);
     const [attempt, state] = [attemptOf(run), stateOf(outcome, run.message.retries)];
-    if (state === 'Succeeded' && this.#options.nowMs() - run.startedMs < QUICK_MS) this.#quick.add(attempt.task);
-    else this.#quick.delete(attempt.task);
+    if (state === 'Succeeded' && this.#options.nowMs() - run.startedMs < QUICK_TASK_MS) this.#quickTasks.add(attempt.task);
+    else this.#quickTasks.delete(attempt.task);
     if (state !== 'Succeeded' || this.#options.keepsSuccesses) {
-      this.#send(attempt, state, written.tail.read());
+      this.#send(attempt, state, output.tail.read());
       return;
     }
     if (run.isJournaled === true) journalEnd(attempt);
-    if (written.wasSaved) this.#send(attempt, state, { text: '', isCut: false });
+    if (output.wasSaved) this.#send(attempt, state, { text: '', isCut: false });
   }
 
   /** Stores the output of attempts that were running when an earlier process of this pod died. */
-  rescue(all: readonly Rescued[]): void {
+  storeRecovered(all: readonly RecoveredLog[]): void {
     for (const { text, hasStart, ...attempt } of all) {
       const tail = new LogTail();
       tail.add(text);
@@ -93,11 +93,11 @@ export class AttemptLogs implements RunLogs {
   /** Stores all captured output, including that of running attempts. */
   async flush(): Promise<void> {
     this.#saveRunning(Infinity);
-    await Promise.race([this.#sender.flush(), pause(this.#options, FLUSH_MS)]);
+    await Promise.race([this.#sender.flush(), pause(this.#options, FLUSH_TIMEOUT_MS)]);
   }
 
   /** Appends the worker's own log line about the failure, as it appears in the pod's log. */
-  #addFailure(run: LoggedRun, outcome: Outcome): void {
+  #addFailure(run: LoggedCall, outcome: Outcome): void {
     const at =
       (level: LogLevel) =>
       ({ task: _task, taskId: _id, key: _key, ...fields }: Readonly<Record<string, unknown>>, text: string) =>
@@ -116,23 +116,23 @@ export class AttemptLogs implements RunLogs {
 
   /** Saves the output of running attempts, in case the whole pod disappears without warning. */
   #saveRunning(beganBeforeMs: number): void {
-    for (const [run, written] of this.#written) {
-      if (!written.hasGrown) continue;
+    for (const [run, output] of this.#outputs) {
+      if (!output.hasGrown) continue;
       if (run.startedMs > beganBeforeMs) this.#saveLater();
       else {
-        [written.hasGrown, written.wasSaved] = [false, true];
-        this.#send(attemptOf(run), 'Unfinished', written.tail.read());
+        [output.hasGrown, output.wasSaved] = [false, true];
+        this.#send(attemptOf(run), 'Unfinished', output.tail.read());
       }
     }
   }
 
-  #send(attempt: LoggedAttempt, state: LogState, end: Pick<KeptLog, 'text' | 'isCut'>): void {
+  #send(attempt: LoggedAttempt, state: LogState, end: Pick<StoredLog, 'text' | 'isCut'>): void {
     const { pod, pool, nowMs } = this.#options;
     this.#sender.add({ ...attempt, savedAtMs: Math.floor(nowMs()), pod, pool, state, ...end });
   }
 }
 
-function attemptOf({ message: { id, task, retries }, startedMs }: LoggedRun): LoggedAttempt {
+function attemptOf({ message: { id, task, retries }, startedMs }: LoggedCall): LoggedAttempt {
   return { id, task, retries, beganAtMs: Math.floor(startedMs) };
 }
 

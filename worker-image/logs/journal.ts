@@ -4,10 +4,10 @@
 import { openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { jsonIn } from '#core/base/json-fields.ts';
-import type { KeptLog } from '#core/logs/kept-log.ts';
+import type { StoredLog } from '#core/logs/kept-log.ts';
 
 
-export type LoggedAttempt = Pick<KeptLog, 'id' | 'task' | 'retries' | 'beganAtMs'>;
+export type LoggedAttempt = Pick<StoredLog, 'id' | 'task' | 'retries' | 'beganAtMs'>;
 
 /** An entry with only the first two fields marks the attempt as ended. `order` numbers the lines of a thread. */
 type Entry = readonly [
@@ -20,7 +20,7 @@ type Entry = readonly [
   text?: string,
 ];
 
-interface Ring {
+interface RingBuffer {
   readonly file: number;
   /** How many bytes all threads have written. */
   readonly written: Uint32Array;
@@ -28,8 +28,8 @@ interface Ring {
 
 /** A power of two, so that the count may overflow. */
 const RING_BYTES = 2 ** 20;
-const sharedAs = 'arpeggio.journal';
-let ring = getEnvironmentData(sharedAs) as Ring | undefined;
+const environmentDataKey = 'arpeggio.journal';
+let ring = getEnvironmentData(environmentDataKey) as RingBuffer | undefined;
 let order = 0;
 
 /**
@@ -38,7 +38,7 @@ let order = 0;
 export function openJournal(path: string): void {
   rmSync(path, { force: true });
   ring = { file: openSync(path, 'wx', 0o600), written: new Uint32Array(new SharedArrayBuffer(4)) };
-  setEnvironmentData(sharedAs, ring);
+  setEnvironmentData(environmentDataKey, ring);
 }
 
 export function journalLine({ id, beganAtMs, task, retries }: LoggedAttempt, text: string, isFirst: boolean): void {
@@ -63,20 +63,20 @@ function append(entry: Entry): void {
   }
 }
 
-export interface Rescued extends LoggedAttempt {
+export interface RecoveredLog extends LoggedAttempt {
   readonly text: string;
   /** False if its first lines were overwritten. */
   readonly hasStart: boolean;
 }
 
 /** Returns the output of the attempts that had not ended when an earlier process died. */
-export function readJournal(path: string): readonly Rescued[] {
+export function readJournal(path: string): readonly RecoveredLog[] {
   const entries = entriesIn(path);
-  return [...Map.groupBy(entries, ([id, beganAtMs]) => `${id} ${beganAtMs}`).values()].flatMap((own) => {
-    if (own.some((entry) => entry.length === 2)) return [];
-    own.sort(([, , , , one = 0], [, , , , other = 0]) => one - other);
-    const [id = '', beganAtMs = 0, task = '', retries = 0, , hasStart = false] = own[0] ?? [];
-    return [{ id, beganAtMs, task, retries, hasStart, text: own.map((entry) => entry[6]).join('') }];
+  return [...Map.groupBy(entries, ([id, beganAtMs]) => `${id} ${beganAtMs}`).values()].flatMap((attemptEntries) => {
+    if (attemptEntries.some((entry) => entry.length === 2)) return [];
+    attemptEntries.sort(([, , , , one = 0], [, , , , other = 0]) => one - other);
+    const [id = '', beganAtMs = 0, task = '', retries = 0, , hasStart = false] = attemptEntries[0] ?? [];
+    return [{ id, beganAtMs, task, retries, hasStart, text: attemptEntries.map((entry) => entry[6]).join('') }];
   });
 }
 

@@ -2,38 +2,38 @@
 // or fails because of it.
 import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
-import { logLimits, type KeptLog } from '#core/logs/kept-log.ts';
+import { logLimits, type StoredLog } from '#core/logs/kept-log.ts';
 import type { WorkerClock } from '../runtime/worker-clock.ts';
 import type { WorkerLog } from '../runtime/worker-ports.ts';
 
-export interface SenderPorts extends Pick<WorkerClock, 'after'> {
+export interface LogSenderPorts extends Pick<WorkerClock, 'after'> {
   /** Resolves to false if Redis is too full for logs. */
-  readonly write: (logs: readonly KeptLog[]) => Promise<boolean>;
+  readonly write: (logs: readonly StoredLog[]) => Promise<boolean>;
   readonly log: Pick<WorkerLog, 'warn'>;
   /** Called for each log that was stored or dropped. */
-  readonly onDone: (log: KeptLog) => void;
+  readonly onDone: (log: StoredLog) => void;
 }
 
-const AGAIN_MS = 5_000;
+const RETRY_DELAY_MS = 5_000;
 
 export class LogSender {
-  readonly #ports: SenderPorts;
+  readonly #ports: LogSenderPorts;
   /** The latest log of each attempt. */
-  readonly #waiting = new Map<string, KeptLog>();
+  readonly #waiting = new Map<string, StoredLog>();
   #sending: Promise<unknown> = Promise.resolve();
-  #isDue = false;
+  #isScheduled = false;
   #hasWarned = false;
 
-  constructor(ports: SenderPorts) {
+  constructor(ports: LogSenderPorts) {
     this.#ports = ports;
   }
 
-  add(log: KeptLog): void {
+  add(log: StoredLog): void {
     this.#waiting.set(keyOf(log), log);
     if (this.#waiting.size > logLimits.waiting) {
       this.#warn('too many logs wait for Redis');
       const logs = [...this.#waiting.values()];
-      this.#done(logs.find(isSpare) ?? logs[0] ?? log);
+      this.#done(logs.find(isDroppable) ?? logs[0] ?? log);
     }
     this.#sendAfter(logLimits.sendMs);
   }
@@ -46,12 +46,12 @@ export class LogSender {
   }
 
   #sendAfter(delayMs: number): void {
-    if (this.#isDue) return;
-    this.#isDue = true;
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
     this.#ports.after(delayMs, () => {
       void this.flush().then((isSent) => {
-        this.#isDue = false;
-        if (this.#waiting.size > 0) this.#sendAfter(isSent ? logLimits.sendMs : AGAIN_MS);
+        this.#isScheduled = false;
+        if (this.#waiting.size > 0) this.#sendAfter(isSent ? logLimits.sendMs : RETRY_DELAY_MS);
       });
     });
   }
@@ -70,7 +70,7 @@ export class LogSender {
     }
   }
 
-  #done(log: KeptLog): void {
+  #done(log: StoredLog): void {
     if (this.#waiting.get(keyOf(log)) === log) this.#waiting.delete(keyOf(log));
     this.#ports.onDone(log);
   }
@@ -82,10 +82,10 @@ export class LogSender {
 }
 
 /** When the queue is full, these logs are dropped before those of failures. */
-function isSpare({ state }: KeptLog): boolean {
+function isDroppable({ state }: StoredLog): boolean {
   return state === 'Unfinished' || state === 'Succeeded';
 }
 
-function keyOf({ id, beganAtMs }: KeptLog): string {
+function keyOf({ id, beganAtMs }: StoredLog): string {
   return `${id} ${beganAtMs}`;
 }

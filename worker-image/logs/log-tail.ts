@@ -1,5 +1,5 @@
-import { cutBefore } from '#core/base/cut-text.ts';
-import { logLimits, type KeptLog } from '#core/logs/kept-log.ts';
+import { truncateStart } from '#core/base/cut-text.ts';
+import { logLimits, type StoredLog } from '#core/logs/kept-log.ts';
 
 const maxBytes = logLimits.attemptBytes;
 
@@ -10,10 +10,10 @@ export class LogTail {
   add(text: string): void {
     this.#text += text;
     // Slightly more than fits is retained, so that `read` detects the truncation.
-    if (this.#text.length > 2 * maxBytes) this.#text = cutBefore(this.#text, maxBytes + 2);
+    if (this.#text.length > 2 * maxBytes) this.#text = truncateStart(this.#text, maxBytes + 2);
   }
 
-  read(): Pick<KeptLog, 'text' | 'isCut'> {
+  read(): Pick<StoredLog, 'text' | 'isCut'> {
     const bytes = Buffer.from(this.#text);
     if (bytes.length <= maxBytes) return { text: bytes.toString(), isCut: false };
     // The cut may fall within a character.

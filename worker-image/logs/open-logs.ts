@@ -5,14 +5,14 @@ import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
-import { serverText } from '#core/connection/redis-address.ts';
+import { formatRedisServer } from '#core/connection/redis-address.ts';
 import { systemClock } from '#io/system-clock.ts';
 import type { Config } from '../config.ts';
 import type { WorkerLog } from '../runtime/worker-ports.ts';
 import { AttemptLogs } from './attempt-logs.ts';
 import { capturePrints } from './hear-prints.ts';
 import { openJournal, readJournal } from './journal.ts';
-import type { SenderPorts } from './log-sender.ts';
+import type { LogSenderPorts } from './log-sender.ts';
 
 export interface OpenLogs {
   readonly logs: AttemptLogs;
@@ -20,13 +20,13 @@ export interface OpenLogs {
 }
 
 /** Returns undefined if the pool keeps no logs. Call it before the first thread starts. `write` may wait for Redis. */
-export function openLogs(config: Config, log: WorkerLog, write: SenderPorts['write']): OpenLogs | undefined {
+export function openLogs(config: Config, log: WorkerLog, write: LogSenderPorts['write']): OpenLogs | undefined {
   const { keepLogs, podName: pod, pool, podUid, connection } = config;
   if (keepLogs === 'None') return undefined;
   const logs = new AttemptLogs({ ...systemClock, write, log, pod, pool, keepsSuccesses: keepLogs === 'All' });
   // The folder may be a volume that several pods share.
-  const path = join(tmpdir(), `arpeggio-logs-${hash('sha1', `${podUid} ${serverText(connection.results)}`)}`);
-  logs.rescue(readJournal(path));
+  const path = join(tmpdir(), `arpeggio-logs-${hash('sha1', `${podUid} ${formatRedisServer(connection.results)}`)}`);
+  logs.storeRecovered(readJournal(path));
   try {
     openJournal(path);
   } catch (error) {

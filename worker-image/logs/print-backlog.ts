@@ -3,7 +3,7 @@
 /** In characters. */
 const MAX_BACKLOG = 2 ** 22;
 /** The size of a message in addition to its text. */
-const PER_MESSAGE = 256;
+const MESSAGE_OVERHEAD = 256;
 
 /**
  * Counts the text that a task thread has printed and the main thread has not yet written. The message queue between
@@ -22,11 +22,11 @@ export class PrintBacklog {
   add(text: string): void {
     for (let now = Atomics.load(this.#count, 0); now > MAX_BACKLOG; now = Atomics.load(this.#count, 0))
       Atomics.wait(this.#count, 0, now);
-    Atomics.add(this.#count, 0, text.length + PER_MESSAGE);
+    Atomics.add(this.#count, 0, text.length + MESSAGE_OVERHEAD);
   }
 
   /** Called in the main thread. */
   remove(text: string): void {
-    if (Atomics.sub(this.#count, 0, text.length + PER_MESSAGE) > MAX_BACKLOG) Atomics.notify(this.#count, 0);
+    if (Atomics.sub(this.#count, 0, text.length + MESSAGE_OVERHEAD) > MAX_BACKLOG) Atomics.notify(this.#count, 0);
   }
 }

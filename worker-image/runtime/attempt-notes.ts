@@ -6,7 +6,7 @@ import { eventLimits, eventTimes, replacesHeader, type AttemptEvent } from '#cor
 import type { EventBatchWriter } from '#core/attempts/note-batch.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
-import { recordIdOf } from '#core/base/task-id.ts';
+import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
@@ -69,7 +69,7 @@ export class AttemptEventReporter {
     if (mergedInto !== undefined) attempt.note.mergedInto = mergedInto;
     if (message.eta !== null) attempt.note.dueAtMs = Math.floor(msOf(message.eta));
     this.#running.set(delivery, attempt);
-    this.#change(attempt);
+    this.#markChanged(attempt);
     // A suspect may kill this worker before the next batch is due.
     if (delivery.suspicion !== undefined) void this.#write();
   }
@@ -87,7 +87,7 @@ export class AttemptEventReporter {
     if (end.attempt === 'Returned') attempt.note.attempt = end.attempt;
     else Object.assign(attempt.note, end);
     attempt.note.endedAtMs = Math.floor(this.#options.nowMs());
-    this.#change(attempt);
+    this.#markChanged(attempt);
   }
 
   /**
@@ -101,21 +101,21 @@ export class AttemptEventReporter {
     void this.#write();
   }
 
-  #change(attempt: Attempt): void {
+  #markChanged(attempt: Attempt): void {
     if (!attempt.isChanged && (this.#changed.length < eventLimits.waiting || attempt.reportedAtMs !== undefined)) {
       attempt.isChanged = true;
       this.#changed.push(attempt);
     }
     if (!attempt.isChanged) this.#batches.recordLoss(attempt.note.beganAtMs);
-    this.#writeLater();
+    this.#scheduleWrite();
   }
 
-  #writeLater(): void {
+  #scheduleWrite(): void {
     this.#stopTimer ??= this.#options.after(eventTimes.batchMs, () => {
       void this.#write().then(() => {
         this.#stopTimer = undefined;
         const owesRollCall = this.#batches.needsRollCall && !this.#isClosed;
-        if (this.#changed.length > 0 || this.#running.size > 0 || owesRollCall) this.#writeLater();
+        if (this.#changed.length > 0 || this.#running.size > 0 || owesRollCall) this.#scheduleWrite();
       });
     });
   }
@@ -154,7 +154,7 @@ export class AttemptEventReporter {
     for (const attempt of due) attempt.reportedAtMs = nowMs;
     const latest = new Map<string, AttemptEvent>();
     for (const { note, stepId } of [...ended, ...due]) {
-      const id = recordIdOf(stepId);
+      const id = latestAttemptEventIdOf(stepId);
       if (id !== undefined) latest.set(id, note);
     }
     return latest;

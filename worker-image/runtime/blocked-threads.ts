@@ -1,7 +1,7 @@
 import type { ThreadSlot } from './thread-slot.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
-const FREE_WITHIN_MS = 60_000;
+const GRACE_PERIOD_MS = 60_000;
 
 /**
  * Tracks task threads that have no call, but are blocked by code that an earlier call left running. That code may do
@@ -29,11 +29,11 @@ export class BlockedThreads {
   add(slot: ThreadSlot): void {
     const { lastTask } = slot;
     this.#log?.warn({ lastTask }, 'code that a task left running blocks its thread; the next call gets another one');
-    const end = (): void => {
+    const terminate = (): void => {
       this.#log?.warn({ lastTask }, 'code that a task left running has blocked its thread for a minute, and is ended');
       void slot.kill('it was blocked');
     };
-    this.#timers.set(slot, setTimeout(end, FREE_WITHIN_MS));
+    this.#timers.set(slot, setTimeout(terminate, GRACE_PERIOD_MS));
   }
 
   /** Call this when any thread has become free or has died, whether it was blocked or not. */

@@ -5,13 +5,13 @@ import type { Outcome } from '#core/execution/outcome.ts';
 import type { CallArguments, LogLevel, TaskCall } from '../tasks/call.ts';
 import type { StopReason } from '../tasks/stop-error.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
-import type { AskForValues } from '../tasks/value-question.ts';
+import type { RequestValues } from '../tasks/value-question.ts';
 
 /** What the worker offers to a call while it runs. */
 export interface CallSupport {
   /** Reports that the call's code starts now, which starts its time limits. */
   begin(): void;
-  readonly askForValues?: AskForValues;
+  readonly requestValues?: RequestValues;
   /**
    * Reports that a call has finished fetching its large values; its time limits start only now. Only a call in the main
    * thread passes the arguments.
@@ -32,7 +32,7 @@ export interface CallSupport {
    * Registers a callback that has to kill the call, whatever its code does. It runs immediately if the call is already
    * to be killed.
    */
-  onCut(call: () => void): void;
+  onKill(call: () => void): void;
 }
 
 /** Runs calls of tasks. `run` never rejects. */

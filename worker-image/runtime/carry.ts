@@ -8,8 +8,8 @@ import type { TaskMessage } from '#core/celery/task-message.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { errbackArgs, errbackDrafts, takesFailure } from '#core/execution/errbacks.ts';
-import type { Outcome, Raised } from '#core/execution/outcome.ts';
-import { nothing, type Leavings } from '#core/execution/settle.ts';
+import type { Outcome, RaisedError } from '#core/execution/outcome.ts';
+import { noEffects, type TaskEffects } from '#core/execution/settle.ts';
 import type { SettleContext } from '#core/execution/settle-context.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { settlementOf } from './perform.ts';
@@ -17,7 +17,7 @@ import { tryUntilStored } from './try-until-stored.ts';
 import type { Settler } from './settler.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
-export interface CarryPorts {
+export interface CarrierPorts {
   readonly ports: Pick<WorkerPorts, 'results' | 'log' | 'after'>;
   readonly settler: Settler;
   readonly context: SettleContext;
@@ -33,16 +33,16 @@ export interface CarryPorts {
  * ChordError under the handler's id, which shows that they were called. Unlike Celery, it never runs the task again
  * when the result store says that the task succeeded.
  */
-export async function carry(delivery: Delivery, message: TaskMessage, deps: CarryPorts): Promise<void> {
+export async function handleCarrier(delivery: Delivery, message: TaskMessage, deps: CarrierPorts): Promise<void> {
   const { settler, context, ports } = deps;
   const carrier = decodeCarrier(message.argsText);
   if (!carrier.ok) {
     const deadLetter = { reason: carrier.error.code, message: carrier.error.message };
-    return settler.settle(settlementOf(delivery, { ...nothing, deadLetter }));
+    return settler.settle(settlementOf(delivery, { ...noEffects, deadLetter }));
   }
-  const raised = await raisedBy(carrier.value, ports);
+  const raised = await storedErrorOf(carrier.value, ports);
   const store = [handlerMeta(carrier.value, raised, context)];
-  if (raised === 'Succeeded') return settler.settle(settlementOf(delivery, { ...nothing, store }));
+  if (raised === 'Succeeded') return settler.settle(settlementOf(delivery, { ...noEffects, store }));
   const asFailed = { ...message, ...carrier.value.failed };
   const [here, elsewhere] = partition(carrier.value.errbacks, context);
   for (const errback of here) {
@@ -57,14 +57,14 @@ export async function carry(delivery: Delivery, message: TaskMessage, deps: Carr
   }
   const embed = { ...message.embed, errbacks: elsewhere.map(encodeSignature) };
   const { drafts } = errbackDrafts({ ...asFailed, embed }, raised, context);
-  return settler.settle(settlementOf(delivery, { ...nothing, publish: drafts, store }));
+  return settler.settle(settlementOf(delivery, { ...noEffects, publish: drafts, store }));
 }
 
 /** The failed task's error from the result store, or `Succeeded` if the task succeeded after all. */
-async function raisedBy(
+async function storedErrorOf(
   { failed }: Carrier,
   ports: Pick<WorkerPorts, 'results' | 'log' | 'after'>,
-): Promise<Raised | 'Succeeded'> {
+): Promise<RaisedError | 'Succeeded'> {
   const [text] = await tryUntilStored(ports, () => ports.results.read([failed.id]));
   const stored = text === undefined ? undefined : decodeResultMeta(text);
   if (stored?.ok === true && stored.value.status === 'SUCCESS') return 'Succeeded';
@@ -82,7 +82,7 @@ async function raisedBy(
 
 function handlerMeta(
   { handlerId, failed }: Carrier,
-  raised: Raised | 'Succeeded',
+  raised: RaisedError | 'Succeeded',
   { nowMs }: SettleContext,
 ): ResultMeta {
   const text =
@@ -92,10 +92,10 @@ function handlerMeta(
 }
 
 /** Stores REVOKED under the handler's id, so that whoever waits for the handler learns that it was terminated. */
-function revokedHandler({ handlerId: id }: Carrier, { nowMs }: SettleContext): Leavings {
+function revokedHandler({ handlerId: id }: Carrier, { nowMs }: SettleContext): TaskEffects {
   const resultText = encodeException(celeryException('TaskRevokedError', 'terminated'));
   const meta = { id, status: 'REVOKED', resultText, children: [], traceback: null, dateDone: isoOf(nowMs) };
-  return { ...nothing, store: [meta] };
+  return { ...noEffects, store: [meta] };
 }
 
 function partition(

@@ -1,6 +1,6 @@
 // Limits how many messages the worker claims from the broker at once, so that large messages cannot exhaust its memory.
 import type { Delivery } from '#io/brokers/broker.ts';
-import { delayedBounds } from './delayed.ts';
+import { delayedLimits } from './delayed.ts';
 
 /** Maximum number of messages in one claim. */
 export const MAX_CLAIM_SIZE = 500;
@@ -11,5 +11,5 @@ export const MAX_CLAIM_SIZE = 500;
  */
 export function claimSizeFor(deliveries: readonly Delivery[]): number {
   const length = deliveries.reduce((sum, { text }) => sum + text.length, 0) / deliveries.length;
-  return Math.min(Math.max(Math.floor(delayedBounds.maxTextLength / length), 1), MAX_CLAIM_SIZE);
+  return Math.min(Math.max(Math.floor(delayedLimits.maxTextLength / length), 1), MAX_CLAIM_SIZE);
 }

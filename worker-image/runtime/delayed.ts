@@ -5,7 +5,7 @@ import { RoundRobinQueue } from './in-turns.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 /** One message and when it is due. */
-export interface Due {
+export interface DelayedMessage {
   /** The task's id. */
   readonly id: string;
   readonly delivery: Delivery;
@@ -14,11 +14,11 @@ export interface Due {
   readonly limitedTask?: string | undefined;
 }
 
-interface Entry extends Due {
+interface Entry extends DelayedMessage {
   stop: () => void;
 }
 
-export interface DelayedBounds {
+export interface DelayedLimits {
   /** Maximum number of waiting messages. */
   readonly most: number;
   /** Maximum number of characters in all their texts together. */
@@ -26,61 +26,61 @@ export interface DelayedBounds {
 }
 
 /** Small enough for the memory of the smallest pod. */
-export const delayedBounds: DelayedBounds = { most: 10_000, maxTextLength: 32 * 1024 * 1024 };
+export const delayedLimits: DelayedLimits = { most: 10_000, maxTextLength: 32 * 1024 * 1024 };
 
-export class Delayed {
-  readonly #bounds: DelayedBounds;
+export class DelayBuffer {
+  readonly #limits: DelayedLimits;
   readonly #clock: WorkerClock;
   readonly #entries = new Map<string, Entry>();
   /** The messages that wait for a rate limit, by task. Keys are served round-robin here, as in their keyed queue. */
-  readonly #limited = new Map<string, RoundRobinQueue<Entry>>();
-  #text = 0;
+  readonly #rateLimited = new Map<string, RoundRobinQueue<Entry>>();
+  #textLength = 0;
   #lastDueMs = Number.NEGATIVE_INFINITY;
 
-  constructor(bounds: DelayedBounds, clock: WorkerClock) {
-    this.#bounds = bounds;
+  constructor(limits: DelayedLimits, clock: WorkerClock) {
+    this.#limits = limits;
     this.#clock = clock;
   }
 
   /** All waiting messages, in no particular order. */
-  get held(): readonly Due[] {
+  get held(): readonly DelayedMessage[] {
     return [...this.#entries.values()];
   }
 
   /**
    * Holds a message and calls `call` when it is due. Returns the messages that no longer fit, which are those due last.
    */
-  hold(due: Due, call: (delivery: Delivery) => void): readonly Delivery[] {
-    const { most, maxTextLength } = this.#bounds;
-    const isOver = (): boolean => this.#entries.size > most || this.#text > maxTextLength;
-    const wouldBe = this.#text + due.delivery.text.length;
+  hold(due: DelayedMessage, call: (delivery: Delivery) => void): readonly Delivery[] {
+    const { most, maxTextLength } = this.#limits;
+    const isOver = (): boolean => this.#entries.size > most || this.#textLength > maxTextLength;
+    const wouldBe = this.#textLength + due.delivery.text.length;
     if ((this.#entries.size >= most || wouldBe > maxTextLength) && due.dueMs >= this.#lastDueMs && this.#entries.size > 0)
       return [due.delivery];
     const entry = { ...due, stop: due.limitedTask === undefined ? this.#timer(due, call) : () => undefined };
     this.#entries.set(due.delivery.tag, entry);
     if (due.limitedTask !== undefined) this.#limitedBy(due.limitedTask).add(entry);
-    this.#text = wouldBe;
+    this.#textLength = wouldBe;
     this.#lastDueMs = Math.max(this.#lastDueMs, due.dueMs);
-    const sentAway: Delivery[] = [];
+    const evicted: Delivery[] = [];
     while (isOver() && this.#entries.size > 1) {
-      const last = this.#last();
+      const last = this.#dueLast();
       this.#remove(last);
-      sentAway.push(last.delivery);
-      this.#lastDueMs = this.#last().dueMs;
+      evicted.push(last.delivery);
+      this.#lastDueMs = this.#dueLast().dueMs;
     }
-    return sentAway;
+    return evicted;
   }
 
   /** Removes and returns all messages, or only those for which `wanted` returns true. */
-  release(wanted: (due: Due) => boolean = () => true): readonly Delivery[] {
-    const gone = [...this.#entries.values()].filter(wanted);
-    for (const entry of gone) this.#remove(entry);
-    return gone.map(({ delivery }) => delivery);
+  release(predicate: (due: DelayedMessage) => boolean = () => true): readonly Delivery[] {
+    const released = [...this.#entries.values()].filter(predicate);
+    for (const entry of released) this.#remove(entry);
+    return released.map(({ delivery }) => delivery);
   }
 
   /** How many messages wait for the rate limit of this task. */
   countLimited(task: string): number {
-    return this.#limited.get(task)?.size ?? 0;
+    return this.#rateLimited.get(task)?.size ?? 0;
   }
 
   /**
@@ -88,7 +88,7 @@ export class Delayed {
    * as in `slice`.
    */
   takeLimited(task: string, start = 0, end = Infinity): readonly Delivery[] {
-    const waiting = this.#limited.get(task);
+    const waiting = this.#rateLimited.get(task);
     const taken = waiting?.list().slice(start, end) ?? [];
     if (start === 0) waiting?.turn();
     for (const entry of taken) this.#remove(entry);
@@ -96,12 +96,12 @@ export class Delayed {
   }
 
   #limitedBy(task: string): RoundRobinQueue<Entry> {
-    const entries = this.#limited.get(task) ?? new RoundRobinQueue<Entry>(({ delivery }) => delivery.line);
-    this.#limited.set(task, entries);
+    const entries = this.#rateLimited.get(task) ?? new RoundRobinQueue<Entry>(({ delivery }) => delivery.line);
+    this.#rateLimited.set(task, entries);
     return entries;
   }
 
-  #timer(due: Due, call: (delivery: Delivery) => void): () => void {
+  #timer(due: DelayedMessage, call: (delivery: Delivery) => void): () => void {
     const { nowMs, after } = this.#clock;
     return after(Math.max(due.dueMs - nowMs(), 0), () => {
       const entry = this.#entries.get(due.delivery.tag);
@@ -118,12 +118,12 @@ export class Delayed {
 
   #remove(entry: Entry): void {
     entry.stop();
-    if (this.#entries.delete(entry.delivery.tag)) this.#text -= entry.delivery.text.length;
-    if (entry.limitedTask !== undefined) this.#limited.get(entry.limitedTask)?.delete(entry);
+    if (this.#entries.delete(entry.delivery.tag)) this.#textLength -= entry.delivery.text.length;
+    if (entry.limitedTask !== undefined) this.#rateLimited.get(entry.limitedTask)?.delete(entry);
     if (this.#entries.size === 0) this.#lastDueMs = Number.NEGATIVE_INFINITY;
   }
 
-  #last(): Entry {
+  #dueLast(): Entry {
     let last: Entry | undefined;
     for (const entry of this.#entries.values()) if (last === undefined || entry.dueMs > last.dueMs) last = entry;
     if (last === undefined) throw new Error('nothing is held');

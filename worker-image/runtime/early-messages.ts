@@ -10,33 +10,33 @@ import type { WorkerPorts } from './worker-ports.ts';
 /** How often to poll for due messages that other workers have stored. A worker sets a timer for its own. */
 const POLL_INTERVAL_MS = 1_000;
 /** How long the worker holds a message that the schedule could not take, before it retries. */
-const STORE_AGAIN_MS = 2_000;
+const STORE_RETRY_MS = 2_000;
 
 /** A claimed message, decoded. */
-export interface Early {
+export interface EtaMessage {
   readonly delivery: Delivery;
   readonly message: TaskMessage;
 }
 
-export interface EarlyMessagesOptions {
+export interface EtaSchedulerOptions {
   readonly schedule: WorkerSchedule;
   readonly ports: Pick<WorkerPorts, 'nowMs' | 'after' | 'lease' | 'log'>;
   readonly queues: () => readonly string[];
   readonly isRevoked: (id: string) => boolean;
   /** Holds a message in the worker for `forMs`. Returns false if there is no capacity. */
-  readonly keep: (early: Early, forMs: number) => boolean;
+  readonly keep: (early: EtaMessage, forMs: number) => boolean;
   /** Handles a message again from the start. */
   readonly begin: (delivery: Delivery) => void;
 }
 
-export class EarlyMessages {
-  readonly #options: EarlyMessagesOptions;
+export class EtaScheduler {
+  readonly #options: EtaSchedulerOptions;
   readonly #timer: DueTimer;
   /** Messages whose `store` got no reply. The schedule may have them, so they must not run here. */
   readonly #inDoubt = new WeakSet<Delivery>();
   readonly #storing = new Set<Promise<unknown>>();
 
-  constructor(options: EarlyMessagesOptions) {
+  constructor(options: EtaSchedulerOptions) {
     this.#options = options;
     const { schedule, ports, queues } = options;
     this.#timer = new DueTimer({
@@ -54,12 +54,12 @@ export class EarlyMessages {
     return this.#delayOf(message) > 0;
   }
 
-  isInDoubt(delivery: Delivery): boolean {
+  mayHaveLostData(delivery: Delivery): boolean {
     return this.#inDoubt.has(delivery);
   }
 
   /** Stores messages in the schedule. Resolves to false if all of them had to be requeued. Never rejects. */
-  store(early: readonly Early[]): Promise<boolean> {
+  store(early: readonly EtaMessage[]): Promise<boolean> {
     const storing = this.#store(early).finally(() => this.#storing.delete(storing));
     this.#storing.add(storing);
     return storing;
@@ -80,7 +80,7 @@ export class EarlyMessages {
     await Promise.all([this.#timer.stop(), ...this.#storing]);
   }
 
-  async #store(early: readonly Early[]): Promise<boolean> {
+  async #store(early: readonly EtaMessage[]): Promise<boolean> {
     const { schedule, ports } = this.#options;
     const messages = early.map(({ delivery, message }) => {
       return {
@@ -93,20 +93,20 @@ export class EarlyMessages {
     });
     const verdicts = await schedule.store(messages).catch((error: unknown): readonly StoreVerdict[] => {
       ports.log.warn({ error: (error as Error).message }, 'messages with an eta could not be scheduled; trying again');
-      const wasAnswered = ((error as Error).cause as Error | undefined)?.name === 'ReplyError';
-      for (const { delivery } of wasAnswered ? [] : early) this.#inDoubt.add(delivery);
+      const wasRejected = ((error as Error).cause as Error | undefined)?.name === 'ReplyError';
+      for (const { delivery } of wasRejected ? [] : early) this.#inDoubt.add(delivery);
       return [];
     });
-    return early.map((each, at) => this.#follow(each, verdicts[at])).includes(true);
+    return early.map((each, at) => this.#applyVerdict(each, verdicts[at])).includes(true);
   }
 
-  #follow(early: Early, answer: StoreVerdict | undefined): boolean {
+  #applyVerdict(early: EtaMessage, reply: StoreVerdict | undefined): boolean {
     const { ports, keep, begin, isRevoked } = this.#options;
     const { delivery, message } = early;
     // A revoke that arrived while the reply was pending has found the message nowhere.
-    const verdict = answer === 'Off' && isRevoked(message.id) ? 'Revoked' : answer;
+    const verdict = reply === 'Off' && isRevoked(message.id) ? 'Revoked' : reply;
     const delayMs = this.#delayOf(message);
-    if (verdict === undefined) return keep(early, Math.min(delayMs, STORE_AGAIN_MS) || STORE_AGAIN_MS);
+    if (verdict === undefined) return keep(early, Math.min(delayMs, STORE_RETRY_MS) || STORE_RETRY_MS);
     this.#inDoubt.delete(delivery);
     if (verdict === 'Off') return keep(early, delayMs);
     if (verdict === 'Revoked') begin({ ...delivery, isWithdrawn: true });

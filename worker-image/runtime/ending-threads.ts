@@ -3,29 +3,29 @@
 import type { TaskChannel } from './task-channel.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
-const ENDED_WITHIN_MS = 5_000;
+const TERMINATE_TIMEOUT_MS = 5_000;
 /**
  * The size of Node's thread pool for all asynchronous native calls of the process. If all of those are stuck, no task
  * can read a file.
  */
 const MAX_STUCK_THREADS = 4;
 
-export interface EndingOptions {
+export interface ThreadTerminatorOptions {
   readonly log: Pick<WorkerLog, 'warn'> | undefined;
   /** Called when `MOST_STUCK` threads do not exit. */
-  readonly onClogged: (() => void) | undefined;
+  readonly onTooManyStuck: (() => void) | undefined;
 }
 
 /**
  * Node cannot interrupt a call into native code, so such a thread keeps its memory, and perhaps a CPU, until the call
  * returns.
  */
-export class EndingThreads {
-  readonly #options: EndingOptions;
+export class ThreadTerminator {
+  readonly #options: ThreadTerminatorOptions;
   #alive = 0;
   #stuck = 0;
 
-  constructor(options: EndingOptions) {
+  constructor(options: ThreadTerminatorOptions) {
     this.#options = options;
   }
 
@@ -44,7 +44,7 @@ export class EndingThreads {
    * it.
    */
   end(worker: TaskChannel, task: string | undefined): Promise<void> {
-    const { log, onClogged } = this.#options;
+    const { log, onTooManyStuck } = this.#options;
     return new Promise((resolve) => {
       let isStuck = false;
       const timer = setTimeout(() => {
@@ -52,8 +52,8 @@ export class EndingThreads {
         this.#stuck += 1;
         log?.warn({ task, threads: this.#stuck }, 'a thread cannot be ended before its call into native code returns');
         resolve();
-        if (this.#stuck >= MAX_STUCK_THREADS) onClogged?.();
-      }, ENDED_WITHIN_MS);
+        if (this.#stuck >= MAX_STUCK_THREADS) onTooManyStuck?.();
+      }, TERMINATE_TIMEOUT_MS);
       void worker.terminate().finally(() => {
         clearTimeout(timer);
         if (isStuck) this.#stuck -= 1;

@@ -2,7 +2,7 @@
 // workers died.
 import { lostWorkersOf } from '#core/celery/redelivery.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { causeOfAll, causeTimes, unknownCause } from '#core/deaths/death-cause.ts';
+import { joinDeathCauses, deathCauseTimings, unknownCause } from '#core/deaths/death-cause.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { pause } from './worker-clock.ts';
 import type { WorkerPorts } from './worker-ports.ts';
@@ -18,11 +18,11 @@ export async function explainLoss(message: TaskMessage, outcome: Outcome, ports:
   const readAll = () =>
     Promise.all(workers.map(async (each) => each && readCause(each).catch(() => 'Awaited' as const)));
   let found = await readAll();
-  for (let ms = 0; found.at(-1) === 'Awaited' && ms < causeTimes.waitMs; ms += causeTimes.checkIntervalMs) {
-    await pause(ports, causeTimes.checkIntervalMs);
+  for (let ms = 0; found.at(-1) === 'Awaited' && ms < deathCauseTimings.waitMs; ms += deathCauseTimings.checkIntervalMs) {
+    await pause(ports, deathCauseTimings.checkIntervalMs);
     found = await readAll();
   }
-  const cause = causeOfAll(found.map((each) => (typeof each === 'object' ? each.cause : unknownCause)));
+  const cause = joinDeathCauses(found.map((each) => (typeof each === 'object' ? each.cause : unknownCause)));
   return outcome.kind === 'Lost'
     ? { ...outcome, cause, message: `${cause}: ${outcome.message}` }
     : { ...outcome, cause };

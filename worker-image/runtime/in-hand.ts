@@ -1,14 +1,14 @@
 // Takes each claimed message from start to acknowledgement: runs its task (or determines its outcome without a run),
 // stores the result, publishes the messages that follow, and then frees its slot. `worker.ts` decides when a message
 // gets here.
-import { endOf } from '#core/attempts/attempt-end.ts';
+import { attemptEndOf } from '#core/attempts/attempt-end.ts';
 import type { ResultMeta } from '#core/celery/result-meta.ts';
 import { isAwaited } from '#core/celery/running-survivor.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { markRequeued, markYielded } from '#core/celery/redelivery.ts';
-import { markUnknown } from '#core/celery/unknown-since.ts';
+import { markUnknownTask } from '#core/celery/unknown-since.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import { settle, type Leavings } from '#core/execution/settle.ts';
+import { settle, type TaskEffects } from '#core/execution/settle.ts';
 import { stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
 import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
 import type { SettleContext } from '#core/execution/settle-context.ts';
@@ -17,25 +17,25 @@ import { messagePriority } from '#io/brokers/message-text.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import { AttemptEventReporter } from './attempt-notes.ts';
 import { settleUnreadable } from './unreadable-message.ts';
-import { carry } from './carry.ts';
+import { handleCarrier } from './carry.ts';
 import { explainLoss } from './explain-loss.ts';
-import { perform, type PerformPorts } from './perform.ts';
-import type { Received } from './receive.ts';
+import { applyEffects, type ApplyEffectsPorts } from './perform.ts';
+import type { TriageDecision } from './receive.ts';
 import { reportFailedChord, reportPrimaryEnd } from './report-survivor.ts';
 import { Settler } from './settler.ts';
 import { PrimaryWatcher } from './survivor-watcher.ts';
 import type { TaskEvents } from './task-events.ts';
-import type { TaskRuns } from './task-runs.ts';
+import type { TaskExecutor } from './task-runs.ts';
 import { logTaskFailure } from './log-failure.ts';
 import type { WorkMeter } from './work-meter.ts';
 import { tryUntilStored } from './try-until-stored.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
 
 /** A message that can be handled now, and need not wait. */
-export type Begun = Exclude<Received, { todo: 'Wait' }>;
+export type ReadyMessage = Exclude<TriageDecision, { todo: 'Wait' }>;
 
 /** How a task ended, and when this worker started handling its message. */
-interface Ended {
+interface TaskEnd {
   readonly outcome: Outcome;
   readonly beganMs: number;
   /** The worker of the primary call has already logged the outcome. */
@@ -43,22 +43,22 @@ interface Ended {
   readonly mergedInto?: string | undefined;
 }
 
-export interface InHandOptions {
+export interface MessageProcessorOptions {
   readonly ports: WorkerPorts;
   readonly settings: WorkerSettings;
-  readonly runs: TaskRuns;
+  readonly runs: TaskExecutor;
   readonly events: TaskEvents;
   readonly isRevoked: (id: string) => boolean;
   /** Called after each message that was released. */
   readonly onRelease: () => void;
 }
 
-export class InHand {
-  readonly #options: InHandOptions;
+export class MessageProcessor {
+  readonly #options: MessageProcessorOptions;
   readonly #settler: Settler;
-  readonly #performPorts: PerformPorts;
+  readonly #performPorts: ApplyEffectsPorts;
   readonly #attemptEvents: AttemptEventReporter | undefined;
-  readonly #watcher: PrimaryWatcher | undefined;
+  readonly #primaryWatcher: PrimaryWatcher | undefined;
   readonly #context: Required<Omit<SettleContext, 'nowMs'>>;
   #busy = 0;
   /**
@@ -69,10 +69,10 @@ export class InHand {
   /**
    * True once the drain time is over. Tasks that end from then on were killed by this worker, so they have no outcome.
    */
-  #isCut = false;
-  #idle: (() => void) | undefined;
+  #isAborted = false;
+  #onIdle: (() => void) | undefined;
 
-  constructor(options: InHandOptions) {
+  constructor(options: MessageProcessorOptions) {
     this.#options = options;
     const { ports, settings, runs, isRevoked } = options;
     this.#settler = new Settler(ports, () => this.#busy === 1);
@@ -80,7 +80,7 @@ export class InHand {
     this.#performPorts = { ...ports, settler: this.#settler, onChordFailure };
     const { survivors } = ports.consumer;
     const terminate = (ids: ReadonlySet<string>): void => void runs.terminate(ids);
-    this.#watcher = survivors && new PrimaryWatcher({ ...ports, survivors, isRevoked, terminate });
+    this.#primaryWatcher = survivors && new PrimaryWatcher({ ...ports, survivors, isRevoked, terminate });
     const write = ports.writeAttemptEvents;
     this.#attemptEvents = write && new AttemptEventReporter({ ...ports, write, worker: settings.hostname, pod: settings.pod });
     const arityOf = (task: string): number | undefined => ports.tasks.get(task)?.arity;
@@ -99,20 +99,20 @@ export class InHand {
   }
 
   /** Handles a message, then releases it. */
-  handle(delivery: Delivery, received: Begun): void {
+  handle(delivery: Delivery, received: ReadyMessage): void {
     const { ports, runs } = this.#options;
     // Deduplicated calls take no time, and would make the tasks that the pool is scaled for look quick.
     const meter = received.todo === 'End' && received.mergedInto !== undefined ? undefined : runs.tally.work;
     meter?.began(ports.nowMs());
-    void this.#hold(delivery, this.#handle(delivery, received), meter);
+    void this.#occupySlot(delivery, this.#handle(delivery, received), meter);
   }
 
   /** Puts a message at the back of its queue. */
-  sendBack(delivery: Delivery): void {
-    void this.#hold(delivery, this.#toTheBack(delivery, delivery.text));
+  moveToBack(delivery: Delivery): void {
+    void this.#occupySlot(delivery, this.#republishAtBack(delivery, delivery.text));
   }
 
-  #toTheBack({ queue, tag, isLined }: Delivery, originalText: string): Promise<void> {
+  #republishAtBack({ queue, tag, isLined }: Delivery, originalText: string): Promise<void> {
     const text = isLined === true ? markYielded(originalText, tag) : originalText;
     const publications = [{ queue, priority: messagePriority(text), text }];
     return this.#settler.settle({ publications, results: [], deadLetters: [], tag });
@@ -122,21 +122,21 @@ export class InHand {
    * Resolves to true when all messages are handled, or to false after `graceMs`. The outcomes of tasks that still run
    * then are discarded.
    */
-  async empty(graceMs: number): Promise<boolean> {
+  async drain(graceMs: number): Promise<boolean> {
     const { promise: idle, resolve } = Promise.withResolvers<boolean>();
-    this.#idle = () => resolve(true);
+    this.#onIdle = () => resolve(true);
     if (this.#busy === 0) resolve(true);
     const stop = this.#options.ports.after(graceMs, () => resolve(false));
     const isClean = await idle;
     stop();
-    this.#isCut = !isClean;
+    this.#isAborted = !isClean;
     this.#attemptEvents?.close();
-    this.#watcher?.close();
+    this.#primaryWatcher?.close();
     return isClean;
   }
 
   /** Counts a message as busy until its work is done, and then notifies `meter`. */
-  async #hold(delivery: Delivery, work: Promise<void>, meter?: WorkMeter): Promise<void> {
+  async #occupySlot(delivery: Delivery, work: Promise<void>, meter?: WorkMeter): Promise<void> {
     const { ports } = this.#options;
     this.#busy += 1;
     if (delivery.suspicion !== undefined) {
@@ -166,10 +166,10 @@ export class InHand {
     runs.takeLost(tag);
     ports.lease.released([tag]);
     onRelease();
-    if (this.#busy === 0) this.#idle?.();
+    if (this.#busy === 0) this.#onIdle?.();
   }
 
-  async #handle(delivery: Delivery, received: Begun): Promise<void> {
+  async #handle(delivery: Delivery, received: ReadyMessage): Promise<void> {
     const { ports } = this.#options;
     const beganMs = ports.nowMs();
     if (received.todo === 'Run') this.#attemptEvents?.began(delivery, received.message);
@@ -180,11 +180,11 @@ export class InHand {
         return this.#settler.settle(settleUnreadable(delivery, received.error, beganMs));
       }
       case 'End':
-        return this.#endUnrun(delivery, received, beganMs);
+        return this.#endWithoutRun(delivery, received, beganMs);
       case 'PassOn':
-        return this.#toTheBack(delivery, markUnknown(delivery.text, beganMs));
+        return this.#republishAtBack(delivery, markUnknownTask(delivery.text, beganMs));
       case 'Carry':
-        return this.#carry(delivery, received.message);
+        return this.#handleCarrier(delivery, received.message);
       case 'Run':
         return this.#run(delivery, received.message, beganMs);
     }
@@ -192,7 +192,7 @@ export class InHand {
 
   async #run(delivery: Delivery, message: TaskMessage, beganMs: number): Promise<void> {
     const { runs, events } = this.#options;
-    const watcher = isAwaited(message) ? this.#watcher : undefined;
+    const watcher = isAwaited(message) ? this.#primaryWatcher : undefined;
     events.started(message);
     watcher?.began(message);
     const outcome = await runs.run(delivery, message);
@@ -200,7 +200,7 @@ export class InHand {
     await this.#end(delivery, message, { outcome, beganMs });
   }
 
-  async #endUnrun(delivery: Delivery, received: Begun & { todo: 'End' }, beganMs: number): Promise<void> {
+  async #endWithoutRun(delivery: Delivery, received: ReadyMessage & { todo: 'End' }, beganMs: number): Promise<void> {
     const { ports, runs } = this.#options;
     const { message, outcome: decidedOutcome, mergedInto } = received;
     this.#attemptEvents?.began(delivery, message, mergedInto);
@@ -209,44 +209,44 @@ export class InHand {
     await this.#end(delivery, message, { outcome, beganMs, isLogged, mergedInto });
   }
 
-  #carry(delivery: Delivery, carrier: TaskMessage): Promise<void> {
+  #handleCarrier(delivery: Delivery, carrier: TaskMessage): Promise<void> {
     const { ports, runs } = this.#options;
-    return carry(delivery, carrier, {
+    return handleCarrier(delivery, carrier, {
       ports,
       settler: this.#settler,
-      context: this.#now(),
+      context: this.#settleContext(),
       run: async (message) => {
         const outcome = await runs.run(delivery, message, carrier.id);
-        return this.#isCut ? undefined : outcome;
+        return this.#isAborted ? undefined : outcome;
       },
     });
   }
 
-  async #end(delivery: Delivery, message: TaskMessage, end: Ended): Promise<void> {
+  async #end(delivery: Delivery, message: TaskMessage, end: TaskEnd): Promise<void> {
     const { outcome, beganMs, isLogged, mergedInto } = end;
     const { ports, runs, events, settings } = this.#options;
     const isLost = runs.takeLost(delivery.tag);
-    if (this.#isCut || (isLost && outcome.kind !== 'Succeeded')) return;
+    if (this.#isAborted || (isLost && outcome.kind !== 'Succeeded')) return;
     if (settings.logsFailures !== false && isLogged !== true) logTaskFailure(ports.log, message, outcome);
     const reportEnd = (ended?: ResultMeta): void => {
       events.ended(message, outcome, { ended, beganMs });
-      const end = endOf(outcome, { isRetried: ended?.status === 'RETRY', nowMs: ports.nowMs() });
+      const end = attemptEndOf(outcome, { isRetried: ended?.status === 'RETRY', nowMs: ports.nowMs() });
       this.#attemptEvents?.ended(delivery, end, 'traceback' in outcome ? outcome.traceback : null);
     };
     if (outcome.kind === 'Requeued') {
       reportEnd();
-      return this.#toTheBack(delivery, markRequeued(delivery.text) ?? delivery.text);
+      return this.#republishAtBack(delivery, markRequeued(delivery.text) ?? delivery.text);
     }
-    const context = this.#now();
+    const context = this.#settleContext();
     const native = settle(message, outcome, context);
     const step = stepEndOf(message, outcome, native, context);
-    const leavings = withMergedInto(step === undefined ? native : step.settled(await this.#claim(step)), mergedInto);
+    const effects = withMergedInto(step === undefined ? native : step.settled(await this.#claim(step)), mergedInto);
     // This comes before the result is stored: a client that has seen the result and calls again must not be merged into
     // this run.
-    if (isAwaited(message)) await reportPrimaryEnd({ message, outcome, ended: leavings.ended }, ports);
-    await perform(delivery, message, leavings, { ports: this.#performPorts, context });
+    if (isAwaited(message)) await reportPrimaryEnd({ message, outcome, ended: effects.ended }, ports);
+    await applyEffects(delivery, message, effects, { ports: this.#performPorts, context });
     // Events come last, so that whoever receives one finds the result.
-    reportEnd(leavings.ended);
+    reportEnd(effects.ended);
   }
 
   #claim({ claim }: StepEnd): Promise<ClaimVerdict> {
@@ -254,14 +254,14 @@ export class InHand {
     return tryUntilStored(ports, () => ports.claims?.claim(claim) ?? Promise.resolve('Unrecorded'));
   }
 
-  #now(): SettleContext {
+  #settleContext(): SettleContext {
     const { newId, arityOf, defaultsOf, origin } = this.#context;
     return { newId, arityOf, defaultsOf, origin, nowMs: this.#options.ports.nowMs() };
   }
 }
 
-function withMergedInto(leavings: Leavings, mergedInto: string | undefined): Leavings {
-  if (mergedInto === undefined) return leavings;
-  const store = leavings.store.map((meta) => (meta.id === leavings.ended?.id ? { ...meta, mergedInto } : meta));
-  return { ...leavings, store };
+function withMergedInto(effects: TaskEffects, mergedInto: string | undefined): TaskEffects {
+  if (mergedInto === undefined) return effects;
+  const store = effects.store.map((meta) => (meta.id === effects.ended?.id ? { ...meta, mergedInto } : meta));
+  return { ...effects, store };
 }

@@ -11,14 +11,14 @@ const inflate: Inflate = (type, body) => decompressedText(type, Buffer.from(body
 /** The length of a body of `limits.messageBytes` in base64, plus some headers. */
 const maxCharacters = (limits.messageBytes / 3) * 4 + 64 * 1024;
 /** Every message of a Workflow has this header, even when its task resends it. Headers come after the body. */
-const ofWorkflow = `"${keyHeader}":`;
+const workflowHeaderMarker = `"${keyHeader}":`;
 
 /**
  * Decodes a message. A very long message is refused, because decoding it would block the worker's other tasks for
  * seconds. Messages of Workflows are exempt: the operator's administrator sets the limit for them.
  */
 export function decodeMessage(text: string): ReturnType<typeof decodeTaskMessage> {
-  if (text.length <= maxCharacters || text.includes(ofWorkflow, text.length - 64 * 1024)) {
+  if (text.length <= maxCharacters || text.includes(workflowHeaderMarker, text.length - 64 * 1024)) {
     return decodeTaskMessage(text, inflate);
   }
   const limitText = `more than the ${limits.messageBytes / 1024 ** 2} MiB that a worker reads`;

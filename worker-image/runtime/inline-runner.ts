@@ -2,7 +2,7 @@
 // cannot be killed.
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { CallHost, TaskCall } from '../tasks/call.ts';
-import type { LeftError } from '../tasks/left-error.ts';
+import type { BackgroundError } from '../tasks/left-error.ts';
 import type { Registry } from '../tasks/registry.ts';
 import { runCall } from '../tasks/run-call.ts';
 import type { WithinTrace } from '../tasks/trace-context.ts';
@@ -11,7 +11,7 @@ import type { CallRunner, CallSupport } from './call-runner.ts';
 /** All calls run concurrently. Meant for functions that mostly wait. */
 export class InlineRunner implements CallRunner {
   readonly #registry: Registry;
-  readonly #leave: (error: LeftError) => void;
+  readonly #onBackgroundError: (error: BackgroundError) => void;
   readonly #withinTrace: WithinTrace;
   #running = 0;
 
@@ -21,12 +21,12 @@ export class InlineRunner implements CallRunner {
    */
   constructor(
     registry: Registry,
-    leave: (error: LeftError) => void = () => undefined,
+    onBackgroundError: (error: BackgroundError) => void = () => undefined,
     withinTrace: WithinTrace = (_request, run) => run(),
   ) {
     this.#withinTrace = withinTrace;
     this.#registry = registry;
-    this.#leave = leave;
+    this.#onBackgroundError = onBackgroundError;
   }
 
   /** Whether the code of a call has begun and not returned yet. */
@@ -37,7 +37,7 @@ export class InlineRunner implements CallRunner {
   run(call: TaskCall, support: CallSupport): Promise<Outcome> {
     const { promise, resolve } = Promise.withResolvers<Outcome>();
     // Nothing can stop code in this thread. The call ends here, and whatever its code still does is ignored.
-    support.onCut(() => resolve({ kind: 'Lost', message: 'its time was over' }));
+    support.onKill(() => resolve({ kind: 'Lost', message: 'its time was over' }));
     support.begin();
     const host: CallHost = {
       updateState: (state, metaText) => support.updateState(state, metaText),
@@ -45,8 +45,8 @@ export class InlineRunner implements CallRunner {
       print: (text) => support.print?.(text),
       signal: () => support.signal(),
       abandon: () => undefined,
-      leave: this.#leave,
-      askForValues: support.askForValues,
+      leave: this.#onBackgroundError,
+      requestValues: support.requestValues,
       hasValues: (args) => support.hasValues?.(args),
     };
     const ended = this.#withinTrace(call.request, () => runCall(this.#registry, call, host));

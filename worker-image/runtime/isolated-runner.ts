@@ -6,24 +6,24 @@ import type { CallRunner } from './call-runner.ts';
 import { ThreadRunner } from './thread-runner.ts';
 import type { ThreadOptions } from './thread-slot.ts';
 
-export type IsolatedRunner = CallRunner & Pick<ThreadRunner, 'tasks' | 'mayHoldProcess'>;
+export type IsolatedRunner = CallRunner & Pick<ThreadRunner, 'tasks' | 'mayBlockExit'>;
 
 /** A task's own `ownProcess` decides where it runs, and otherwise that of the options. Throws `TasksUnusable`. */
 export async function openIsolatedRunner(options: ThreadOptions): Promise<IsolatedRunner> {
-  const usual = await ThreadRunner.open(options);
-  const { tasks } = usual;
+  const defaultRunner = await ThreadRunner.open(options);
+  const { tasks } = defaultRunner;
   const ownProcess = options.ownProcess !== true;
   const differing = new Set(tasks.filter((info) => info.ownProcess === ownProcess).map(({ name }) => name));
-  if (differing.size === 0) return usual;
-  const other = usual.beside({ ...options, ownProcess });
+  if (differing.size === 0) return defaultRunner;
+  const otherRunner = defaultRunner.withOptions({ ...options, ownProcess });
   return {
     tasks,
-    get mayHoldProcess() {
-      return usual.mayHoldProcess;
+    get mayBlockExit() {
+      return defaultRunner.mayBlockExit;
     },
-    run: (call, support) => (differing.has(taskOf(call)) ? other : usual).run(call, support),
+    run: (call, support) => (differing.has(taskOf(call)) ? otherRunner : defaultRunner).run(call, support),
     async close() {
-      await Promise.all([usual.close(), other.close()]);
+      await Promise.all([defaultRunner.close(), otherRunner.close()]);
     },
   };
 }

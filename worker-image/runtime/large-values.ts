@@ -7,7 +7,7 @@ import { limits } from '#core/base/limits.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import { binaryHeader } from '#core/celery/binary-value.ts';
 import { celeryException, type CeleryExceptionName } from '#core/celery/exception.ts';
-import { goesToStore, joinHeader, joinOf, type Join } from '#core/celery/join-header.ts';
+import { shouldUseValueStore, joinHeader, joinOf, type Join } from '#core/celery/join-header.ts';
 import {
   folderOf,
   isCacheFolder,
@@ -19,19 +19,19 @@ import {
 import { itemCount } from '#core/celery/list-parts.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import { binaryNeedsStore, goneResults, goneValue, unreadResults } from '#core/connection/value-store-refusals.ts';
+import { binaryNeedsStoreMessage, missingResultsMessage, missingValueMessage, unavailableArgumentMessage } from '#core/connection/value-store-refusals.ts';
 import type { BinaryResult, Outcome } from '#core/execution/outcome.ts';
 import type { JoinCounter } from '#io/values/join-books.ts';
 import { ValueStoreFailure, type ValueStore } from '#io/values/value-store.ts';
-import { textOfStored } from '../tasks/tensors.ts';
-import type { ValueAnswer, ValueQuestion } from '../tasks/value-question.ts';
+import { storedValueAsJson } from '../tasks/tensors.ts';
+import type { ValueResponse, ValueRequest } from '../tasks/value-question.ts';
 import { pause, type WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
 /** The delay before each retry. A value that is still not stored after five minutes fails its task. */
-const storeAgainMs = [250, 1_000, 4_000, 15_000, 40_000, 60_000, 60_000, 60_000, 60_000];
+const storeRetryDelaysMs = [250, 1_000, 4_000, 15_000, 40_000, 60_000, 60_000, 60_000, 60_000];
 /** A value that cannot be fetched in half a minute fails the task that needs it, before that has started. */
-const fetchAgainMs = [250, 1_000, 4_000, 10_000, 15_000];
+const fetchRetryDelaysMs = [250, 1_000, 4_000, 10_000, 15_000];
 /** A refusal may come from a server that is just starting, so it is retried, but not for long. */
 const maxRefusals = 3;
 
@@ -55,14 +55,14 @@ export class LargeValues {
   /** Returns the failure for a task whose result cannot be stored, so that the task need not run first. */
   refusalOf({ headers }: TaskMessage): Failed | undefined {
     const isRefused = this.#ports.values === undefined && headers.has(binaryHeader);
-    return isRefused ? failed('ValueNotStored', new Error(binaryNeedsStore)) : undefined;
+    return isRefused ? failed('ValueNotStored', new Error(binaryNeedsStoreMessage)) : undefined;
   }
 
   /** Serves a call's request for a stored value or for retained results. Never rejects. */
-  async answer(message: TaskMessage, question: ValueQuestion): Promise<ValueAnswer> {
+  async fetchFor(message: TaskMessage, request: ValueRequest): Promise<ValueResponse> {
     try {
-      if (question.kind === 'Kept') return { kind: 'Kept', texts: await this.#kept(runOf(message), question.fields) };
-      return { kind: 'Stored', content: await this.#fetch(runOf(message), question) };
+      if (request.kind === 'Kept') return { kind: 'Kept', texts: await this.#readRetained(runOf(message), request.fields) };
+      return { kind: 'Stored', content: await this.#fetch(runOf(message), request) };
     } catch (error) {
       return { kind: 'Unavailable', message: (error as Error).message };
     }
@@ -83,14 +83,14 @@ export class LargeValues {
       digest: digestOf(content),
     };
     try {
-      if (content.length > limits.largeValueBytes) throw new Error(tooLarge(content.length));
-      await this.#tried(pausesWithinLimit(message, ranMs), () => values.put(location, content));
+      if (content.length > limits.largeValueBytes) throw new Error(tooLargeMessage(content.length));
+      await this.#withRetries(retryDelaysWithinLimit(message, ranMs), () => values.put(location, content));
     } catch (error) {
       return failed('ValueNotStored', error);
     }
     const reference = { url: `${values.url}/${location.run}/${location.digest}`, bytes: content.length, items: stored.items };
-    const whole = outcome.binary === undefined ? { valueText: outcome.resultText } : { valueBytes: content };
-    return { kind: 'Succeeded', resultText: referenceText(reference), isReference: true, ...whole };
+    const fullValue = outcome.binary === undefined ? { valueText: outcome.resultText } : { valueBytes: content };
+    return { kind: 'Succeeded', resultText: referenceText(reference), isReference: true, ...fullValue };
   }
 
   /**
@@ -102,8 +102,8 @@ export class LargeValues {
     if (content === undefined) return this.store(message, outcome);
     try {
       if (!message.headers.has(binaryHeader))
-        return await this.store(message, { kind: 'Succeeded', resultText: textOfStored(content) });
-      const items = isOfBatch(message) ? elements(textOfStored(content))?.length : undefined;
+        return await this.store(message, { kind: 'Succeeded', resultText: storedValueAsJson(content) });
+      const items = isOfBatch(message) ? elements(storedValueAsJson(content))?.length : undefined;
       return this.refusalOf(message) ?? (await this.store(message, { ...outcome, binary: { content, items } }));
     } catch (error) {
       return failed('EncodeError', error);
@@ -115,7 +115,7 @@ export class LargeValues {
     if (binary !== undefined) return isOfBatch(message) ? binary : { ...binary, items: undefined };
     const join = joinOf(message.headers.get(joinHeader));
     const wantsList = join?.isList === true;
-    if (hasFollowers(message) || (wantsList && !resultText.startsWith('['))) return undefined;
+    if (hasSuccessors(message) || (wantsList && !resultText.startsWith('['))) return undefined;
     if (!(await this.#isLarge(message, resultText, join))) return undefined;
     return { content: Buffer.from(resultText, 'utf8'), items: wantsList ? itemCount(resultText) : undefined };
   }
@@ -126,44 +126,44 @@ export class LargeValues {
     if (above !== undefined && isLongerThan(text, Number(above))) return true;
     if (join === undefined) return false;
     const [bytes, member] = [Buffer.byteLength(text), decodeString(message.headers.get(keyHeader)) ?? ''];
-    return goesToStore(
+    return shouldUseValueStore(
       join,
       bytes,
       async () => (await this.#ports.joins?.count(runOf(message), join.key, member, bytes)) ?? 0,
     );
   }
 
-  async #kept(run: string, fields: readonly string[]): Promise<readonly JsonText[]> {
+  async #readRetained(run: string, fields: readonly string[]): Promise<readonly JsonText[]> {
     try {
-      return await this.#tried(fetchAgainMs, async () => {
+      return await this.#withRetries(fetchRetryDelaysMs, async () => {
         const texts = (await this.#ports.joins?.kept(run, fields))?.filter((text) => text !== undefined);
-        if (texts?.length !== fields.length) throw new Error(goneResults);
+        if (texts?.length !== fields.length) throw new Error(missingResultsMessage);
         return texts;
       });
     } catch (error) {
-      throw new Error(`${unreadResults}: ${(error as Error).message}`, { cause: error });
+      throw new Error(`${unavailableArgumentMessage}: ${(error as Error).message}`, { cause: error });
     }
   }
 
   /** A reference may only point to objects of its own run or of the cache, in the store of this worker's connection. */
-  async #fetch(own: string, { url, bytes }: ValueReference): Promise<Buffer> {
+  async #fetch(ownRun: string, { url, bytes }: ValueReference): Promise<Buffer> {
     const { values } = this.#ports;
     const what = `an argument of ${bytes} bytes is in ${url}`;
     if (values === undefined) throw new Error(`${what}, and the connection of this worker has no key values`);
     const digest = url.slice(-64);
-    const run = isCacheFolder(folderOf(url)) ? folderOf(url) : own;
+    const run = isCacheFolder(folderOf(url)) ? folderOf(url) : ownRun;
     if (url !== `${values.url}/${run}/${digest}` || !/^[0-9a-f]{64}$/.test(digest))
       throw new Error(`${what}, and the connection of this worker has its values in ${values.url}/${run}`);
-    return this.#tried(fetchAgainMs, async () => {
+    return this.#withRetries(fetchRetryDelaysMs, async () => {
       const found = await values.get({ run, digest });
-      if (found === undefined) throw new ValueStoreFailure(`${what}, and ${goneValue}`, { isRefusal: true });
+      if (found === undefined) throw new ValueStoreFailure(`${what}, and ${missingValueMessage}`, { isRefusal: true });
       if (found.length !== bytes || digestOf(found) !== digest)
         throw new ValueStoreFailure(`${what}, and was changed there`, { isRefusal: true });
       return found;
     });
   }
 
-  async #tried<T>(pausesMs: readonly number[], call: () => Promise<T>): Promise<T> {
+  async #withRetries<T>(pausesMs: readonly number[], call: () => Promise<T>): Promise<T> {
     for (let tries = 0, refusals = 0; ; tries += 1) {
       try {
         return await call();
@@ -182,17 +182,17 @@ function isOfBatch({ headers }: TaskMessage): boolean {
   return entries(headers.get(binaryHeader) ?? '')?.get('isList') === 'true';
 }
 
-function pausesWithinLimit({ timelimit: [hard] }: TaskMessage, ranMs: number): readonly number[] {
-  let leftMs = hard === null || hard <= 0 ? Infinity : hard * 1_000 - ranMs;
-  return storeAgainMs.filter((pauseMs) => (leftMs -= pauseMs) > 0);
+function retryDelaysWithinLimit({ timelimit: [hard] }: TaskMessage, ranMs: number): readonly number[] {
+  let remainingMs = hard === null || hard <= 0 ? Infinity : hard * 1_000 - ranMs;
+  return storeRetryDelaysMs.filter((pauseMs) => (remainingMs -= pauseMs) > 0);
 }
 
 /** Tasks that this message's own canvas calls get the result in their messages. No message of a Workflow has any. */
-function hasFollowers({ embed }: TaskMessage): boolean {
+function hasSuccessors({ embed }: TaskMessage): boolean {
   return embed.chain.length > 0 || embed.callbacks.length > 0 || embed.chord !== undefined;
 }
 
-function tooLarge(bytes: number): string {
+function tooLargeMessage(bytes: number): string {
   const limitText = `a task can have ${limits.largeValueBytes / 1024 ** 2} MiB`;
   return `its result: ${bytes} bytes or more, and ${limitText}; store larger things yourself, and return their address`;
 }

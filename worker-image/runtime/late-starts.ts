@@ -2,9 +2,9 @@
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
-const lateMs = 1_000;
+const reportAfterMs = 1_000;
 
-interface Start {
+interface PendingReport {
   readonly atMs: number;
   readonly tell: () => void;
 }
@@ -13,11 +13,11 @@ interface Start {
  * Most tasks are shorter than the delay. For them a report would cost a second write to the result store, and the
  * result would replace the state before anybody could see it. All tasks share one timer.
  */
-export class LateStarts {
+export class DeferredStartReports {
   readonly #clock: WorkerClock;
   /** In the order in which the tasks began. */
-  readonly #starts = new ChurnMap<string, Start>();
-  #isTimed = false;
+  readonly #starts = new ChurnMap<string, PendingReport>();
+  #isScheduled = false;
 
   constructor(clock: WorkerClock) {
     this.#clock = clock;
@@ -26,17 +26,17 @@ export class LateStarts {
   /** Calls `tell` once, unless the task of this delivery ends within a second. */
   began(tag: string, tell: () => void): void {
     this.#starts.set(tag, { atMs: this.#clock.nowMs(), tell });
-    if (!this.#isTimed) this.#time(lateMs);
+    if (!this.#isScheduled) this.#schedule(reportAfterMs);
   }
 
   ended(tag: string): void {
     this.#starts.delete(tag);
   }
 
-  #time(delayMs: number): void {
-    this.#isTimed = true;
+  #schedule(delayMs: number): void {
+    this.#isScheduled = true;
     this.#clock.after(delayMs, () => {
-      this.#isTimed = false;
+      this.#isScheduled = false;
       this.#reportDue();
     });
   }
@@ -44,8 +44,8 @@ export class LateStarts {
   #reportDue(): void {
     const now = this.#clock.nowMs();
     for (const [tag, { atMs, tell }] of this.#starts) {
-      if (now - atMs < lateMs) {
-        this.#time(lateMs - (now - atMs));
+      if (now - atMs < reportAfterMs) {
+        this.#schedule(reportAfterMs - (now - atMs));
         return;
       }
       this.#starts.delete(tag);

@@ -1,11 +1,11 @@
 // Writes the worker's log entries for tasks that did not succeed, and for errors that nobody caught. Error messages are
 // omitted, because they may contain user data.
-import { workersText } from '#core/celery/poison.ts';
+import { formatWorkerCount } from '#core/celery/poison.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import type { Outcome, Raised } from '#core/execution/outcome.ts';
-import type { LeftError } from '../tasks/left-error.ts';
-import { ownFrames } from '../tasks/own-frames.ts';
+import type { Outcome, RaisedError } from '#core/execution/outcome.ts';
+import type { BackgroundError } from '../tasks/left-error.ts';
+import { userFramesOf } from '../tasks/own-frames.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
 const maxFrames = 8;
@@ -13,7 +13,7 @@ const maxFrames = 8;
 const frameLine = /^\s+at .*:\d+:\d+\)?$/;
 
 /** The log entry for an outcome, without the task's name and id. */
-interface Telling {
+interface LogEntry {
   readonly level: 'info' | 'warn' | 'error';
   readonly text: string;
   readonly fields?: object;
@@ -24,48 +24,48 @@ interface Telling {
  * and, shortened, in the Workflow's status.
  */
 export function logTaskFailure(log: WorkerLog, { id, task, retries, headers }: TaskMessage, outcome: Outcome): void {
-  const telling = tellingOf(outcome);
-  if (telling === undefined) return;
+  const entry = logEntryOf(outcome);
+  if (entry === undefined) return;
   const key = decodeString(headers.get(keyHeader));
   const step = key === undefined ? {} : { key };
-  log[telling.level](
-    { task, taskId: id, ...step, ...(retries === 0 ? {} : { retries }), ...telling.fields },
-    telling.text,
+  log[entry.level](
+    { task, taskId: id, ...step, ...(retries === 0 ? {} : { retries }), ...entry.fields },
+    entry.text,
   );
 }
 
 /** Logs an uncaught error that fails no task, with the task or module that it comes from. */
-export function logBackgroundError(log: WorkerLog, { request, ...raised }: LeftError): void {
+export function logBackgroundError(log: WorkerLog, { request, ...raised }: BackgroundError): void {
   const cause = 'a promise that nobody awaits was rejected, an error event had no listener, or a callback threw';
   if (request === undefined) {
-    log.error(thrown(raised), `a task module left an error that nobody caught: ${cause}`);
+    log.error(errorFields(raised), `a task module left an error that nobody caught: ${cause}`);
     return;
   }
   const { task, id: taskId, key } = request;
-  const whose = { task, taskId, ...(key === undefined ? {} : { key }) };
-  log.error({ ...whose, ...thrown(raised) }, `after its end a task left an error that nobody caught: ${cause}`);
+  const taskFields = { task, taskId, ...(key === undefined ? {} : { key }) };
+  log.error({ ...taskFields, ...errorFields(raised) }, `after its end a task left an error that nobody caught: ${cause}`);
 }
 
-const plainly = {
+const fixedEntries = {
   NotRegistered: { level: 'error', text: 'no module of this worker has a task of this name' },
   Ignored: { level: 'info', text: 'a task raised Ignore: it leaves no result' },
   Requeued: { level: 'info', text: 'a task raised Reject: its message is back in its queue' },
-} as const satisfies Partial<Record<Outcome['kind'], Telling>>;
+} as const satisfies Partial<Record<Outcome['kind'], LogEntry>>;
 
-function isPlain(outcome: Outcome): outcome is Outcome & { readonly kind: keyof typeof plainly } {
-  return outcome.kind in plainly;
+function hasFixedEntry(outcome: Outcome): outcome is Outcome & { readonly kind: keyof typeof fixedEntries } {
+  return outcome.kind in fixedEntries;
 }
 
-function tellingOf(outcome: Outcome): Telling | undefined {
-  if (isPlain(outcome)) return plainly[outcome.kind];
+function logEntryOf(outcome: Outcome): LogEntry | undefined {
+  if (hasFixedEntry(outcome)) return fixedEntries[outcome.kind];
   switch (outcome.kind) {
     case 'Succeeded':
     case 'Revoked':
       return undefined;
     case 'Failed':
-      return { level: 'error', text: 'a task failed', fields: thrown(outcome) };
+      return { level: 'error', text: 'a task failed', fields: errorFields(outcome) };
     case 'Retried':
-      return { level: 'warn', text: 'a task failed and asks to run again', fields: thrown(outcome) };
+      return { level: 'warn', text: 'a task failed and asks to run again', fields: errorFields(outcome) };
     case 'Lost':
       return { level: 'error', text: `a task was lost: ${outcome.told ?? outcome.message}` };
     case 'TimedOut':
@@ -76,13 +76,13 @@ function tellingOf(outcome: Outcome): Telling | undefined {
     case 'Poisonous':
       return {
         level: 'error',
-        text: `a task is not run again here: ${workersText(outcome.deaths)} died while they ran it and no other`,
+        text: `a task is not run again here: ${formatWorkerCount(outcome.deaths)} died while they ran it and no other`,
       };
   }
 }
 
-function thrown({ exception, traceback }: Raised): object {
+function errorFields({ exception, traceback }: RaisedError): object {
   const frames = (traceback ?? '').split('\n').filter((line) => frameLine.test(line));
-  const own = ownFrames(frames).slice(0, maxFrames);
-  return { type: exception.type, at: own.map((frame) => frame.trim().slice('at '.length)) };
+  const userFrames = userFramesOf(frames).slice(0, maxFrames);
+  return { type: exception.type, at: userFrames.map((frame) => frame.trim().slice('at '.length)) };
 }

@@ -3,7 +3,7 @@
 // events.
 import { eventLimits, eventTimes, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import type { AttemptEventBatch, EventBatchWriter } from '#core/attempts/note-batch.ts';
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 
 export interface ReportedAttempt {
@@ -52,7 +52,7 @@ export class AttemptEventBatcher {
     const tracebacks = Object.fromEntries(
       attempts
         .filter(({ note, traceback }) => traceback !== undefined && this.#takeTracebackQuota(note))
-        .map(({ note, traceback = '' }) => [note.id, cutText(traceback, eventLimits.tracebackCharacters)]),
+        .map(({ note, traceback = '' }) => [note.id, truncateText(traceback, eventLimits.tracebackCharacters)]),
     );
     const lostSinceMs = this.#lostSinceMs;
     this.#lostSinceMs = undefined;

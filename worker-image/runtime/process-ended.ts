@@ -1,6 +1,6 @@
 // The error that reports the death of a task's child process, with the outcome for the call that it was running.
 import { getHeapStatistics } from 'node:v8';
-import { memoryText, outOfMemory } from '#core/deaths/death-cause.ts';
+import { formatMemoryLimit, outOfMemoryCause } from '#core/deaths/death-cause.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 
 type Lost = Extract<Outcome, { kind: 'Lost' }>;
@@ -13,12 +13,12 @@ export class ProcessEnded extends Error {
   /** `isHeapFull`: Node aborted the process because it reached the limit of its JavaScript heap. */
   constructor(lost: Lost, isHeapFull: boolean) {
     super(`its process ended with ${lost.cause ?? lost.message}`);
-    this.lost = isHeapFull ? heapIsFull() : lost;
+    this.lost = isHeapFull ? heapExhaustedOutcome() : lost;
   }
 }
 
 /** A task process has the same Node options as this one, and so the same heap limit. */
-function heapIsFull(): Lost {
-  const cause = `${outOfMemory(memoryText(getHeapStatistics().heap_size_limit))} in the heap of JavaScript`;
+function heapExhaustedOutcome(): Lost {
+  const cause = `${outOfMemoryCause(formatMemoryLimit(getHeapStatistics().heap_size_limit))} in the heap of JavaScript`;
   return { kind: 'Lost', message: `Worker exited prematurely: ${cause}`, isOutOfMemory: true, cause };
 }

@@ -15,8 +15,8 @@ export class ProcessOutput {
     this.#onText = onText;
     stream.setEncoding('utf8').on('data', (chunk: string) => {
       const text = this.#partialLine + chunk;
-      const whole = text.lastIndexOf('\n') + 1;
-      const end = text.length - whole > MAX_LINE_LENGTH ? text.length : whole;
+      const completeLength = text.lastIndexOf('\n') + 1;
+      const end = text.length - completeLength > MAX_LINE_LENGTH ? text.length : completeLength;
       this.#partialLine = text.slice(end);
       if (end > 0) onText(text.slice(0, end));
     });

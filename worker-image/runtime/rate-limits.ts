@@ -7,7 +7,7 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import { isMap } from '../tasks/run-map.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { TaskInfos } from './call-runner.ts';
-import type { Delayed } from './delayed.ts';
+import type { DelayBuffer } from './delayed.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 /** How often messages that cannot start here soon are requeued, so that other workers can take them. */
@@ -18,13 +18,13 @@ const REQUEUE_BATCH_SIZE = 1_000;
 export interface RateLimitsOptions {
   readonly tasks: TaskInfos;
   /** Holds the messages that wait for a rate limit. */
-  readonly delayed: Delayed;
+  readonly delayed: DelayBuffer;
   readonly clock: WorkerClock;
   /** Whether a slot is free. */
   readonly hasFreeSlot: () => boolean;
   /** Starts a message that the limit now allows. */
   readonly begin: (delivery: Delivery) => void;
-  readonly handBack: (deliveries: readonly Delivery[]) => void;
+  readonly requeue: (deliveries: readonly Delivery[]) => void;
   /** No other worker consumes these queues. */
   readonly isAlone: boolean;
 }
@@ -46,7 +46,7 @@ interface Limit {
 export class RateLimits {
   readonly #options: RateLimitsOptions;
   readonly #limits = new Map<string, Limit>();
-  #isSharing = false;
+  #isRequeueScheduled = false;
 
   constructor(options: RateLimitsOptions) {
     this.#options = options;
@@ -63,12 +63,12 @@ export class RateLimits {
   change(task: string, text: string): boolean {
     const everyMs = parseRateLimitMs(text);
     if (everyMs === undefined) return false;
-    const { clock, delayed, handBack } = this.#options;
+    const { clock, delayed, requeue } = this.#options;
     const before = this.#limits.get(task);
     before?.stop?.();
     if (everyMs === 0) {
       this.#limits.delete(task);
-      handBack(delayed.takeLimited(task));
+      requeue(delayed.takeLimited(task));
       return true;
     }
     const nowMs = clock.nowMs();
@@ -84,9 +84,9 @@ export class RateLimits {
     const task = calledBy(message);
     const limit = this.#limits.get(task);
     if (limit === undefined) return undefined;
-    const ownMs = limit.nextMs - this.#options.clock.nowMs();
-    if (ownMs <= 0) return undefined;
-    return { limitedTask: task, delayMs: ownMs + this.#options.delayed.countLimited(task) * limit.everyMs };
+    const waitMs = limit.nextMs - this.#options.clock.nowMs();
+    if (waitMs <= 0) return undefined;
+    return { limitedTask: task, delayMs: waitMs + this.#options.delayed.countLimited(task) * limit.everyMs };
   }
 
   /** Call this when a message begins. A chunk of a map counts as many times as it has items. */
@@ -100,10 +100,10 @@ export class RateLimits {
   }
 
   /** Call this when `delayed` holds a message for this task. */
-  waits(task: string): void {
+  onHeld(task: string): void {
     const limit = this.#limits.get(task);
     if (limit !== undefined) this.#scheduleNext(task, limit);
-    if (!this.#isSharing) this.#scheduleRequeue();
+    if (!this.#isRequeueScheduled) this.#scheduleRequeue();
   }
 
   #scheduleNext(task: string, limit: Limit): void {
@@ -117,27 +117,27 @@ export class RateLimits {
 
   /** If no slot is free, all waiting messages are requeued in order: other workers may have capacity. */
   #startNext(task: string, limit: Limit): void {
-    const { clock, delayed, begin, hasFreeSlot: hasRoom, handBack } = this.#options;
+    const { clock, delayed, begin, hasFreeSlot: hasRoom, requeue } = this.#options;
     if (limit.nextMs <= clock.nowMs()) {
       if (hasRoom()) for (const delivery of delayed.takeLimited(task, 0, 1)) begin(delivery);
-      else handBack(delayed.takeLimited(task));
+      else requeue(delayed.takeLimited(task));
     }
     this.#scheduleNext(task, limit);
   }
 
   #scheduleRequeue(): void {
-    const { clock, isAlone, handBack, delayed } = this.#options;
+    const { clock, isAlone, requeue, delayed } = this.#options;
     if (isAlone) return;
-    this.#isSharing = true;
+    this.#isRequeueScheduled = true;
     clock.after(REQUEUE_INTERVAL_MS, () => {
-      this.#isSharing = false;
+      this.#isRequeueScheduled = false;
       const waiting = [...this.#limits].filter(([task]) => delayed.countLimited(task) > 0);
       if (waiting.length > 0) this.#scheduleRequeue();
       const late = waiting.flatMap(([task, { everyMs }]) => {
         const soon = Math.ceil(REQUEUE_INTERVAL_MS / everyMs) + 1;
         return delayed.takeLimited(task, Math.max(soon, delayed.countLimited(task) - REQUEUE_BATCH_SIZE));
       });
-      handBack(late);
+      requeue(late);
     });
   }
 }

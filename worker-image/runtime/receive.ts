@@ -26,7 +26,7 @@ import { withTaskDefaults } from './task-defaults.ts';
 const MAX_UNKNOWN_TASK_MS = 10 * 60_000;
 
 /** What to do with a claimed message. */
-export type Received =
+export type TriageDecision =
   | { readonly todo: 'Run'; readonly message: TaskMessage }
   | { readonly todo: 'Wait'; readonly message: TaskMessage; readonly delayMs: number; readonly limitedTask?: string }
   | { readonly todo: 'Carry'; readonly message: TaskMessage }
@@ -38,7 +38,7 @@ export type Received =
   | { readonly todo: 'PassOn'; readonly message: TaskMessage }
   | { readonly todo: 'Bury'; readonly error: DecodeError };
 
-export interface Surroundings {
+export interface TriageContext {
   readonly tasks: Pick<TaskInfos, 'has' | 'get'>;
   readonly isRevoked: (id: string) => boolean;
   readonly nowMs: number;
@@ -52,28 +52,28 @@ export interface Surroundings {
 }
 
 /** The first condition that is true decides. */
-export function receive(delivery: Pick<Delivery, 'text' | 'isWithdrawn'>, around: Surroundings): Received {
+export function triageMessage(delivery: Pick<Delivery, 'text' | 'isWithdrawn'>, context: TriageContext): TriageDecision {
   const decoded = decodeMessage(delivery.text);
   if (!decoded.ok) return { todo: 'Bury', error: decoded.error };
-  const message = withTaskDefaults(decoded.value, around.tasks.get(decoded.value.task));
+  const message = withTaskDefaults(decoded.value, context.tasks.get(decoded.value.task));
   const merged = mergedEndOf(message);
   // A duplicate has run no code, so it can neither have been interrupted nor have killed a worker.
   const lost = merged === undefined ? lostBefore(message) : undefined;
   if (lost !== undefined) return { todo: 'End', message, outcome: lost };
-  if (delivery.isWithdrawn === true || around.isRevoked(message.id)) {
+  if (delivery.isWithdrawn === true || context.isRevoked(message.id)) {
     return { todo: 'End', message, outcome: { kind: 'Revoked', reason: 'revoked' } };
   }
-  return merged === undefined ? byItsTimes(message, around) : { todo: 'End', message, ...merged };
+  return merged === undefined ? triageByTime(message, context) : { todo: 'End', message, ...merged };
 }
 
-function byItsTimes(message: TaskMessage, around: Surroundings): Received {
-  const { nowMs } = around;
+function triageByTime(message: TaskMessage, context: TriageContext): TriageDecision {
+  const { nowMs } = context;
   if (message.expires !== null && msOf(message.expires) <= nowMs) {
     return { todo: 'End', message, outcome: { kind: 'Revoked', reason: 'expired' } };
   }
   const delayMs = message.eta === null ? 0 : msOf(message.eta) - nowMs;
   if (delayMs > 0) return { todo: 'Wait', message, delayMs };
-  return dueNow(message, around);
+  return triageDue(message, context);
 }
 
 /**
@@ -81,8 +81,8 @@ function byItsTimes(message: TaskMessage, around: Surroundings): Received {
  * run.
  */
 function lostBefore(message: TaskMessage): Outcome | undefined {
-  const { wasCutOff, deaths } = lossesOf(message);
-  if (wasCutOff && message.headers.has(onLostHeader)) {
+  const { wasInterrupted, deaths } = lossesOf(message);
+  if (wasInterrupted && message.headers.has(onLostHeader)) {
     return { kind: 'Lost', message: 'the worker that had it before was lost, and retry.onLost is Fail' };
   }
   const isTriedElsewhere = message.headers.has(maxDeathsHeader);
@@ -90,23 +90,23 @@ function lostBefore(message: TaskMessage): Outcome | undefined {
   return deaths >= maxDeaths ? { kind: 'Poisonous', deaths, isTriedElsewhere } : undefined;
 }
 
-function dueNow(message: TaskMessage, around: Surroundings): Received {
+function triageDue(message: TaskMessage, context: TriageContext): TriageDecision {
   const { task } = message;
   if (task === carrierTask) return { todo: 'Carry', message };
   if (task === accumulateTask) return { todo: 'End', message, outcome: accumulate(message) };
   const called = isMap(task) ? mappedTask(message.kwargsText) : task;
-  if (called === undefined || around.tasks.has(called)) {
-    const limit = around.limitOf?.(message);
+  if (called === undefined || context.tasks.has(called)) {
+    const limit = context.limitOf?.(message);
     return limit === undefined ? { todo: 'Run', message } : { todo: 'Wait', message, ...limit };
   }
-  return unknown(message, called, around);
+  return triageUnknownTask(message, called, context);
 }
 
 /**
  * Decides about a task that this worker does not know. During a rollout, newer workers may know it, so the message goes
  * back to its queue. If no worker can know it, for example because the name is misspelt, the task fails.
  */
-function unknown(message: TaskMessage, called: string, { nowMs, placeOf }: Surroundings): Received {
+function triageUnknownTask(message: TaskMessage, called: string, { nowMs, placeOf }: TriageContext): TriageDecision {
   const forMs = nowMs - (unknownSinceMs(message) ?? nowMs);
   const availability = forMs > MAX_UNKNOWN_TASK_MS ? 'Nowhere' : (placeOf ?? nowhere)(called);
   if (availability === undefined) return { todo: 'Wait', message, delayMs: Math.min(Math.max(forMs / 8, 250), 2_000) };

@@ -6,14 +6,14 @@ import { decodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
 import { awaitingCallsOf, type AwaitingCall } from '#core/celery/running-survivor.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { encodeMergedOutcome, failureOf, mergedOutcomeOf, type MergedOutcome } from '#core/execution/merged-outcome.ts';
+import { encodeMergedOutcome, mergedFailureOf, mergedOutcomeOf, type MergedOutcome } from '#core/execution/merged-outcome.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
 import { pause } from './worker-clock.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
 /** The longest time for which the report may delay the primary's own result. */
 const REPORT_TIMEOUT_MS = 10_000;
-const AGAIN_MS = [100, 500, 1_500];
+const RETRY_DELAYS_MS = [100, 500, 1_500];
 
 type ReportPorts = Pick<WorkerPorts, 'consumer' | 'results' | 'log' | 'after'>;
 
@@ -41,15 +41,15 @@ export async function reportPrimaryEnd(primary: FinishedPrimary, ports: ReportPo
 export async function reportFailedChord(member: TaskMessage, failure: ResultMeta, ports: ReportPorts): Promise<void> {
   const calls = awaitingCallsOf(member);
   for (const call of calls.slice(0, calls.findLastIndex(({ role }) => role === 'Member') + 1))
-    await report(call, () => Promise.resolve(failureOf(call.id, failure)), ports);
+    await report(call, () => Promise.resolve(mergedFailureOf(call.id, failure)), ports);
 }
 
 type MakeOutcome = () => Promise<MergedOutcome | undefined>;
 
 async function report(call: AwaitingCall, makeOutcome: MakeOutcome, ports: ReportPorts): Promise<void> {
-  const late = Promise.withResolvers<string>();
-  const stop = ports.after(REPORT_TIMEOUT_MS, () => late.resolve('the broker has not answered'));
-  const error = await Promise.race([errorOfReport(call, makeOutcome, ports), late.promise]);
+  const timeout = Promise.withResolvers<string>();
+  const stop = ports.after(REPORT_TIMEOUT_MS, () => timeout.resolve('the broker has not answered'));
+  const error = await Promise.race([errorOfReport(call, makeOutcome, ports), timeout.promise]);
   stop();
   if (error === undefined) return;
   ports.log.warn({ taskId: call.id, error }, 'the end of a unique task was not reported; an equal call may run again');
@@ -68,7 +68,7 @@ async function errorOfReport(
       await ports.consumer.endPrimary({ header, id, outcome, isUnshared, isMember });
       return undefined;
     } catch (error) {
-      const waitMs = AGAIN_MS[tries];
+      const waitMs = RETRY_DELAYS_MS[tries];
       if (waitMs === undefined) return errorText(error);
       await pause(ports, waitMs);
     }
@@ -82,12 +82,12 @@ async function outcomeFor(
 ): Promise<MergedOutcome | undefined> {
   // An equal call would only send the same replacement again.
   const isReplacement = call.header !== decodeString(message.headers.get(uniqueHeader));
-  if (isReplacement && outcome.kind === 'NotRegistered' && ended !== undefined) return failureOf(call.id, ended);
-  return mergedOutcomeOf(call.id, outcome.kind === 'Ignored' ? await withOwnState(message.id, ports) : outcome, ended);
+  if (isReplacement && outcome.kind === 'NotRegistered' && ended !== undefined) return mergedFailureOf(call.id, ended);
+  return mergedOutcomeOf(call.id, outcome.kind === 'Ignored' ? await withCustomState(message.id, ports) : outcome, ended);
 }
 
 /** A task that sets a state and then raises `Ignore` wants its callers to see that state. */
-async function withOwnState(id: string, { results }: ReportPorts): Promise<EndOutcome> {
+async function withCustomState(id: string, { results }: ReportPorts): Promise<EndOutcome> {
   const [text] = await results.read([id]);
   const stored = decodeResultMeta(text ?? '');
   if (!stored.ok || ['STARTED', 'RETRY'].includes(stored.value.status)) return { kind: 'Ignored' };

@@ -11,10 +11,10 @@ import { stopError, type StopReason } from '../tasks/stop-error.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 /** How long a task whose result is no longer needed may take to stop by itself. */
-const UNWANTED_GRACE_MS = 5_000;
+const STOP_GRACE_MS = 5_000;
 
 /** One running task, and everything that can stop it. */
-export class Running {
+export class TaskExecution {
   readonly message: TaskMessage;
   /** The id of the message that called the task. For an errback this is the id of its carrier, not its own. */
   readonly calledBy: string;
@@ -22,11 +22,11 @@ export class Running {
   isLogClosed = false;
   #abort: AbortController | undefined;
   #reason: StopReason | undefined;
-  #isCut = false;
-  #isOverdue = false;
+  #isKilled = false;
+  #isTimedOut = false;
   #isRevoked = false;
-  #stopped: ((reason: StopReason) => void) | undefined;
-  #cutOff: (() => void) | undefined;
+  #onStop: ((reason: StopReason) => void) | undefined;
+  #onKill: (() => void) | undefined;
   readonly #after: WorkerClock['after'];
   readonly #timers: (() => void)[] = [];
 
@@ -53,7 +53,7 @@ export class Running {
     if (this.#reason !== undefined) return;
     this.#reason = reason;
     this.#abort?.abort(stopError(reason));
-    this.#stopped?.(reason);
+    this.#onStop?.(reason);
   }
 
   /** Asks the task to stop, and kills it if it does not. Its outcome is `Revoked`, however it ends. */
@@ -61,36 +61,36 @@ export class Running {
     if (this.#isRevoked) return;
     this.#isRevoked = true;
     this.stop('TaskRevoked');
-    this.endSoon();
+    this.killAfterGrace();
   }
 
   /** Kills the task unless it stops by itself within `UNWANTED_GRACE_MS`. */
-  endSoon(): void {
-    this.#timers.push(this.#after(UNWANTED_GRACE_MS, () => this.#cut()));
+  killAfterGrace(): void {
+    this.#timers.push(this.#after(STOP_GRACE_MS, () => this.#kill()));
   }
 
   onStop(call: (reason: StopReason) => void): void {
-    this.#stopped = call;
+    this.#onStop = call;
     if (this.#reason !== undefined) call(this.#reason);
   }
 
-  onCut(call: () => void): void {
-    this.#cutOff = call;
-    if (this.#isCut) call();
+  onKill(call: () => void): void {
+    this.#onKill = call;
+    if (this.#isKilled) call();
   }
 
   /** Starts the task's time limits. The task is asked to stop at the soft limit, and killed at the hard limit. */
   begin(): void {
     const [hard, soft] = this.message.timelimit;
     if (soft !== null && soft > 0) this.#afterSeconds(soft, () => this.stop('SoftTimeLimitExceeded'));
-    if (hard !== null && hard > 0) this.#afterSeconds(hard, () => this.#beOverdue());
+    if (hard !== null && hard > 0) this.#afterSeconds(hard, () => this.#onHardLimit());
   }
 
   /** Corrects the outcome of a task that the worker killed: it was revoked or ran out of time, and was not lost. */
-  judge(outcome: Outcome): Outcome {
+  correctOutcome(outcome: Outcome): Outcome {
     if (this.#isRevoked) return { kind: 'Revoked', reason: 'terminated' };
     const [hard] = this.message.timelimit;
-    return outcome.kind === 'Lost' && hard !== null && this.#isOverdue
+    return outcome.kind === 'Lost' && hard !== null && this.#isTimedOut
       ? { kind: 'TimedOut', hardSeconds: hard }
       : outcome;
   }
@@ -99,15 +99,15 @@ export class Running {
     for (const stop of this.#timers) stop();
   }
 
-  #beOverdue(): void {
-    this.#isOverdue = true;
+  #onHardLimit(): void {
+    this.#isTimedOut = true;
     this.stop('TimeLimitExceeded');
-    this.#cut();
+    this.#kill();
   }
 
-  #cut(): void {
-    this.#isCut = true;
-    this.#cutOff?.();
+  #kill(): void {
+    this.#isKilled = true;
+    this.#onKill?.();
   }
 
   #afterSeconds(seconds: number, call: () => void): void {
@@ -116,7 +116,7 @@ export class Running {
 }
 
 /** The call that a message makes, as its task sees it. */
-export function callOf(message: TaskMessage, hostname: string, logging?: CallLogging): TaskCall {
+export function taskCallOf(message: TaskMessage, hostname: string, logging?: CallLogging): TaskCall {
   const { argsText, kwargsText, headers } = message;
   const request = {
     id: message.id,
@@ -131,14 +131,14 @@ export function callOf(message: TaskMessage, hostname: string, logging?: CallLog
     queue: message.routingKey,
     priority: message.priority,
     redelivered: message.redelivered,
-    headers: headers.size === 0 ? {} : valuesOf(headers),
+    headers: headers.size === 0 ? {} : visibleHeadersOf(headers),
     key: decodeString(headers.get(keyHeader)),
     hostname,
   };
   return { request, argsText, kwargsText, logging };
 }
 
-function valuesOf(headers: TaskMessage['headers']): Readonly<Record<string, unknown>> {
+function visibleHeadersOf(headers: TaskMessage['headers']): Readonly<Record<string, unknown>> {
   const values: [string, unknown][] = [];
   // The headers of deduplication are hidden, because a task may pass its headers on to the tasks that it sends.
   for (const [name, text] of headers)

@@ -3,11 +3,11 @@
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { BrokerUnavailable, type Consumer, type Settlement } from '#io/brokers/broker.ts';
 import { isRedisFull } from '#io/redis/full-redis.ts';
-import { tryUntilStored, type TryPorts } from './try-until-stored.ts';
+import { tryUntilStored, type RetryPorts } from './try-until-stored.ts';
 
-type SettlerPorts = TryPorts & { readonly consumer: Pick<Consumer, 'settle' | 'publishAhead'> };
+type SettlerPorts = RetryPorts & { readonly consumer: Pick<Consumer, 'settle' | 'publishAhead'> };
 
-interface Waiting {
+interface PendingSettlement {
   readonly settlement: Settlement;
   readonly done: () => void;
 }
@@ -19,7 +19,7 @@ interface Waiting {
  */
 export class Settler {
   readonly #ports: SettlerPorts;
-  #waiting: Waiting[] = [];
+  #pending: PendingSettlement[] = [];
   #state: 'Idle' | 'Gathering' | 'Sending' = 'Idle';
   readonly #isAlone: () => boolean;
 
@@ -35,7 +35,7 @@ export class Settler {
   /** Resolves when the broker has the settlement. Waits while the broker is unreachable. */
   settle(settlement: Settlement): Promise<void> {
     return new Promise((resolve) => {
-      this.#waiting.push({ settlement, done: resolve });
+      this.#pending.push({ settlement, done: resolve });
       if (this.#state === 'Sending') this.#ports.consumer.publishAhead?.(settlement);
       if (this.#state !== 'Idle') return;
       this.#state = 'Gathering';
@@ -46,9 +46,9 @@ export class Settler {
 
   async #send(): Promise<void> {
     this.#state = 'Sending';
-    while (this.#waiting.length > 0) {
-      const batch = this.#waiting;
-      this.#waiting = [];
+    while (this.#pending.length > 0) {
+      const batch = this.#pending;
+      this.#pending = [];
       await this.#settleAll(batch);
     }
     this.#state = 'Idle';
@@ -58,19 +58,19 @@ export class Settler {
    * Settles a batch. If the broker rejects it permanently, or one of its queues accepts no messages now, each
    * settlement is sent separately, so that one does not block the others.
    */
-  async #settleAll(batch: readonly Waiting[]): Promise<void> {
+  async #settleAll(batch: readonly PendingSettlement[]): Promise<void> {
     const settlements = batch.map(({ settlement }) => settlement);
-    const wasTaken = await tryUntilStored(this.#ports, () => this.#tried(settlements, mayConcernOne));
+    const wasAccepted = await tryUntilStored(this.#ports, () => this.#trySettle(settlements, mayAffectOnlyOne));
     const [only] = batch;
-    if (wasTaken) for (const { done } of batch) done();
+    if (wasAccepted) for (const { done } of batch) done();
     else if (batch.length === 1 && only !== undefined) void this.#settleAlone(only);
     else for (const each of batch) await this.#settleAll([each]);
   }
 
   /** Retries until the queue accepts the messages. Only the task that has sent them waits for that. */
-  async #settleAlone(only: Waiting): Promise<void> {
-    const wasTaken = await tryUntilStored(this.#ports, () => this.#tried([only.settlement]));
-    if (wasTaken) only.done();
+  async #settleAlone(only: PendingSettlement): Promise<void> {
+    const wasAccepted = await tryUntilStored(this.#ports, () => this.#trySettle([only.settlement]));
+    if (wasAccepted) only.done();
     else await this.#settleRefused(only);
   }
 
@@ -78,16 +78,16 @@ export class Settler {
    * Settles what it can of a rejected settlement. Publications that the broker rejects become dead letters. This may
    * take long, and does not block other settlements.
    */
-  async #settleRefused({ settlement, done }: Waiting): Promise<void> {
+  async #settleRefused({ settlement, done }: PendingSettlement): Promise<void> {
     const { log, consumer } = this.#ports;
     const { publications } = settlement;
     const onlySent = { publications, results: [], deadLetters: [], tag: undefined };
-    const wasSent = publications.length === 0 || (await tryUntilStored(this.#ports, () => this.#tried([onlySent])));
+    const wasSent = publications.length === 0 || (await tryUntilStored(this.#ports, () => this.#trySettle([onlySent])));
     if (!wasSent)
       log.warn({}, 'a callback or next step could not be sent: its queue is no list; it is kept as a dead letter');
     const remainder = wasSent ? { ...settlement, publications: [] } : withoutPublications(settlement);
-    const wasTaken = await tryUntilStored(this.#ports, () => this.#tried([remainder]));
-    if (!wasTaken) {
+    const wasAccepted = await tryUntilStored(this.#ports, () => this.#trySettle([remainder]));
+    if (!wasAccepted) {
       const fields = { keys: keysOf(remainder) };
       log.error(fields, 'what a task left behind is refused: one of these keys is of another type; remove it');
       await tryUntilStored(this.#ports, () => consumer.settle([remainder]));
@@ -96,22 +96,22 @@ export class Settler {
   }
 
   /** Resolves to false if the broker rejects the settlements permanently, or with an error that `isReason` matches. */
-  async #tried(
+  async #trySettle(
     settlements: readonly Settlement[],
-    isReason: (error: BrokerUnavailable) => boolean = () => false,
+    isFinalError: (error: BrokerUnavailable) => boolean = () => false,
   ): Promise<boolean> {
     try {
       await this.#ports.consumer.settle(settlements);
       return true;
     } catch (error) {
-      if (error instanceof BrokerUnavailable && (error.isRefusal || isReason(error))) return false;
+      if (error instanceof BrokerUnavailable && (error.isRefusal || isFinalError(error))) return false;
       throw error;
     }
   }
 }
 
 /** A full Redis may reject a large result, and still accept the small ones of the same batch. */
-function mayConcernOne(error: BrokerUnavailable): boolean {
+function mayAffectOnlyOne(error: BrokerUnavailable): boolean {
   return error.isOfOneQueue || isRedisFull(error);
 }
 

@@ -1,7 +1,7 @@
 // Writes the intermediate states of one running task (`STARTED`, or a custom state with progress) to the result store,
 // in order, and skips those that are already superseded.
 
-interface Wanted {
+interface PendingState {
   readonly text: string;
   readonly done: () => void;
 }
@@ -12,7 +12,7 @@ interface Wanted {
  */
 export class StateWriter {
   readonly #store: (text: string) => Promise<void>;
-  #wanted: Wanted | undefined;
+  #pending: PendingState | undefined;
   #sending: Promise<void> | undefined;
   #isClosed = false;
   #isUsed = false;
@@ -33,9 +33,9 @@ export class StateWriter {
   write(text: string): Promise<void> {
     if (this.#isClosed) return Promise.resolve();
     this.#isUsed = true;
-    this.#wanted?.done();
+    this.#pending?.done();
     const { promise, resolve } = Promise.withResolvers<undefined>();
-    this.#wanted = { text, done: () => resolve(undefined) };
+    this.#pending = { text, done: () => resolve(undefined) };
     this.#sending ??= this.#send();
     return promise;
   }
@@ -43,15 +43,15 @@ export class StateWriter {
   /** Stops storing. Resolves when the state that is being stored is written. Returns undefined if there is none. */
   close(): Promise<void> | undefined {
     this.#isClosed = true;
-    this.#wanted?.done();
-    this.#wanted = undefined;
+    this.#pending?.done();
+    this.#pending = undefined;
     return this.#sending;
   }
 
   async #send(): Promise<void> {
-    while (this.#wanted !== undefined) {
-      const { text, done } = this.#wanted;
-      this.#wanted = undefined;
+    while (this.#pending !== undefined) {
+      const { text, done } = this.#pending;
+      this.#pending = undefined;
       await this.#store(text);
       done();
     }

@@ -11,7 +11,7 @@ import {
   type AwaitingCall,
 } from '#core/celery/running-survivor.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { revokedText, stateCopiesOf } from '#core/execution/state-copies.ts';
+import { encodeRevokedResult, stateCopiesOf } from '#core/execution/state-copies.ts';
 import type { RunningPrimaries } from '#io/brokers/key-lines/key-lines.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
@@ -19,7 +19,7 @@ const TICK_MS = 200;
 /** Maximum number of calls polled in one tick. The others come first in the next. */
 const BATCH_SIZE = 50;
 
-export interface WatcherPorts extends Pick<WorkerPorts, 'results' | 'log' | 'nowMs' | 'after'> {
+export interface PrimaryWatcherPorts extends Pick<WorkerPorts, 'results' | 'log' | 'nowMs' | 'after'> {
   readonly survivors: Pick<RunningPrimaries, 'pollPrimary'>;
   readonly isRevoked: (id: string) => boolean;
   readonly terminate: (ids: ReadonlySet<string>) => void;
@@ -36,14 +36,14 @@ interface Watch {
 const keyOf = ({ header, id }: AwaitingCall): string => `${header}\n${id}`;
 
 export class PrimaryWatcher {
-  readonly #ports: WatcherPorts;
+  readonly #ports: PrimaryWatcherPorts;
   /** In the order in which they are due. */
   readonly #watches = new Map<string, Watch>();
   #cancelTick: (() => void) | undefined;
   #isClosed = false;
   #lastError = '';
 
-  constructor(ports: WatcherPorts) {
+  constructor(ports: PrimaryWatcherPorts) {
     this.#ports = ports;
   }
 
@@ -67,8 +67,8 @@ export class PrimaryWatcher {
   }
 
   #watch(call: AwaitingCall): Watch {
-    const known = this.#watches.get(keyOf(call));
-    if (known !== undefined) return known;
+    const existing = this.#watches.get(keyOf(call));
+    if (existing !== undefined) return existing;
     if (this.#watches.size >= MAX_WATCHED_CALLS) this.#dropOneIdle();
     const dueMs = this.#ports.nowMs() + PRIMARY_POLL_MS;
     const watch = { call, running: new Set<TaskMessage>(), dueMs, wasActive: false };
@@ -120,7 +120,7 @@ export class PrimaryWatcher {
       terminate(new Set([...running].map(({ id }) => id)));
       // The task that has the primary's id may never be sent.
       if (replacedAt !== undefined)
-        await results.store([{ id: call.id, text: revokedText(call.id, nowMs()), keepsEndsFrom: 0 }]);
+        await results.store([{ id: call.id, text: encodeRevokedResult(call.id, nowMs()), keepsEndsFrom: 0 }]);
     }
     if (merged.length > 0) await this.#copyState(call.id, merged);
   }

@@ -14,7 +14,7 @@ export interface ChannelEvents {
   exit: [code: number];
 }
 
-interface Listening {
+interface ListenerMethod {
   (name: 'message', listener: (...args: ChannelEvents['message']) => void): TaskChannel;
   (name: 'error', listener: (...args: ChannelEvents['error']) => void): TaskChannel;
   (name: 'exit', listener: (...args: ChannelEvents['exit']) => void): TaskChannel;
@@ -22,9 +22,9 @@ interface Listening {
 
 /** The subset of Node's `Worker` that both threads and processes provide. */
 export interface TaskChannel {
-  readonly on: Listening;
-  readonly off: Listening;
-  readonly once: Listening;
+  readonly on: ListenerMethod;
+  readonly off: ListenerMethod;
+  readonly once: ListenerMethod;
   postMessage(message: ToTaskThread): void;
   /** Resolves when it has exited. */
   terminate(): Promise<unknown>;

@@ -15,6 +15,6 @@ export function withTaskDefaults(message: TaskMessage, info: TaskInfo | undefine
 }
 
 /** A limit of 0 counts as unset, as in Celery. */
-function secondsOf(sent: number | null, own: number | undefined): number | null {
-  return sent === null || sent === 0 ? (own ?? null) : sent;
+function secondsOf(sent: number | null, taskDefault: number | undefined): number | null {
+  return sent === null || sent === 0 ? (taskDefault ?? null) : sent;
 }

@@ -2,12 +2,12 @@
 // Flower, in batches in the background.
 import { newEvent, type CeleryEvent, type EventSource } from '#core/celery/event.ts';
 import type { ResultMeta } from '#core/celery/result-meta.ts';
-import { shownArguments } from '#core/celery/shown-arguments.ts';
+import { argumentReprsOf } from '#core/celery/shown-arguments.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { endedEvent, receivedEvent, startedEvent, type TaskEvent } from '#core/execution/task-event.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { BrokerUnavailable, type Delivery } from '#io/brokers/broker.ts';
-import type { Received } from './receive.ts';
+import type { TriageDecision } from './receive.ts';
 import type { PublishEvents, WorkerLog } from './worker-ports.ts';
 
 /** Maximum number of events in one message, and of those that wait while a message is being sent. */
@@ -26,7 +26,7 @@ export interface TaskEventsOptions extends EventSource {
 export class TaskEvents {
   readonly #options: TaskEventsOptions;
   readonly #received = new WeakSet<Delivery>();
-  #isOn = false;
+  #isEnabled = false;
   #waiting: CeleryEvent[] = [];
   #isSending = false;
 
@@ -35,9 +35,9 @@ export class TaskEvents {
   }
 
   /** Enables or disables the events. Returns false if nothing changes. */
-  turn(isOn: boolean): boolean {
-    const hasChanged = this.#isOn !== isOn;
-    this.#isOn = isOn;
+  turn(isEnabled: boolean): boolean {
+    const hasChanged = this.#isEnabled !== isEnabled;
+    this.#isEnabled = isEnabled;
     return hasChanged;
   }
 
@@ -49,27 +49,27 @@ export class TaskEvents {
     const { publish } = this.#options;
     if (publish === undefined) return;
     const listeners = await publish([]).catch(() => 0);
-    if (listeners > 0) this.#isOn = true;
+    if (listeners > 0) this.#isEnabled = true;
   }
 
   /** Reports that the worker has accepted a claimed message. Only the first call for a message counts. */
-  received(delivery: Delivery, received: Received): void {
-    if (!this.#isOn || !('message' in received) || this.#received.has(delivery)) return;
+  received(delivery: Delivery, received: TriageDecision): void {
+    if (!this.#isEnabled || !('message' in received) || this.#received.has(delivery)) return;
     // As in Celery, errbacks that a worker calls itself produce no events.
     if (received.todo === 'Carry' || received.todo === 'PassOn') return;
     this.#received.add(delivery);
-    this.#send(receivedEvent(received.message, shownArguments(delivery.text)));
+    this.#send(receivedEvent(received.message, argumentReprsOf(delivery.text)));
   }
 
   started(message: TaskMessage): void {
-    if (this.#isOn) this.#send(startedEvent(message));
+    if (this.#isEnabled) this.#send(startedEvent(message));
   }
 
   /** `ended` comes from `settle`; undefined if the task stores no result. */
-  ended(message: TaskMessage, outcome: Outcome, about: { ended: ResultMeta | undefined; beganMs: number }): void {
-    if (!this.#isOn) return;
-    const runtimeMs = this.#options.nowMs() - about.beganMs;
-    const event = endedEvent(message, outcome, { ended: about.ended, runtimeMs });
+  ended(message: TaskMessage, outcome: Outcome, details: { ended: ResultMeta | undefined; beganMs: number }): void {
+    if (!this.#isEnabled) return;
+    const runtimeMs = this.#options.nowMs() - details.beganMs;
+    const event = endedEvent(message, outcome, { ended: details.ended, runtimeMs });
     if (event !== undefined) this.#send(event);
   }
 
@@ -88,7 +88,7 @@ export class TaskEvents {
     } catch (error) {
       this.#waiting = [];
       if (error instanceof BrokerUnavailable && error.isForbidden) {
-        this.#isOn = false;
+        this.#isEnabled = false;
         log.warn({ error: error.message }, "this account may not publish Celery's events of tasks");
       }
     }

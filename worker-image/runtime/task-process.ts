@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import type { PrintStream } from '../tasks/call.ts';
 import { frameOf, FrameReader } from '../tasks/frames.ts';
 import type { BatchGate } from '../tasks/line-gate.ts';
-import { endFamily, familyVariable } from '../tasks/process-family.ts';
-import { processFiles, type FromTaskThread, type TaskSettings, type ToTaskThread } from '../tasks/thread-message.ts';
+import { killProcessTree, processTreeVariable } from '../tasks/process-family.ts';
+import { processFds, type FromTaskThread, type TaskSettings, type ToTaskThread } from '../tasks/thread-message.ts';
 import { ChildDeaths } from './child-death.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { ProcessOutput } from './process-output.ts';
@@ -18,7 +18,7 @@ import type { ChannelEvents, TaskChannel } from './task-channel.ts';
 type BatchMessage = ToTaskThread & { readonly kind: 'Line' };
 
 /** What Node writes before it aborts a process whose heap is full. */
-const heapIsFull = /^FATAL ERROR: .*JavaScript heap out of memory/m;
+const heapExhaustedPattern = /^FATAL ERROR: .*JavaScript heap out of memory/m;
 /** Shared by the whole worker, since the kernel counts its OOM kills for the whole container. */
 const deaths = new ChildDeaths();
 
@@ -36,30 +36,30 @@ export interface ProcessOptions {
  */
 export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChannel {
   readonly #options: ProcessOptions;
-  readonly #mark = randomUUID();
+  readonly #treeId = randomUUID();
   readonly #child: ChildProcess;
   readonly #outputs: ProcessOutput[] = [];
-  readonly #gone = Promise.withResolvers<undefined>();
+  readonly #exited = Promise.withResolvers<undefined>();
   /** The batch that waits until the process has replied to a `Knock`, which shows that it is not blocked. */
   #offered: BatchMessage | undefined;
   /** The number of the running call, or 0. */
-  #n = 0;
+  #callNumber = 0;
   #isEnded = false;
   /** Once set, an outcome is ignored: it would only be the task's reaction to its children being killed. */
   #isTerminated = false;
   #isHeapFull = false;
-  #died = deaths.watch();
+  #explainDeath = deaths.watch();
 
   constructor(options: ProcessOptions) {
     super();
     this.#options = options;
     // A process that could not load its modules has no listener any more.
     this.on('error', () => undefined);
-    const words = [...nodeOptions(), fileURLToPath(options.url), JSON.stringify(options.settings)];
-    this.#child = spawn(process.execPath, words, {
+    const args = [...nodeOptions(), fileURLToPath(options.url), JSON.stringify(options.settings)];
+    this.#child = spawn(process.execPath, args, {
       // In a session of its own it also does not get the Ctrl-C that asks the worker to drain.
       detached: process.platform !== 'win32',
-      env: { ...process.env, [familyVariable]: this.#mark },
+      env: { ...process.env, [processTreeVariable]: this.#treeId },
       stdio: ['ignore', 'pipe', 'pipe', 'pipe', 'pipe', 'pipe'],
     });
     this.#child.on('error', (error) => this.#exit(error));
@@ -67,8 +67,8 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
     if (this.#child.pid === undefined) return;
     this.#child.on('exit', (code, signal) => {
       // A kill by the worker must not be attributed to the OOM killer.
-      const lost = this.#died(code, this.#isEnded ? null : signal);
-      this.#endFamily();
+      const lost = this.#explainDeath(code, this.#isEnded ? null : signal);
+      this.#killProcessTree();
       this.#afterOutput(() => {
         for (const stream of this.#child.stdio) stream?.destroy();
         this.#exit(new ProcessEnded(lost, this.#isHeapFull && signal !== null));
@@ -88,8 +88,8 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
 
   terminate(): Promise<unknown> {
     this.#isTerminated = true;
-    this.#endFamily();
-    return this.#gone.promise;
+    this.#killProcessTree();
+    return this.#exited.promise;
   }
 
   #listen(): void {
@@ -105,11 +105,11 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
         return reader.read(chunk);
       } catch {
         // Native code has written to a file descriptor that is not its own.
-        this.#endFamily();
+        this.#killProcessTree();
         return [];
       }
     };
-    this.#file(processFiles.fromProcess).on('data', (chunk: Buffer) => {
+    this.#file(processFds.fromProcess).on('data', (chunk: Buffer) => {
       for (const message of read(chunk)) this.#onMessage(message);
     });
   }
@@ -118,7 +118,7 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
     if (message.kind === 'Here') this.#claim();
     else if (message.kind === 'Ended')
       this.#afterOutput(() => {
-        this.#n = 0;
+        this.#callNumber = 0;
         if (!this.#isTerminated) this.emit('message', message);
       });
     else this.emit('message', message);
@@ -129,22 +129,22 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
     const batch = this.#offered;
     this.#offered = undefined;
     if (batch === undefined || this.#isEnded) return;
-    const isOurs = this.#options.gate.claim(batch.n);
-    if (isOurs) this.#begin(batch);
-    this.emit('message', isOurs ? { kind: 'Began', n: batch.n } : { kind: 'Free' });
+    const isClaimed = this.#options.gate.claim(batch.n);
+    if (isClaimed) this.#begin(batch);
+    this.emit('message', isClaimed ? { kind: 'Began', n: batch.n } : { kind: 'Free' });
   }
 
   #begin(batch: BatchMessage): void {
     for (const output of this.#outputs) output.flush();
-    this.#n = batch.n;
-    this.#died = deaths.watch();
+    this.#callNumber = batch.n;
+    this.#explainDeath = deaths.watch();
     this.#isHeapFull = false;
     this.#send(batch);
   }
 
   #print(text: string, stream: PrintStream): void {
-    const n = this.#n;
-    if (stream === 'stderr' && heapIsFull.test(text)) this.#isHeapFull = true;
+    const n = this.#callNumber;
+    if (stream === 'stderr' && heapExhaustedPattern.test(text)) this.#isHeapFull = true;
     if (!this.#options.logsOutput) this.emit('message', { kind: 'Printed', n, text, stream });
     else if (n === 0) this.emit('message', { kind: 'Printed', n, text, stream: 'stderr' });
     else
@@ -157,29 +157,29 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
    * iteration of the event loop empties them. Waiting for the pipes to close would not work: a descendant that was not
    * found may hold them open.
    */
-  #afterOutput(then: () => void): void {
+  #afterOutput(callback: () => void): void {
     setImmediate(() =>
       setImmediate(() => {
         for (const output of this.#outputs) output.flush();
-        then();
+        callback();
       }),
     );
   }
 
-  #endFamily(): void {
+  #killProcessTree(): void {
     if (this.#isEnded || this.#child.pid === undefined) return;
     this.#isEnded = true;
-    endFamily({ leader: this.#child.pid, mark: this.#mark });
+    killProcessTree({ leader: this.#child.pid, mark: this.#treeId });
   }
 
   #exit(why: Error): void {
     this.emit('error', why);
     this.emit('exit', this.#child.exitCode ?? 1);
-    this.#gone.resolve(undefined);
+    this.#exited.resolve(undefined);
   }
 
   #send(message: ToTaskThread): void {
-    this.#file(processFiles.toProcess).write(frameOf(message));
+    this.#file(processFds.toProcess).write(frameOf(message));
   }
 
   #file(number: number): Duplex {
@@ -192,6 +192,6 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
  * debugger's port.
  */
 function nodeOptions(): readonly string[] {
-  const isOurs = (word = ''): boolean => /^(-e$|-pe?$|--(eval|print|input-type|inspect|debug-port|watch))/.test(word);
-  return process.execArgv.filter((word, at, all) => !isOurs(word) && (word.startsWith('-') || !isOurs(all[at - 1])));
+  const isParentOnly = (arg = ''): boolean => /^(-e$|-pe?$|--(eval|print|input-type|inspect|debug-port|watch))/.test(arg);
+  return process.execArgv.filter((arg, at, all) => !isParentOnly(arg) && (arg.startsWith('-') || !isParentOnly(all[at - 1])));
 }

@@ -14,14 +14,14 @@ import { isMap } from '../tasks/run-map.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { CallSupport } from './call-runner.ts';
 import { LargeValues } from './large-values.ts';
-import { LateStarts } from './late-starts.ts';
-import { callOf, Running } from './running.ts';
+import { DeferredStartReports } from './late-starts.ts';
+import { taskCallOf, TaskExecution } from './running.ts';
 import { StateWriter } from './state-writer.ts';
 import { TaskSpan } from './task-span.ts';
-import { TaskTally } from './task-tally.ts';
+import { TaskCounters } from './task-tally.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
 
-export type RunPorts = Pick<
+export type TaskExecutorPorts = Pick<
   WorkerPorts,
   | 'results'
   | 'threads'
@@ -38,36 +38,36 @@ export type RunPorts = Pick<
   | 'logs'
 >;
 
-interface Start {
+interface StartReport {
   readonly message: TaskMessage;
   readonly states: StateWriter;
   /** When to store `STARTED`: true immediately, false never, undefined after the task has run for a second. */
   readonly isTracked: boolean | undefined;
 }
 
-export class TaskRuns {
-  readonly tally: TaskTally;
-  readonly #ports: RunPorts;
+export class TaskExecutor {
+  readonly tally: TaskCounters;
+  readonly #ports: TaskExecutorPorts;
   readonly #settings: WorkerSettings;
-  readonly #running = new ChurnMap<string, Running>();
+  readonly #running = new ChurnMap<string, TaskExecution>();
   /**
    * Tags of running tasks whose messages now belong to other workers. If such a task succeeds, its result is still
    * stored. Any other outcome is ignored.
    */
   readonly #lost = new Set<string>();
-  #isLeaving = false;
-  readonly #lateStarts: LateStarts;
+  #isDraining = false;
+  readonly #deferredStarts: DeferredStartReports;
   readonly #values: LargeValues;
 
-  constructor(ports: RunPorts, settings: WorkerSettings) {
-    this.tally = ports.tally ?? new TaskTally();
+  constructor(ports: TaskExecutorPorts, settings: WorkerSettings) {
+    this.tally = ports.tally ?? new TaskCounters();
     this.#ports = ports;
     this.#settings = settings;
-    this.#lateStarts = new LateStarts(ports);
+    this.#deferredStarts = new DeferredStartReports(ports);
     this.#values = new LargeValues(ports);
   }
 
-  get running(): readonly Running[] {
+  get running(): readonly TaskExecution[] {
     return [...this.#running.values()];
   }
 
@@ -77,7 +77,7 @@ export class TaskRuns {
    */
   async run(delivery: Delivery, message: TaskMessage, calledBy = message.id): Promise<Outcome> {
     const info = this.#infoOf(message);
-    const running = new Running(message, calledBy, this.#ports);
+    const running = new TaskExecution(message, calledBy, this.#ports);
     const states = new StateWriter((text) => this.#store(message.id, text));
     this.#running.set(delivery.tag, running);
     this.tally.began(message.task);
@@ -87,11 +87,11 @@ export class TaskRuns {
       const refused = this.#values.refusalOf(message);
       if (refused !== undefined) return refused;
       const outcome = await this.#call(message, info, { running, support: this.#supportOf(delivery, running, states) });
-      if (outcome.kind !== 'Succeeded') return this.#logged(running, escalated(message, outcome));
-      if (this.#ports.values === undefined) return this.#logged(running, outcome);
-      return this.#logged(running, await this.#values.store(message, outcome, this.#ports.nowMs() - running.startedMs));
+      if (outcome.kind !== 'Succeeded') return this.#closeLog(running, escalated(message, outcome));
+      if (this.#ports.values === undefined) return this.#closeLog(running, outcome);
+      return this.#closeLog(running, await this.#values.store(message, outcome, this.#ports.nowMs() - running.startedMs));
     } finally {
-      this.#lateStarts.ended(delivery.tag);
+      this.#deferredStarts.ended(delivery.tag);
       running.end();
       // Wait for a state that is being stored: it would otherwise replace the result.
       const closing = states.close();
@@ -110,7 +110,7 @@ export class TaskRuns {
   }
 
   /** Ends the attempt's log. The task's code may keep running, but what it then writes is not stored. */
-  #logged(running: Running, outcome: Outcome): Outcome {
+  #closeLog(running: TaskExecution, outcome: Outcome): Outcome {
     running.isLogClosed = true;
     this.#ports.logs?.ended(running, outcome);
     return outcome;
@@ -120,12 +120,12 @@ export class TaskRuns {
   async #call(
     message: TaskMessage,
     info: TaskInfo | undefined,
-    { running, support }: { readonly running: Running; readonly support: CallSupport },
+    { running, support }: { readonly running: TaskExecution; readonly support: CallSupport },
   ): Promise<Outcome> {
     const runner = info?.inline === true ? this.#ports.inline : this.#ports.threads;
     const span = TaskSpan.begin(message, this.#ports);
-    const call = callOf(span?.message ?? message, this.#settings.hostname, this.#ports.logs?.begin(running));
-    const outcome = running.judge(await runner.run(call, support));
+    const call = taskCallOf(span?.message ?? message, this.#settings.hostname, this.#ports.logs?.begin(running));
+    const outcome = running.correctOutcome(await runner.run(call, support));
     span?.end(outcome, this.#ports.nowMs());
     return outcome;
   }
@@ -139,14 +139,14 @@ export class TaskRuns {
     if (running === undefined) return false;
     this.#lost.add(tag);
     running.stop('MessageLost');
-    if (this.#isLeaving) running.endSoon();
+    if (this.#isDraining) running.killAfterGrace();
     return true;
   }
 
   /** The worker is draining. It does not wait for tasks whose messages now belong to other workers. */
-  leave(): void {
-    this.#isLeaving = true;
-    for (const tag of this.#lost) this.#running.get(tag)?.endSoon();
+  beginDrain(): void {
+    this.#isDraining = true;
+    for (const tag of this.#lost) this.#running.get(tag)?.killAfterGrace();
   }
 
   /**
@@ -164,7 +164,7 @@ export class TaskRuns {
     return found.map(({ calledBy }) => calledBy);
   }
 
-  #reportStart({ tag }: Delivery, { message, states, isTracked }: Start): void {
+  #reportStart({ tag }: Delivery, { message, states, isTracked }: StartReport): void {
     if (isTracked === false) return;
     const report = (): void => {
       // A state that the task itself reported says more than `STARTED`.
@@ -172,7 +172,7 @@ export class TaskRuns {
         void states.write(this.#stateText(message, 'STARTED', this.#startedMeta()));
     };
     if (isTracked === true) report();
-    else this.#lateStarts.began(tag, report);
+    else this.#deferredStarts.began(tag, report);
   }
 
   /** The options of a task. For Celery's map they are those of the task that it calls. */
@@ -183,13 +183,13 @@ export class TaskRuns {
     return map.ok ? tasks.get(map.value.call.task) : undefined;
   }
 
-  #supportOf(delivery: Delivery, running: Running, states: StateWriter): CallSupport {
+  #supportOf(delivery: Delivery, running: TaskExecution, states: StateWriter): CallSupport {
     const { message } = running;
     const { log, logs } = this.#ports;
     return {
       begin: () => (message.headers.has(referenceArgumentsHeader) ? undefined : running.begin()),
       hasValues: () => running.begin(),
-      askForValues: (question) => this.#values.answer(message, question),
+      requestValues: (request) => this.#values.fetchFor(message, request),
       updateState: async (state, metaText) => {
         if (!this.#lost.has(delivery.tag)) await states.write(this.#stateText(message, state, metaText));
       },
@@ -203,7 +203,7 @@ export class TaskRuns {
       signal: () => running.signal,
       isRevoked: () => running.isRevoked,
       onStop: (call) => running.onStop(call),
-      onCut: (call) => running.onCut(call),
+      onKill: (call) => running.onKill(call),
     };
   }
 

@@ -1,5 +1,5 @@
 // Creates the OpenTelemetry span for one execution of a task, as a child of the `traceparent` in its message.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { CeleryExceptionName } from '#core/celery/exception.ts';
@@ -23,7 +23,7 @@ export class TaskSpan {
   readonly #tracing: Tracing;
   readonly #parent: SpanContext | undefined;
   readonly #traceState: string | undefined;
-  readonly #own: SpanContext;
+  readonly #context: SpanContext;
   readonly #startMs: number;
 
   private constructor(message: TaskMessage, tracing: Tracing, { newId, nowMs }: SpanPorts) {
@@ -34,9 +34,9 @@ export class TaskSpan {
     const traceId = this.#parent?.traceId ?? newId().replaceAll('-', '');
     const isSampled = this.#parent?.isSampled ?? tracing.isSampled(traceId);
     // The second half of a UUID is random and never zero.
-    this.#own = { traceId, spanId: newId().replaceAll('-', '').slice(16), isSampled };
+    this.#context = { traceId, spanId: newId().replaceAll('-', '').slice(16), isSampled };
     this.#startMs = nowMs();
-    const headers = new Map(message.headers).set(traceparentHeader, stringifyJson(encodeTraceparent(this.#own)));
+    const headers = new Map(message.headers).set(traceparentHeader, stringifyJson(encodeTraceparent(this.#context)));
     this.message = { ...message, headers };
   }
 
@@ -46,10 +46,10 @@ export class TaskSpan {
   }
 
   end(outcome: Outcome, endMs: number): void {
-    if (!this.#own.isSampled) return;
+    if (!this.#context.isSampled) return;
     const { id, task, routingKey, retries } = this.message;
     this.#tracing.add({
-      ...{ ...this.#own, parentId: this.#parent?.spanId, kind: 'Consumer', name: `run ${task}` },
+      ...{ ...this.#context, parentId: this.#parent?.spanId, kind: 'Consumer', name: `run ${task}` },
       ...{ startMs: this.#startMs, endMs, outcome: outcome.kind.toLowerCase(), errorType: errorTypeOf(outcome) },
       traceState: this.#traceState,
       attributes: {
@@ -76,5 +76,5 @@ const errorTypes: Partial<Record<Outcome['kind'], CeleryExceptionName>> = {
 
 function errorTypeOf(outcome: Outcome): string | undefined {
   if (outcome.kind !== 'Failed') return errorTypes[outcome.kind];
-  return cutText(outcome.exception.type, limits.classNameCharacters);
+  return truncateText(outcome.exception.type, limits.classNameCharacters);
 }

@@ -2,20 +2,20 @@
 // main thread is blocked.
 import { WorkMeter } from './work-meter.ts';
 
-const SUMS_BYTES = 2 * Int32Array.BYTES_PER_ELEMENT;
+const COUNTERS_BYTES = 2 * Int32Array.BYTES_PER_ELEMENT;
 
-export class TaskTally {
+export class TaskCounters {
   readonly memory: SharedArrayBuffer;
   /** How long tasks have occupied slots. */
   readonly work: WorkMeter;
   readonly #byTask = new Map<string, number>();
   /** `[active, processed]` */
-  readonly #sums: Int32Array;
+  readonly #counters: Int32Array;
 
-  constructor(memory = new SharedArrayBuffer(SUMS_BYTES + WorkMeter.bytes)) {
+  constructor(memory = new SharedArrayBuffer(COUNTERS_BYTES + WorkMeter.bytes)) {
     this.memory = memory;
-    this.#sums = new Int32Array(memory, 0, 2);
-    this.work = new WorkMeter(memory, SUMS_BYTES);
+    this.#counters = new Int32Array(memory, 0, 2);
+    this.work = new WorkMeter(memory, COUNTERS_BYTES);
   }
 
   /** How many executions have started, by task name. Empty in other threads. */
@@ -24,21 +24,21 @@ export class TaskTally {
   }
 
   get active(): number {
-    return Atomics.load(this.#sums, 0);
+    return Atomics.load(this.#counters, 0);
   }
 
   /** How many executions have started. */
   get processed(): number {
-    return Atomics.load(this.#sums, 1);
+    return Atomics.load(this.#counters, 1);
   }
 
   began(task: string): void {
     this.#byTask.set(task, (this.#byTask.get(task) ?? 0) + 1);
-    Atomics.add(this.#sums, 0, 1);
-    Atomics.add(this.#sums, 1, 1);
+    Atomics.add(this.#counters, 0, 1);
+    Atomics.add(this.#counters, 1, 1);
   }
 
   ended(): void {
-    Atomics.sub(this.#sums, 0, 1);
+    Atomics.sub(this.#counters, 0, 1);
   }
 }

@@ -5,7 +5,7 @@ import type { FromTaskThread } from '../tasks/thread-message.ts';
 import { ProcessEnded } from './process-ended.ts';
 import type { TaskChannel } from './task-channel.ts';
 
-const LOADED_WITHIN_MS = 60_000;
+const LOAD_TIMEOUT_MS = 60_000;
 
 /** The task modules could not be loaded. */
 export class TasksUnusable extends Error {
@@ -13,36 +13,36 @@ export class TasksUnusable extends Error {
 }
 
 /** Returns the tasks that the thread has loaded. Throws `TasksUnusable`. */
-export async function firstWord(worker: TaskChannel): Promise<readonly TaskInfo[]> {
+export async function waitUntilLoaded(worker: TaskChannel): Promise<readonly TaskInfo[]> {
   const { promise, resolve, reject } = Promise.withResolvers<readonly TaskInfo[]>();
   const onMessage = (message: FromTaskThread): void => {
     if (message.kind === 'Left' || message.kind === 'Printed') return;
     if (message.kind === 'Ready') resolve(message.tasks);
     else reject(new TasksUnusable(message.kind === 'Unusable' ? message.message : 'the thread spoke out of turn'));
   };
-  const fail = (error: unknown): void => {
+  const onError = (error: unknown): void => {
     const why =
-      error instanceof ProcessEnded ? `a task module was being loaded when ${error.message}` : describe(error);
+      error instanceof ProcessEnded ? `a task module was being loaded when ${error.message}` : formatError(error);
     reject(new TasksUnusable(why));
   };
-  const end = (code: number): void => {
+  const onExit = (code: number): void => {
     reject(new TasksUnusable(`a task module ended its thread with code ${code} while it was loaded`));
   };
-  const late = new TasksUnusable(`the task modules did not load within ${LOADED_WITHIN_MS} ms`);
-  const timer = setTimeout(() => reject(late), LOADED_WITHIN_MS);
-  worker.on('message', onMessage).on('error', fail).on('exit', end);
+  const timeoutError = new TasksUnusable(`the task modules did not load within ${LOAD_TIMEOUT_MS} ms`);
+  const timer = setTimeout(() => reject(timeoutError), LOAD_TIMEOUT_MS);
+  worker.on('message', onMessage).on('error', onError).on('exit', onExit);
   try {
     return await promise;
   } finally {
     clearTimeout(timer);
-    worker.off('message', onMessage).off('error', fail).off('exit', end);
+    worker.off('message', onMessage).off('error', onError).off('exit', onExit);
   }
 }
 
-export function typeOf(error: unknown): string {
+export function errorTypeOf(error: unknown): string {
   return error instanceof Error ? error.name : typeof error;
 }
 
-export function describe(error: unknown): string {
+export function formatError(error: unknown): string {
   return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 }

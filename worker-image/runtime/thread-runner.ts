@@ -8,12 +8,12 @@ import type { TaskInfo } from '../tasks/task-options.ts';
 import { BlockedThreads } from './blocked-threads.ts';
 import { QuickCallBatcher } from './call-lines.ts';
 import type { CallRunner, CallSupport } from './call-runner.ts';
-import { EndingThreads } from './ending-threads.ts';
+import { ThreadTerminator } from './ending-threads.ts';
 import { ThreadSlot, type BatchEvents, type ThreadCall, type ThreadOptions } from './thread-slot.ts';
 
-const ending = 'the worker ends';
+const shutdownReason = 'the worker ends';
 /** The delay before each retry. The modules have loaded before, so a failure may be transient. */
-const LOAD_AGAIN_MS = [500, 2_000];
+const LOAD_RETRY_DELAYS_MS = [500, 2_000];
 /**
  * A new thread costs as much CPU time as thousands of quick calls, so calls first wait for a busy one. After one step,
  * one thread starts. While calls keep waiting, the number that may start at once doubles every `STEPS_TO_DOUBLE` steps.
@@ -34,13 +34,13 @@ export class ThreadRunner implements CallRunner {
   readonly #busy = new Set<ThreadSlot>();
   /** Blocked threads also count as busy. */
   readonly #blocked: BlockedThreads;
-  readonly #ending: EndingThreads;
+  readonly #terminator: ThreadTerminator;
   /** How many threads are loading their tasks. */
   #starting = 0;
   readonly #batcher = new QuickCallBatcher();
   /** The calls that have no thread yet, oldest first. They get whichever thread is ready first, old or new. */
   #waiting: ThreadCall[] = [];
-  #isDispatchDue = false;
+  #isDispatchScheduled = false;
   /** In how many steps in a row a call had to wait, however briefly. Short waits that recur need more threads too. */
   #waitedSteps = 0;
   #hasWaitedInStep = false;
@@ -48,13 +48,13 @@ export class ThreadRunner implements CallRunner {
   #isClosed = false;
 
   readonly #events: BatchEvents = {
-    took: (task, ms) => this.#batcher.took(task, ms),
-    returned: (calls, behind) => {
-      this.#batcher.heldUp(behind);
+    onDuration: (task, ms) => this.#batcher.recordDuration(task, ms),
+    onReturned: (calls, behind) => {
+      this.#batcher.recordStall(behind);
       this.#waiting.unshift(...calls);
       this.#dispatchSoon();
     },
-    refused: (calls, slot) => {
+    onRefused: (calls, slot) => {
       if (!slot.isDead) this.#blocked.add(slot);
       this.#waiting.unshift(...calls);
       this.#dispatchSoon();
@@ -62,36 +62,36 @@ export class ThreadRunner implements CallRunner {
     done: (slot) => {
       this.#busy.delete(slot);
       this.#blocked.release(slot);
-      if (!slot.isDead && this.#isSpent(slot)) void this.#replace(slot);
+      if (!slot.isDead && this.#hasReachedLimits(slot)) void this.#replace(slot);
       else if (!slot.isDead) this.#idle.push(slot);
       this.#dispatchSoon();
     },
   };
 
-  private constructor(options: ThreadOptions, tasks: readonly TaskInfo[], endingThreads: EndingThreads) {
+  private constructor(options: ThreadOptions, tasks: readonly TaskInfo[], terminator: ThreadTerminator) {
     this.#options = options;
     this.#blocked = new BlockedThreads({ log: options.log, most: Math.max(4, options.concurrency ?? 1) });
-    this.#ending = endingThreads;
+    this.#terminator = terminator;
     this.tasks = tasks;
   }
 
   /** Starts the first thread, which reports the available tasks. Throws `TasksUnusable`. */
   static async open(options: ThreadOptions): Promise<ThreadRunner> {
-    const endingThreads = new EndingThreads({ log: options.log, onClogged: options.onClogged });
-    const first = await ThreadSlot.open(options, endingThreads);
-    const runner = new ThreadRunner(options, first.tasks, endingThreads);
+    const terminator = new ThreadTerminator({ log: options.log, onTooManyStuck: options.onTooManyStuck });
+    const first = await ThreadSlot.open(options, terminator);
+    const runner = new ThreadRunner(options, first.tasks, terminator);
     runner.#idle.push(first);
     return runner;
   }
 
   /** A runner of the same tasks with other options. It starts nothing before its first call. */
-  beside(options: ThreadOptions): ThreadRunner {
-    return new ThreadRunner(options, this.tasks, this.#ending);
+  withOptions(options: ThreadOptions): ThreadRunner {
+    return new ThreadRunner(options, this.tasks, this.#terminator);
   }
 
   /** Any thread, even an idle one, may be in a call into native code, for which the exit of the process would wait. */
-  get mayHoldProcess(): boolean {
-    return !this.#ending.haveAllEnded;
+  get mayBlockExit(): boolean {
+    return !this.#terminator.haveAllEnded;
   }
 
   run(call: TaskCall, originalSupport: CallSupport): Promise<Outcome> {
@@ -107,15 +107,15 @@ export class ThreadRunner implements CallRunner {
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#dispatch();
-    await Promise.all([...this.#idle, ...this.#busy].map((slot) => slot.kill(ending)));
+    await Promise.all([...this.#idle, ...this.#busy].map((slot) => slot.kill(shutdownReason)));
   }
 
   /** Waits for the other calls of this tick, which may share a batch. */
   #dispatchSoon(): void {
-    if (this.#isDispatchDue || this.#waiting.length === 0) return;
-    this.#isDispatchDue = true;
+    if (this.#isDispatchScheduled || this.#waiting.length === 0) return;
+    this.#isDispatchScheduled = true;
     queueMicrotask(() => {
-      this.#isDispatchDue = false;
+      this.#isDispatchScheduled = false;
       this.#dispatch();
     });
   }
@@ -124,7 +124,7 @@ export class ThreadRunner implements CallRunner {
   #dispatch(): void {
     if (this.#isClosed) {
       for (const { end } of this.#waiting.splice(0))
-        end({ kind: 'Lost', message: `Worker exited prematurely: ${ending}`, told: ending });
+        end({ kind: 'Lost', message: `Worker exited prematurely: ${shutdownReason}`, told: shutdownReason });
     }
     const unserved: (readonly ThreadCall[])[] = [];
     for (const batch of this.#batchesOf(this.#waiting.splice(0))) {
@@ -143,7 +143,7 @@ export class ThreadRunner implements CallRunner {
     const { tasks = Infinity, kibibytes = Infinity } = this.#options.limits ?? {};
     // The limits of a thread are only checked between batches, but must hold for each call.
     const areSingle = this.#options.ownProcess === true || Math.min(tasks, kibibytes) < Infinity;
-    return areSingle ? calls.map((each) => [each]) : this.#batcher.of(calls);
+    return areSingle ? calls.map((each) => [each]) : this.#batcher.split(calls);
   }
 
   #startThreads(waitingBatches: number): void {
@@ -180,7 +180,7 @@ export class ThreadRunner implements CallRunner {
   }
 
   async #openWithRetries(): Promise<void> {
-    for (const pauseMs of LOAD_AGAIN_MS) {
+    for (const pauseMs of LOAD_RETRY_DELAYS_MS) {
       try {
         await this.#open();
         return;
@@ -194,15 +194,15 @@ export class ThreadRunner implements CallRunner {
   }
 
   async #open(): Promise<void> {
-    const slot = await ThreadSlot.open(this.#options, this.#ending);
+    const slot = await ThreadSlot.open(this.#options, this.#terminator);
     // The runner may have been closed while the thread loaded its tasks.
-    if (this.#isClosed) void slot.kill(ending);
+    if (this.#isClosed) void slot.kill(shutdownReason);
     else this.#idle.push(slot);
   }
 
-  #isSpent(slot: ThreadSlot): boolean {
+  #hasReachedLimits(slot: ThreadSlot): boolean {
     const { limits } = this.#options;
-    return !this.#isClosed && limits !== undefined && slot.isSpent(limits);
+    return !this.#isClosed && limits !== undefined && slot.hasReachedLimits(limits);
   }
 
   /**

@@ -2,22 +2,22 @@
 // logs, states and outcomes, and takes back the calls that have not started if the thread stalls or dies.
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { TaskCall } from '../tasks/call.ts';
-import type { LeftError } from '../tasks/left-error.ts';
+import type { BackgroundError } from '../tasks/left-error.ts';
 import { BatchGate } from '../tasks/line-gate.ts';
 import { packCall } from '../tasks/packed-call.ts';
 import { SharedResults } from '../tasks/shared-results.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { FromTaskThread, ToTaskThread } from '../tasks/thread-message.ts';
 import type { CallSupport } from './call-runner.ts';
-import type { EndingThreads } from './ending-threads.ts';
+import type { ThreadTerminator } from './ending-threads.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { startThread, type TaskChannel } from './task-channel.ts';
 import { TaskProcess } from './task-process.ts';
-import { describe, firstWord, typeOf } from './thread-loading.ts';
+import { formatError, waitUntilLoaded, errorTypeOf } from './thread-loading.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
 /** After this time the calls that still wait in a batch go to other threads, and the results so far are read. */
-const PATIENCE_MS = 10;
+const BATCH_TIMEOUT_MS = 10;
 /**
  * A thread has a second to claim its batch. The second is counted in steps, so that a pause of the whole process, which
  * is not the thread's fault, costs it only one of them.
@@ -34,7 +34,7 @@ export interface ThreadOptions {
   /** Whether what a process prints outside JavaScript becomes lines of its task's log. Default: it is printed here. */
   readonly logsOutput?: boolean;
   /** Receives uncaught errors that make no call fail. */
-  readonly onLeft: (error: LeftError) => void;
+  readonly onBackgroundError: (error: BackgroundError) => void;
   /** Default: no limits. */
   readonly limits?: ThreadLimits;
   /** Gets warnings about threads that cannot be used. Default: none are logged. */
@@ -42,7 +42,7 @@ export interface ThreadOptions {
   /** How many calls may run at once. Default: 1. */
   readonly concurrency?: number;
   /** Called when so many threads cannot be terminated that only restarting the process helps. */
-  readonly onClogged?: () => void;
+  readonly onTooManyStuck?: () => void;
 }
 
 /** The number of tasks, and the memory, at which a thread is replaced. That never happens in the middle of a call. */
@@ -60,21 +60,21 @@ export interface ThreadCall {
 
 /** What a thread reports about a batch of calls. */
 export interface BatchEvents {
-  took(task: string, ms: number): void;
+  onDuration(task: string, ms: number): void;
   /** These calls have not started, and will not run in this thread. They waited behind a call of the task `behind`. */
-  returned(calls: readonly ThreadCall[], behind: string): void;
+  onReturned(calls: readonly ThreadCall[], behind: string): void;
   /**
    * The thread has started none of its batch: it is dead, or other code blocks it. `done` follows when that is over.
    */
-  refused(calls: readonly ThreadCall[], slot: ThreadSlot): void;
+  onRefused(calls: readonly ThreadCall[], slot: ThreadSlot): void;
   /** No call remains. The thread may be dead. */
   done(slot: ThreadSlot): void;
 }
 
-type Ended = Omit<FromTaskThread & { readonly kind: 'Ended' }, 'kind' | 'n'>;
+type CallEnd = Omit<FromTaskThread & { readonly kind: 'Ended' }, 'kind' | 'n'>;
 
 /** The memory that the main thread shares with a task thread. */
-interface Shared {
+interface SharedMemory {
   readonly gate: BatchGate;
   readonly results: SharedResults;
 }
@@ -85,16 +85,16 @@ export class ThreadSlot {
   readonly #worker: TaskChannel;
   readonly #gate: BatchGate;
   readonly #results: SharedResults;
-  readonly #ending: EndingThreads;
+  readonly #terminator: ThreadTerminator;
   /** The calls that have not ended. The first one has the number `#n`. */
   #batch: ThreadCall[] = [];
   #events: BatchEvents | undefined;
-  #patience: NodeJS.Timeout | undefined;
-  #n = 0;
+  #timer: NodeJS.Timeout | undefined;
+  #firstCallNumber = 0;
   /** The number of the latest call that is known to have started. All calls before it have ended. */
-  #begun = 0;
+  #latestStarted = 0;
   /** How many calls the thread was given. */
-  #calls = 0;
+  #callCount = 0;
   #kibibytes = 0;
   #lastTask: string | undefined;
   /** Set once the thread has died: the outcome of the call that it was running. */
@@ -102,47 +102,47 @@ export class ThreadSlot {
 
   private constructor(
     worker: TaskChannel,
-    { gate, results }: Shared,
+    { gate, results }: SharedMemory,
     tasks: readonly TaskInfo[],
-    ending: EndingThreads,
+    terminator: ThreadTerminator,
   ) {
     this.#worker = worker;
-    this.#ending = ending;
+    this.#terminator = terminator;
     this.#gate = gate;
     this.#results = results;
     this.tasks = tasks;
     worker.on('message', (message: FromTaskThread) => this.#onMessage(message));
     worker.on('error', (error) => {
       const isOutOfMemory = (error as { readonly code?: unknown }).code === 'ERR_WORKER_OUT_OF_MEMORY';
-      const told = `its thread ended with ${typeOf(error)}`;
+      const told = `its thread ended with ${errorTypeOf(error)}`;
       if (error instanceof ProcessEnded) this.#death ??= error.lost;
-      this.#die(`its thread ended with ${describe(error)}`, { told, isOutOfMemory });
+      this.#markDead(`its thread ended with ${formatError(error)}`, { told, isOutOfMemory });
       // An error may overtake the messages that end earlier calls. They all arrive before `exit`.
       if (this.#batch.length === 1) this.#loseCalls();
     });
     worker.on('exit', (code) => {
-      this.#die(`its thread ended with code ${code}`);
+      this.#markDead(`its thread ended with code ${code}`);
       this.#loseCalls();
     });
   }
 
   /** Throws `TasksUnusable` when the modules cannot be loaded. */
-  static async open(options: ThreadOptions, ending: EndingThreads): Promise<ThreadSlot> {
-    const { url, tasksPath, onLeft, limits, ownProcess = false, logsOutput = false } = options;
+  static async open(options: ThreadOptions, terminator: ThreadTerminator): Promise<ThreadSlot> {
+    const { url, tasksPath, onBackgroundError, limits, ownProcess = false, logsOutput = false } = options;
     const [gate, settings] = [new BatchGate(), { tasksPath, tellsMemory: Number.isFinite(limits?.kibibytes) }];
     const results = new SharedResults();
     const worker: TaskChannel = ownProcess
       ? new TaskProcess({ url, settings, gate, logsOutput })
       : startThread(url, settings, gate, results);
-    if (!ownProcess) ending.watch(worker);
+    if (!ownProcess) terminator.watch(worker);
     worker.on('message', (message: FromTaskThread) => {
-      if (message.kind === 'Left') onLeft(message.error);
+      if (message.kind === 'Left') onBackgroundError(message.error);
       if (message.kind === 'Printed' && message.stream !== undefined) process[message.stream].write(message.text);
     });
     try {
-      return new ThreadSlot(worker, { gate, results }, await firstWord(worker), ending);
+      return new ThreadSlot(worker, { gate, results }, await waitUntilLoaded(worker), terminator);
     } catch (error) {
-      void ending.end(worker, undefined);
+      void terminator.end(worker, undefined);
       throw error;
     }
   }
@@ -157,8 +157,8 @@ export class ThreadSlot {
   }
 
   /** Whether the thread has reached a limit, and has to be replaced. */
-  isSpent({ tasks, kibibytes }: ThreadLimits): boolean {
-    return this.#calls >= tasks || this.#kibibytes >= kibibytes;
+  hasReachedLimits({ tasks, kibibytes }: ThreadLimits): boolean {
+    return this.#callCount >= tasks || this.#kibibytes >= kibibytes;
   }
 
   /** Runs a batch of calls, which may be empty, one after the other. The thread has to be alive and free. */
@@ -166,84 +166,84 @@ export class ThreadSlot {
     this.#batch = [...batch];
     this.#events = events;
     if (batch.length === 0) {
-      this.#goOn();
+      this.#advance();
       return;
     }
     // Whatever blocks or kills a new thread comes from the task modules, and would do the same to the next. So a new
     // thread's first call is never taken back.
-    const isNew = this.#calls === 0;
-    this.#n = this.#calls + 1;
-    this.#calls += batch.length;
+    const isNew = this.#callCount === 0;
+    this.#firstCallNumber = this.#callCount + 1;
+    this.#callCount += batch.length;
     this.#results.clear();
-    this.#gate.open(isNew ? this.#n + 1 : this.#n);
-    this.#post({ kind: 'Line', n: this.#n, calls: batch.map(({ call }) => packCall(call)) });
+    this.#gate.open(isNew ? this.#firstCallNumber + 1 : this.#firstCallNumber);
+    this.#post({ kind: 'Line', n: this.#firstCallNumber, calls: batch.map(({ call }) => packCall(call)) });
     if (isNew) this.#beginBatch();
     else this.#awaitClaim(CLAIM_STEPS);
   }
 
   /** Terminates the thread, whatever it is doing. Its call is lost. */
   async kill(why: string): Promise<void> {
-    this.#die(why);
+    this.#markDead(why);
     // A process dies immediately, so its call can wait for its last output. A thread may take long.
     if (!(this.#worker instanceof TaskProcess)) this.#loseCalls();
-    await this.#ending.end(this.#worker, this.#lastTask);
+    await this.#terminator.end(this.#worker, this.#lastTask);
     this.#loseCalls();
   }
 
   #awaitClaim(steps: number): void {
-    if (steps === 0) this.#takeBack();
-    else this.#patience = setTimeout(() => this.#awaitClaim(steps - 1), CLAIM_STEP_MS);
+    if (steps === 0) this.#reclaimUnstarted();
+    else this.#timer = setTimeout(() => this.#awaitClaim(steps - 1), CLAIM_STEP_MS);
   }
 
   #beginBatch(): void {
-    clearTimeout(this.#patience);
-    if (this.#batch.length > 1) this.#patience = setTimeout(() => this.#takeBack(), PATIENCE_MS);
-    this.#goOn();
+    clearTimeout(this.#timer);
+    if (this.#batch.length > 1) this.#timer = setTimeout(() => this.#reclaimUnstarted(), BATCH_TIMEOUT_MS);
+    this.#advance();
   }
 
   /** Call this when the first call of the batch has started, or when none remains. */
-  #goOn(): void {
+  #advance(): void {
     const [first] = this.#batch;
     if (first === undefined) {
-      clearTimeout(this.#patience);
+      clearTimeout(this.#timer);
       const events = this.#events;
       this.#events = undefined;
       events?.done(this);
       return;
     }
-    const n = this.#n;
+    const n = this.#firstCallNumber;
     this.#lastTask = first.call.request.task;
     first.support.begin();
     first.support.onStop((reason) => {
       if (this.#batch[0] === first) this.#post({ kind: 'Abort', n, reason });
     });
-    first.support.onCut(() => {
+    first.support.onKill(() => {
       if (this.#batch[0] !== first) return;
-      this.#takeBack();
+      this.#reclaimUnstarted();
       // If a later call has started, this one has ended, and the thread belongs to that call.
       if (this.#batch[0] === first && this.#batch.length === 1) void this.kill('its time was over');
     });
   }
 
   /** Returns the calls that the thread has not started to the pool, and ends those that it has finished. */
-  #takeBack(): void {
+  #reclaimUnstarted(): void {
     const unclaimed = this.#gate.close();
     if (unclaimed === Infinity) return;
-    const left = this.#batch.splice(unclaimed - this.#n);
+    const unstarted = this.#batch.splice(unclaimed - this.#firstCallNumber);
     const before = this.#batch.at(-1);
-    if (left.length > 0) {
-      if (before === undefined) this.#events?.refused(left, this);
-      else this.#events?.returned(left, before.call.request.task);
+    if (unstarted.length > 0) {
+      if (before === undefined) this.#events?.onRefused(unstarted, this);
+      else this.#events?.onReturned(unstarted, before.call.request.task);
     }
-    this.#endBefore(unclaimed - 1);
+    this.#collectSharedResults(unclaimed - 1);
   }
 
   /** Ends the calls before `begun` whose results are in shared memory, up to the first that has sent a message instead. */
-  #endBefore(begun: number): void {
-    this.#begun = Math.max(this.#begun, begun);
-    while (this.#n < this.#begun) {
+  #collectSharedResults(begun: number): void {
+    this.#latestStarted = Math.max(this.#latestStarted, begun);
+    while (this.#firstCallNumber < this.#latestStarted) {
       const [first] = this.#batch;
-      const shared = first && this.#results.read(this.#n);
+      const shared = first && this.#results.read(this.#firstCallNumber);
       if (first === undefined || shared === undefined) return;
       const outcome = { kind: 'Succeeded', resultText: shared.resultText } as const;
       this.#end(first, { outcome, goesOn: false, kibibytes: this.#kibibytes, tookMs: shared.tookMs });
@@ -255,26 +255,26 @@ export class ThreadSlot {
   }
 
   #onMessage(message: FromTaskThread): void {
-    if (message.kind === 'Free') this.#goOn();
+    if (message.kind === 'Free') this.#advance();
     if (!('n' in message)) return;
     const { n } = message;
-    this.#endBefore(n);
+    this.#collectSharedResults(n);
     const [first] = this.#batch;
     // Code that still runs after its call has ended may send messages. They are ignored.
-    if (first === undefined || n !== this.#n) return;
+    if (first === undefined || n !== this.#firstCallNumber) return;
     if (message.kind === 'Began') this.#beginBatch();
     if (message.kind === 'Ended') this.#end(first, message);
-    else this.#passOn(first, message);
-    this.#endBefore(n);
+    else this.#relay(first, message);
+    this.#collectSharedResults(n);
   }
 
-  #passOn({ support }: ThreadCall, message: FromTaskThread): void {
+  #relay({ support }: ThreadCall, message: FromTaskThread): void {
     if (message.kind === 'Log') support.log(message.level, message.message, message.fields);
     if (message.kind === 'Printed') support.print?.(message.text);
     if (message.kind === 'HasValues') support.hasValues?.();
     if (message.kind === 'Question') {
       const { n, question, asked } = message;
-      void support.askForValues?.(asked).then((answer) => {
+      void support.requestValues?.(asked).then((answer) => {
         if (!this.isDead) this.#post({ kind: 'Answer', n, question, answer });
       });
     }
@@ -286,26 +286,26 @@ export class ThreadSlot {
     }
   }
 
-  #end({ call, end }: ThreadCall, { outcome, goesOn, kibibytes, tookMs }: Ended): void {
+  #end({ call, end }: ThreadCall, { outcome, goesOn, kibibytes, tookMs }: CallEnd): void {
     this.#kibibytes = kibibytes;
-    this.#events?.took(call.request.task, tookMs);
-    if (goesOn) this.#die('its call had failed and went on');
+    this.#events?.onDuration(call.request.task, tookMs);
+    if (goesOn) this.#markDead('its call had failed and went on');
     this.#batch.shift();
-    this.#n += 1;
+    this.#firstCallNumber += 1;
     end(outcome);
-    this.#goOn();
-    if (goesOn) void this.#ending.end(this.#worker, this.#lastTask);
+    this.#advance();
+    if (goesOn) void this.#terminator.end(this.#worker, this.#lastTask);
   }
 
   /** `told` is the reason as the log may show it, without the user's data. Only the first reason counts. */
-  #die(why: string, { told = why, isOutOfMemory = false } = {}): void {
+  #markDead(why: string, { told = why, isOutOfMemory = false } = {}): void {
     this.#death ??= { kind: 'Lost', message: `Worker exited prematurely: ${why}`, told, isOutOfMemory };
-    this.#takeBack();
+    this.#reclaimUnstarted();
   }
 
   #loseCalls(): void {
     if (this.#death === undefined) return;
     for (const { end } of this.#batch.splice(0)) end(this.#death);
-    this.#goOn();
+    this.#advance();
   }
 }

@@ -4,26 +4,26 @@ import { pause, type WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
 const RETRY_MS = 500;
-const waitsForServer = 'what a task left behind could not be stored yet; trying again until it is';
-const waitsForMemory =
+const serverDownMessage = 'what a task left behind could not be stored yet; trying again until it is';
+const redisFullMessage =
   'Redis is full, so a task waits with its result and keeps its message. Raise maxmemory, delete stored results or purge a queue';
 
-export type TryPorts = Pick<WorkerClock, 'after'> & { readonly log: WorkerLog };
+export type RetryPorts = Pick<WorkerClock, 'after'> & { readonly log: WorkerLog };
 
 /**
  * Repeats `call` until it succeeds. The worker keeps the message claimed until then: only the worker's death requeues
  * it. Each distinct error is logged once, and so is the eventual success.
  */
-export async function tryUntilStored<T>(ports: TryPorts, call: () => Promise<T>): Promise<T> {
+export async function tryUntilStored<T>(ports: RetryPorts, call: () => Promise<T>): Promise<T> {
   const loggedErrors = new Set<string>();
   for (;;) {
     try {
-      const done = await call();
+      const result = await call();
       if (loggedErrors.size > 0) ports.log.info({}, 'what a task left behind is stored now');
-      return done;
+      return result;
     } catch (error) {
       const { message } = error as Error;
-      if (!loggedErrors.has(message)) ports.log.warn({ error: message }, isRedisFull(error) ? waitsForMemory : waitsForServer);
+      if (!loggedErrors.has(message)) ports.log.warn({ error: message }, isRedisFull(error) ? redisFullMessage : serverDownMessage);
       loggedErrors.add(message);
       await pause(ports, RETRY_MS);
     }

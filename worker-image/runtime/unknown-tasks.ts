@@ -2,12 +2,12 @@
 // may have it. That decides whether the message is requeued or fails with `NotRegistered`.
 import type { TaskAvailability } from '#core/routing/where-known.ts';
 import { BrokerUnavailable, type Delivery } from '#io/brokers/broker.ts';
-import type { AskWhereKnown } from '#io/brokers/task-places.ts';
+import type { QueryTaskLocation } from '#io/brokers/task-places.ts';
 import type { WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
 export interface UnknownTasksPorts extends Pick<WorkerClock, 'nowMs'> {
-  readonly ask: AskWhereKnown;
+  readonly ask: QueryTaskLocation;
   readonly log: WorkerLog;
 }
 
@@ -15,11 +15,11 @@ export interface UnknownTasksPorts extends Pick<WorkerClock, 'nowMs'> {
  * How long to wait for the operator's reply. Another replica takes over within five seconds. After this time there is
  * no operator, or one that is too old to reply.
  */
-const PATIENCE_MS = 15_000;
+const REPLY_TIMEOUT_MS = 15_000;
 const MAX_QUERIES = 1_000;
 
-interface Question {
-  isOnItsWay: boolean;
+interface TaskQuery {
+  isRequestPending: boolean;
   /** When the oldest unanswered query was sent, by the clock of this worker and by that of the server. */
   open?: { readonly fromMs: number; readonly askedAtMs: number } | undefined;
   /** Valid for messages that this worker saw first at `asOfMs` or earlier. */
@@ -32,8 +32,8 @@ interface Question {
  */
 export class UnknownTasks {
   readonly #ports: UnknownTasksPorts;
-  readonly #questions = new Map<string, Question>();
-  readonly #metAtMs = new WeakMap<Delivery, number>();
+  readonly #queries = new Map<string, TaskQuery>();
+  readonly #firstSeenAtMs = new WeakMap<Delivery, number>();
 
   constructor(ports: UnknownTasksPorts) {
     this.#ports = ports;
@@ -42,47 +42,47 @@ export class UnknownTasks {
   /** Whether other workers may know the task. Undefined while there is no reply: call again in a moment. */
   availabilityOf(delivery: Delivery, task: string): TaskAvailability | undefined {
     const nowMs = this.#ports.nowMs();
-    const metAtMs = this.#metAtMs.get(delivery) ?? nowMs;
-    this.#metAtMs.set(delivery, metAtMs);
-    const asked = { queue: delivery.queue, task };
-    const question = this.#questionAbout(asked);
-    const { answer, open } = question;
-    if (answer !== undefined && answer.asOfMs >= metAtMs) return answer.place;
-    if (open !== undefined && nowMs - Math.max(metAtMs, open.fromMs) > PATIENCE_MS) return 'Nowhere';
-    if (!question.isOnItsWay) void this.#ask(asked, question);
+    const firstSeenAtMs = this.#firstSeenAtMs.get(delivery) ?? nowMs;
+    this.#firstSeenAtMs.set(delivery, firstSeenAtMs);
+    const subject = { queue: delivery.queue, task };
+    const query = this.#queryFor(subject);
+    const { answer, open } = query;
+    if (answer !== undefined && answer.asOfMs >= firstSeenAtMs) return answer.place;
+    if (open !== undefined && nowMs - Math.max(firstSeenAtMs, open.fromMs) > REPLY_TIMEOUT_MS) return 'Nowhere';
+    if (!query.isRequestPending) void this.#send(subject, query);
     return undefined;
   }
 
-  #questionAbout({ queue, task }: { readonly queue: string; readonly task: string }): Question {
+  #queryFor({ queue, task }: { readonly queue: string; readonly task: string }): TaskQuery {
     const key = `${queue}\n${task}`;
-    const known = this.#questions.get(key);
+    const known = this.#queries.get(key);
     if (known !== undefined) return known;
-    if (this.#questions.size >= MAX_QUERIES) this.#questions.clear();
-    const question: Question = { isOnItsWay: false };
-    this.#questions.set(key, question);
-    return question;
+    if (this.#queries.size >= MAX_QUERIES) this.#queries.clear();
+    const query: TaskQuery = { isRequestPending: false };
+    this.#queries.set(key, query);
+    return query;
   }
 
-  async #ask(asked: { readonly queue: string; readonly task: string }, question: Question): Promise<void> {
+  async #send(subject: { readonly queue: string; readonly task: string }, query: TaskQuery): Promise<void> {
     const { ask, log, nowMs } = this.#ports;
     const fromMs = nowMs();
-    question.isOnItsWay = true;
+    query.isRequestPending = true;
     try {
-      const { askedAtMs, known } = await ask(asked);
-      question.open ??= { fromMs, askedAtMs };
-      if (known === undefined || known.atMs < question.open.askedAtMs) return;
-      if (known.place === 'Elsewhere' && question.answer?.place !== known.place)
-        log.info(asked, 'this worker does not know a task; it goes back to its queue, for others may');
-      question.answer = { place: known.place, asOfMs: question.open.fromMs };
-      question.open = undefined;
+      const { askedAtMs, known } = await ask(subject);
+      query.open ??= { fromMs, askedAtMs };
+      if (known === undefined || known.atMs < query.open.askedAtMs) return;
+      if (known.place === 'Elsewhere' && query.answer?.place !== known.place)
+        log.info(subject, 'this worker does not know a task; it goes back to its queue, for others may');
+      query.answer = { place: known.place, asOfMs: query.open.fromMs };
+      query.open = undefined;
     } catch (error) {
       // The timeout restarts when the broker is back. Until then nobody received the query, and the operator has to
       // reconnect as well.
-      question.open = undefined;
-      if (isRefused(error)) question.answer = { place: 'Nowhere', asOfMs: fromMs };
-      log.debug({ ...asked, error: (error as Error).message }, 'could not ask where a task is known');
+      query.open = undefined;
+      if (isRefused(error)) query.answer = { place: 'Nowhere', asOfMs: fromMs };
+      log.debug({ ...subject, error: (error as Error).message }, 'could not ask where a task is known');
     } finally {
-      question.isOnItsWay = false;
+      query.isRequestPending = false;
     }
   }
 }

@@ -3,9 +3,9 @@
 import type { WorkReport } from '#core/scaling/task-time.ts';
 
 /** Times count from here, to keep the sums small. */
-const SINCE_MS = Date.UTC(2026, 0);
+const EPOCH_MS = Date.UTC(2026, 0);
 /** Shifts a time above the 12 bits that count the running tasks. More tasks than this never run at once. */
-const UNIT = 4096n;
+const TIME_FACTOR = 4096n;
 
 /**
  * Another thread may read the sum at any moment, even while the main thread is blocked. One number holds both the sum
@@ -21,23 +21,23 @@ export class WorkMeter {
   }
 
   began(nowMs: number): void {
-    Atomics.add(this.#sums, 0, 1n - timeOf(nowMs) * UNIT);
+    Atomics.add(this.#sums, 0, 1n - timeOf(nowMs) * TIME_FACTOR);
   }
 
   ended(nowMs: number): void {
-    Atomics.add(this.#sums, 0, timeOf(nowMs) * UNIT - 1n);
+    Atomics.add(this.#sums, 0, timeOf(nowMs) * TIME_FACTOR - 1n);
     Atomics.add(this.#sums, 1, 1n);
   }
 
   read(nowMs: number): WorkReport {
     const sum = Atomics.load(this.#sums, 0);
     const running = BigInt.asUintN(12, sum);
-    const workedMs = Number((sum - running) / UNIT + running * timeOf(nowMs));
+    const workedMs = Number((sum - running) / TIME_FACTOR + running * timeOf(nowMs));
     const ended = Number(Atomics.load(this.#sums, 1));
     return { ended, workedMs: Math.max(0, workedMs), running: Number(running) };
   }
 }
 
 function timeOf(nowMs: number): bigint {
-  return BigInt(Math.round(nowMs) - SINCE_MS);
+  return BigInt(Math.round(nowMs) - EPOCH_MS);
 }

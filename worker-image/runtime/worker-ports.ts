@@ -3,22 +3,22 @@
 import type { CeleryEvent } from '#core/celery/event.ts';
 import type { LogicalClock } from '#core/celery/logical-clock.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { KeptCause } from '#core/deaths/death-cause.ts';
+import type { StoredDeathCause } from '#core/deaths/death-cause.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { AttemptEventWrite } from '#io/attempts/attempt-record.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
-import type { AskWhereKnown } from '#io/brokers/task-places.ts';
+import type { QueryTaskLocation } from '#io/brokers/task-places.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { StepClaims } from '#io/sent-canvases/record-store.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
 import type { JoinCounter } from '#io/values/join-books.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
-import type { WorkerFacts } from '../control/worker-facts.ts';
+import type { WorkerInfo } from '../control/worker-facts.ts';
 import type { CallLogging } from '../tasks/call.ts';
 import type { CallRunner, TaskInfos } from './call-runner.ts';
-import type { DelayedBounds } from './delayed.ts';
-import type { TaskTally } from './task-tally.ts';
+import type { DelayedLimits } from './delayed.ts';
+import type { TaskCounters } from './task-tally.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 export interface WorkerLog {
@@ -30,7 +30,7 @@ export interface WorkerLog {
 
 /** Tracks the messages that this worker claims and releases, and renews their lease. */
 export interface LeaseTracker {
-  took(tags: readonly string[]): void;
+  claimed(tags: readonly string[]): void;
   released(tags: readonly string[]): void;
   /**
    * Reports how many tasks may run in this worker from now on. Undefined means its full concurrency. Absent where
@@ -40,7 +40,7 @@ export interface LeaseTracker {
 }
 
 /** Celery's events about the worker itself: `worker-online`, and `worker-heartbeat` every two seconds. */
-export interface Heart {
+export interface Heartbeat {
   /** Announces the worker, once it is subscribed to remote control and can be inspected. */
   goOnline(): void;
   /** Sends an extra heartbeat now. */
@@ -51,7 +51,7 @@ export interface Heart {
 export type PublishEvents = (events: readonly CeleryEvent[]) => Promise<number>;
 
 /** A running call whose output is captured. */
-export interface LoggedRun {
+export interface LoggedCall {
   readonly message: TaskMessage;
   readonly startedMs: number;
   /** Set by `begin`. */
@@ -59,10 +59,10 @@ export interface LoggedRun {
 }
 
 /** Receives the output of calls, and their outcomes. `add` is not called after `ended`. */
-export interface RunLogs {
-  begin(run: LoggedRun): CallLogging;
-  add(run: LoggedRun, text: string): void;
-  ended(run: LoggedRun, outcome: Outcome): void;
+export interface CallLogCapture {
+  begin(run: LoggedCall): CallLogging;
+  add(run: LoggedCall, text: string): void;
+  ended(run: LoggedCall, outcome: Outcome): void;
 }
 
 /** Everything that a worker's loop depends on. */
@@ -85,20 +85,20 @@ export interface WorkerPorts extends WorkerClock {
   /** Default: a new one. */
   readonly logicalClock?: LogicalClock;
   /** Default: a new one. */
-  readonly tally?: TaskTally;
+  readonly tally?: TaskCounters;
   /** Absent, like `publishEvents`, where nobody can subscribe to events. */
-  readonly heart?: Heart;
+  readonly heart?: Heartbeat;
   readonly publishEvents?: PublishEvents;
   /** Writes attempt events. Absent where nobody reads them. */
   readonly writeAttemptEvents?: (write: AttemptEventWrite) => Promise<void>;
   /** Reads why an earlier worker died. Absent where no operator records that. */
-  readonly readCause?: (incarnation: string) => Promise<KeptCause>;
+  readonly readCause?: (incarnation: string) => Promise<StoredDeathCause>;
   /** Stores the logs of attempts. Default: none are stored. */
-  readonly logs?: RunLogs | undefined;
+  readonly logs?: CallLogCapture | undefined;
   /** Called when remote control asks the worker to shut down. */
   readonly onShutDown?: () => void;
   /** Default: no other worker knows a task that this worker does not know. */
-  readonly askWhereKnown?: AskWhereKnown;
+  readonly askWhereKnown?: QueryTaskLocation;
   /** Default: tracing is disabled. */
   readonly tracing?: Tracing | undefined;
 }
@@ -116,9 +116,9 @@ export interface WorkerSettings {
   /** Whether failed tasks are logged. Default true. */
   readonly logsFailures?: boolean;
   /** What `celery inspect` reports about the worker's configuration. */
-  readonly facts?: WorkerFacts;
+  readonly facts?: WorkerInfo;
   /** No other worker consumes these queues. Default false. */
   readonly isAlone?: boolean;
   /** Limits for messages that wait for their eta. Default: `delayedBounds`. */
-  readonly delayed?: DelayedBounds;
+  readonly delayed?: DelayedLimits;
 }

@@ -4,103 +4,103 @@
 import { LogicalClock } from '#core/celery/logical-clock.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { ControlledWorker, TimeLimits } from '../control/controlled-worker.ts';
-import { obeyControl } from '../control/obey-control.ts';
+import { serveRemoteControl } from '../control/obey-control.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { TaskInfos } from './call-runner.ts';
 import { MAX_CLAIM_SIZE, claimSizeFor } from './claim-size.ts';
-import { Delayed, delayedBounds } from './delayed.ts';
-import { EarlyMessages, type Early } from './early-messages.ts';
-import { handBack } from './hand-back.ts';
-import { InHand, type Begun } from './in-hand.ts';
+import { DelayBuffer, delayedLimits } from './delayed.ts';
+import { EtaScheduler, type EtaMessage } from './early-messages.ts';
+import { requeue } from './hand-back.ts';
+import { MessageProcessor, type ReadyMessage } from './in-hand.ts';
 import { RateLimits } from './rate-limits.ts';
-import { receive, type Received } from './receive.ts';
+import { triageMessage, type TriageDecision } from './receive.ts';
 import { Revocations } from './revocations.ts';
 import { ServedQueues } from './served-queues.ts';
 import { TaskEvents } from './task-events.ts';
-import { TaskRuns } from './task-runs.ts';
+import { TaskExecutor } from './task-runs.ts';
 import { UnknownTasks } from './unknown-tasks.ts';
 import { pause } from './worker-clock.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
 
 /** Pause between claims while the broker is unreachable. */
-const CLAIM_AGAIN_MS = 500;
+const CLAIM_RETRY_MS = 500;
 /** Pause when even the largest claim brought only messages that are not due yet, and that the worker cannot hold. */
-const TOO_EARLY_MS = 250;
+const NOTHING_DUE_PAUSE_MS = 250;
 
 export class TaskWorker implements ControlledWorker {
   readonly settings: WorkerSettings;
   readonly startedMs: number;
   readonly #ports: WorkerPorts;
   /** The tasks, with their current time limits. */
-  readonly #infos: Map<string, TaskInfo>;
-  readonly runs: TaskRuns;
-  readonly delayed: Delayed;
+  readonly #taskInfos: Map<string, TaskInfo>;
+  readonly runs: TaskExecutor;
+  readonly delayed: DelayBuffer;
   readonly logicalClock: LogicalClock;
   readonly rateLimits: RateLimits;
   readonly events: TaskEvents;
   readonly queues: ServedQueues;
-  readonly #inHand: InHand;
+  readonly #processor: MessageProcessor;
   /** Undefined if the broker has no schedule. */
-  readonly #early: EarlyMessages | undefined;
+  readonly #etaScheduler: EtaScheduler | undefined;
   readonly #revocations = new Revocations();
-  readonly #unknown: UnknownTasks | undefined;
+  readonly #unknownTasks: UnknownTasks | undefined;
   readonly #stop = new AbortController();
   /**
    * The minimum number of messages to claim, even if fewer slots are free. It grows while the front of the queues has
    * only messages that are not due yet, so that the worker finds due ones behind them.
    */
-  #reach = 1;
-  #slotFree: (() => void) | undefined;
+  #minClaimSize = 1;
+  #onSlotFree: (() => void) | undefined;
   #loop: Promise<void> | undefined;
 
   constructor(dependencies: WorkerPorts, settings: WorkerSettings) {
-    this.#infos = new Map(dependencies.tasks);
-    const ports = { ...dependencies, tasks: this.#infos };
+    this.#taskInfos = new Map(dependencies.tasks);
+    const ports = { ...dependencies, tasks: this.#taskInfos };
     this.#ports = ports;
     this.settings = settings;
     this.queues = new ServedQueues(ports, settings.queues);
     this.startedMs = ports.nowMs();
     this.logicalClock = ports.logicalClock ?? new LogicalClock();
-    this.runs = new TaskRuns(ports, settings);
-    this.delayed = new Delayed(settings.delayed ?? delayedBounds, ports);
+    this.runs = new TaskExecutor(ports, settings);
+    this.delayed = new DelayBuffer(settings.delayed ?? delayedLimits, ports);
     this.rateLimits = new RateLimits({
       tasks: ports.tasks,
       delayed: this.delayed,
       clock: ports,
       hasFreeSlot: () => this.busy < this.#capacity,
-      begin: (delivery) => this.#begin(delivery),
-      handBack: (deliveries) => void handBack(deliveries, ports),
+      begin: (delivery) => this.#resume(delivery),
+      requeue: (deliveries) => void requeue(deliveries, ports),
       isAlone: settings.isAlone === true,
     });
     const { askWhereKnown: ask, log, nowMs } = ports;
-    this.#unknown = ask === undefined ? undefined : new UnknownTasks({ ask, log, nowMs });
+    this.#unknownTasks = ask === undefined ? undefined : new UnknownTasks({ ask, log, nowMs });
     const { logicalClock, runs } = this;
     const source = { hostname: settings.hostname, pid: process.pid, logicalClock, nowMs, log };
     this.events = new TaskEvents({ ...source, publish: ports.publishEvents });
     const isRevoked = (id: string): boolean => this.#revocations.has(id, nowMs());
-    this.#inHand = new InHand({
+    this.#processor = new MessageProcessor({
       ports,
       settings,
       runs,
       events: this.events,
       isRevoked,
-      onRelease: () => this.#slotFree?.(),
+      onRelease: () => this.#onSlotFree?.(),
     });
     const { schedule } = ports.consumer;
-    this.#early =
+    this.#etaScheduler =
       schedule &&
-      new EarlyMessages({
+      new EtaScheduler({
         schedule,
         ports,
         queues: () => this.queues.names,
         isRevoked,
         keep: ({ delivery, message }, delayMs) => this.#wait(delivery, { todo: 'Wait', message, delayMs }),
-        begin: (delivery) => this.#begin(delivery),
+        begin: (delivery) => this.#resume(delivery),
       });
   }
 
   get busy(): number {
-    return this.#inHand.busy;
+    return this.#processor.busy;
   }
 
   get tasks(): TaskInfos {
@@ -115,30 +115,30 @@ export class TaskWorker implements ControlledWorker {
     return (await this.#ports.consumer.schedule?.listFor(this.settings.hostname, this.queues.names)) ?? [];
   }
 
-  limitTime(task: string, limits: TimeLimits): void {
-    const info = this.#infos.get(task);
-    if (info !== undefined) this.#infos.set(task, { ...info, ...limits });
+  setTimeLimits(task: string, limits: TimeLimits): void {
+    const info = this.#taskInfos.get(task);
+    if (info !== undefined) this.#taskInfos.set(task, { ...info, ...limits });
   }
 
   start(): void {
     if (this.#loop !== undefined) return;
     this.#loop = this.#listenAndConsume();
-    this.#early?.start();
+    this.#etaScheduler?.start();
   }
 
   /** Call this when the broker says that these messages no longer belong to this worker. Other workers run them now. */
   lose(tags: readonly string[]): void {
     const lost = new Set(tags.filter((tag) => !this.runs.lose(tag)));
-    const gone = this.delayed.release(({ delivery }) => lost.has(delivery.tag));
-    this.#ports.lease.released([...tags, ...gone.map(({ tag }) => tag)]);
+    const released = this.delayed.release(({ delivery }) => lost.has(delivery.tag));
+    this.#ports.lease.released([...tags, ...released.map(({ tag }) => tag)]);
   }
 
   /** Prevents these tasks from running. With `terminate`, also ends those that run already, and returns their ids. */
   revoke(ids: readonly string[], { terminate }: { readonly terminate: boolean }): readonly string[] {
     this.#revocations.add(ids, this.#ports.nowMs());
-    this.#early?.revoke(ids);
+    this.#etaScheduler?.revoke(ids);
     const all = new Set(ids);
-    for (const delivery of this.delayed.release(({ id }) => all.has(id))) this.#begin(delivery);
+    for (const delivery of this.delayed.release(({ id }) => all.has(id))) this.#resume(delivery);
     return terminate ? this.runs.terminate(all) : [];
   }
 
@@ -149,13 +149,13 @@ export class TaskWorker implements ControlledWorker {
    */
   async drain(graceMs: number): Promise<boolean> {
     this.#stop.abort();
-    this.#slotFree?.();
+    this.#onSlotFree?.();
     await this.#loop;
     this.#ports.consumer.drain?.();
-    await this.#early?.stop();
-    await handBack(this.delayed.release(), this.#ports);
-    this.runs.leave();
-    const isClean = await this.#inHand.empty(graceMs);
+    await this.#etaScheduler?.stop();
+    await requeue(this.delayed.release(), this.#ports);
+    this.runs.beginDrain();
+    const isClean = await this.#processor.drain(graceMs);
     if (!isClean) {
       const ids = this.runs.running.map(({ message }) => message.id);
       this.#ports.log.warn({ taskIds: ids }, 'the time to drain is over; what still runs goes back to its queue');
@@ -172,7 +172,7 @@ export class TaskWorker implements ControlledWorker {
     const stopped = new Promise<void>((resolve) => {
       signal.addEventListener('abort', () => resolve());
     });
-    await Promise.race([obeyControl(this, this.#ports).then(() => this.events.begin()), stopped]);
+    await Promise.race([serveRemoteControl(this, this.#ports).then(() => this.events.begin()), stopped]);
     this.#ports.heart?.goOnline();
     await this.#consume();
   }
@@ -186,22 +186,22 @@ export class TaskWorker implements ControlledWorker {
         else await this.#untilSlotFree();
       } catch (error) {
         log.warn({ error: (error as Error).message }, 'could not take messages; trying again');
-        await pause(this.#ports, CLAIM_AGAIN_MS);
+        await pause(this.#ports, CLAIM_RETRY_MS);
       }
     }
   }
 
   async #claim(free: number): Promise<void> {
     const { consumer } = this.#ports;
-    const deliveries = await consumer.claim(Math.min(Math.max(free, this.#reach), MAX_CLAIM_SIZE), this.busy);
+    const deliveries = await consumer.claim(Math.min(Math.max(free, this.#minClaimSize), MAX_CLAIM_SIZE), this.busy);
     // The worker was asked to stop while the claim was in progress.
-    if (this.#stop.signal.aborted) return handBack(deliveries, this.#ports);
+    if (this.#stop.signal.aborted) return requeue(deliveries, this.#ports);
     // This pod is cordoned and will be removed soon. Another worker can wait until these messages are due.
-    if (consumer.isResting) await handBack(this.delayed.release(), this.#ports);
+    if (consumer.isResting) await requeue(this.delayed.release(), this.#ports);
     if (deliveries.length === 0) return consumer.awaitWork(this.#stop.signal);
-    const reach = this.#reach;
-    const hasUse = await this.#take(deliveries);
-    if (!hasUse && this.#reach <= reach) await pause(this.#ports, TOO_EARLY_MS);
+    const minClaimSize = this.#minClaimSize;
+    const isUseful = await this.#dispatch(deliveries);
+    if (!isUseful && this.#minClaimSize <= minClaimSize) await pause(this.#ports, NOTHING_DUE_PAUSE_MS);
     else if (consumer.isDrained === true && this.busy < this.#capacity) await consumer.awaitWork(this.#stop.signal);
   }
 
@@ -209,85 +209,85 @@ export class TaskWorker implements ControlledWorker {
    * Starts the claimed messages, schedules them, or holds them until they are due. Returns false if none was due and
    * none could be held.
    */
-  async #take(deliveries: readonly Delivery[]): Promise<boolean> {
-    this.#ports.lease.took(deliveries.map(({ tag }) => tag));
-    const [surplus, early]: [Delivery[], Early[]] = [[], []];
-    let hasUse = false;
+  async #dispatch(deliveries: readonly Delivery[]): Promise<boolean> {
+    this.#ports.lease.claimed(deliveries.map(({ tag }) => tag));
+    const [surplus, early]: [Delivery[], EtaMessage[]] = [[], []];
+    let isUseful = false;
     for (const delivery of deliveries) {
-      const received = this.#receive(delivery);
-      if (received.todo !== 'Wait') {
-        hasUse = true;
-        if (!this.#start(delivery, received)) surplus.push(delivery);
-      } else if (this.#early?.isEarly(received.message) === true) early.push({ delivery, message: received.message });
-      else if (this.#wait(delivery, received)) hasUse = true;
+      const decision = this.#triage(delivery);
+      if (decision.todo !== 'Wait') {
+        isUseful = true;
+        if (!this.#start(delivery, decision)) surplus.push(delivery);
+      } else if (this.#etaScheduler?.isEarly(decision.message) === true) early.push({ delivery, message: decision.message });
+      else if (this.#wait(delivery, decision)) isUseful = true;
     }
-    if (await this.#schedule(early)) hasUse = true;
-    if (!hasUse) this.#reach = Math.min(this.#reach * 4, claimSizeFor(deliveries));
-    else if (surplus.length > 0) this.#reach = 1;
-    await handBack(surplus, this.#ports);
-    return hasUse;
+    if (await this.#schedule(early)) isUseful = true;
+    if (!isUseful) this.#minClaimSize = Math.min(this.#minClaimSize * 4, claimSizeFor(deliveries));
+    else if (surplus.length > 0) this.#minClaimSize = 1;
+    await requeue(surplus, this.#ports);
+    return isUseful;
   }
 
   /**
    * Handles a message that has waited. If no slot is free it goes to the back of its queue, as if it had been sent now.
    */
-  #begin(delivery: Delivery): void {
-    const received = this.#receive(delivery);
-    if (received.todo === 'Run' && this.#early?.isInDoubt(delivery) === true)
-      void this.#schedule([{ delivery, message: received.message }]);
-    else if (received.todo !== 'Wait') {
-      if (!this.#start(delivery, received)) this.#inHand.sendBack(delivery);
-    } else if (this.#early?.isEarly(received.message) === true)
-      void this.#schedule([{ delivery, message: received.message }]);
-    else this.#wait(delivery, received);
+  #resume(delivery: Delivery): void {
+    const decision = this.#triage(delivery);
+    if (decision.todo === 'Run' && this.#etaScheduler?.mayHaveLostData(delivery) === true)
+      void this.#schedule([{ delivery, message: decision.message }]);
+    else if (decision.todo !== 'Wait') {
+      if (!this.#start(delivery, decision)) this.#processor.moveToBack(delivery);
+    } else if (this.#etaScheduler?.isEarly(decision.message) === true)
+      void this.#schedule([{ delivery, message: decision.message }]);
+    else this.#wait(delivery, decision);
   }
 
-  #schedule(early: readonly Early[]): Promise<boolean> | false {
+  #schedule(early: readonly EtaMessage[]): Promise<boolean> | false {
     for (const { delivery, message } of early) this.events.received(delivery, { todo: 'Wait', message, delayMs: 0 });
-    return early.length > 0 && this.#early !== undefined && this.#early.store(early);
+    return early.length > 0 && this.#etaScheduler !== undefined && this.#etaScheduler.store(early);
   }
 
   /** Returns false if there is no slot for the message: all are in use, or a suspect limits the concurrency. */
-  #start(delivery: Delivery, received: Begun): boolean {
+  #start(delivery: Delivery, decision: ReadyMessage): boolean {
     const capacity = Math.min(this.#capacity, delivery.suspicion?.atOnce ?? Infinity);
-    if (received.todo !== 'End' && this.busy >= capacity) return false;
-    if (received.todo === 'Run') this.rateLimits.began(received.message);
-    this.events.received(delivery, received);
-    this.#inHand.handle(delivery, received);
+    if (decision.todo !== 'End' && this.busy >= capacity) return false;
+    if (decision.todo === 'Run') this.rateLimits.began(decision.message);
+    this.events.received(delivery, decision);
+    this.#processor.handle(delivery, decision);
     return true;
   }
 
   /** How many tasks may run at once. */
   get #capacity(): number {
-    return Math.min(this.settings.concurrency, this.#inHand.concurrencyLimit);
+    return Math.min(this.settings.concurrency, this.#processor.concurrencyLimit);
   }
 
-  #receive(delivery: Delivery): Received {
+  #triage(delivery: Delivery): TriageDecision {
     const nowMs = this.#ports.nowMs();
     const isRevoked = (id: string): boolean => this.#revocations.has(id, nowMs);
-    const unknown = this.#unknown;
+    const unknown = this.#unknownTasks;
     const placeOf = unknown === undefined ? undefined : (task: string) => unknown.availabilityOf(delivery, task);
     const limitOf: RateLimits['waitOf'] = (message) => this.rateLimits.waitOf(message);
-    return receive(delivery, { tasks: this.#ports.tasks, isRevoked, nowMs, limitOf, placeOf });
+    return triageMessage(delivery, { tasks: this.#ports.tasks, isRevoked, nowMs, limitOf, placeOf });
   }
 
   /**
    * Holds a message until it is due. Messages that do not fit go to the back of their queues. Returns true if this one
    * is held.
    */
-  #wait(delivery: Delivery, received: Received & { todo: 'Wait' }): boolean {
-    const { message, delayMs, limitedTask } = received;
-    this.events.received(delivery, received);
+  #wait(delivery: Delivery, decision: TriageDecision & { todo: 'Wait' }): boolean {
+    const { message, delayMs, limitedTask } = decision;
+    this.events.received(delivery, decision);
     const due = { id: message.id, delivery, dueMs: this.#ports.nowMs() + delayMs, limitedTask };
-    const sentAway = this.delayed.hold(due, (again) => this.#begin(again));
-    if (limitedTask !== undefined) this.rateLimits.waits(limitedTask);
-    for (const each of sentAway) this.#inHand.sendBack(each);
-    return !sentAway.includes(delivery);
+    const evicted = this.delayed.hold(due, (again) => this.#resume(again));
+    if (limitedTask !== undefined) this.rateLimits.onHeld(limitedTask);
+    for (const each of evicted) this.#processor.moveToBack(each);
+    return !evicted.includes(delivery);
   }
 
   #untilSlotFree(): Promise<void> {
     return new Promise((resolve) => {
-      this.#slotFree = resolve;
+      this.#onSlotFree = resolve;
     });
   }
 }

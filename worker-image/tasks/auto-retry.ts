@@ -1,21 +1,21 @@
 // Celery's automatic retries for TypeScript tasks: which errors `autoretryFor` matches, the exponential backoff with
 // jitter, and how these options appear in `celery inspect`.
-import { chanceOf } from '#core/base/chance.ts';
+import { hashFraction } from '#core/base/chance.ts';
 import type { TaskRequest } from './call.ts';
 import type { ErrorKind, TaskOptions } from './task-options.ts';
-import { basesOf, typeOf } from './thrown.ts';
+import { basesOf, thrownTypeOf } from './thrown.ts';
 
 const DEFAULT_MAX_BACKOFF_SECONDS = 600;
 export const defaultRetryDelaySeconds = 180;
 export const defaultMaxRetries = 3;
 
 /** Whether the task's options ask for a retry after this error. */
-export function isRetriedByItself(
+export function shouldAutoRetry(
   error: unknown,
   { autoretryFor = [], dontAutoretryFor = [] }: Pick<TaskOptions, 'autoretryFor' | 'dontAutoretryFor'>,
 ): boolean {
   if (autoretryFor.length === 0) return false;
-  const names = new Set([typeOf(error), ...basesOf(error)]);
+  const names = new Set([thrownTypeOf(error), ...basesOf(error)]);
   const isOneOf = (kinds: readonly ErrorKind[]): boolean => kinds.some((kind) => isOfKind(error, names, kind));
   return isOneOf(autoretryFor) && !isOneOf(dontAutoretryFor);
 }
@@ -46,13 +46,13 @@ export function backoffSeconds(
   if (retryBackoff === false || retryBackoff === 0) return undefined;
   const factor = Math.max(1, Number(retryBackoff));
   const maxSeconds = Math.min(retryBackoffMax, factor * 2 ** retries);
-  return retryJitter ? Math.round(chanceOf(`${id}/${retries}`) * maxSeconds * 1_000) / 1_000 : maxSeconds;
+  return retryJitter ? Math.round(hashFraction(`${id}/${retries}`) * maxSeconds * 1_000) / 1_000 : maxSeconds;
 }
 
 /**
  * A task's retry options, as `celery inspect` shows those of Celery's tasks. Those that Celery would omit are missing.
  */
-export function shownRetries(options: TaskOptions): Readonly<Record<string, string>> {
+export function retryOptionsForInspect(options: TaskOptions): Readonly<Record<string, string>> {
   const { maxRetries = defaultMaxRetries, defaultRetryDelay = defaultRetryDelaySeconds } = options;
   const { autoretryFor, dontAutoretryFor, retryBackoff, retryBackoffMax, retryJitter } = options;
   const shown = {

@@ -2,8 +2,8 @@
 // the host through which it reaches the worker.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import type { LeftError } from './left-error.ts';
-import type { AskForValues } from './value-question.ts';
+import type { BackgroundError } from './left-error.ts';
+import type { RequestValues } from './value-question.ts';
 
 /**
  * What a task can read about the message that called it, like Celery's `request`. Every value can be sent to a thread.
@@ -81,8 +81,8 @@ export interface CallHost {
    */
   abandon(): void;
   /** Reports an uncaught error that came too late to fail the call. */
-  leave(error: LeftError): void;
-  readonly askForValues?: AskForValues | undefined;
+  leave(error: BackgroundError): void;
+  readonly requestValues?: RequestValues | undefined;
   /** Reports that the large values in the arguments have been fetched, and that the task's code starts. */
   hasValues?(args: CallArguments): void;
 }

@@ -14,7 +14,7 @@ const errorKinds: values.Check = (value) => {
 const backoff: values.Check = (value) =>
   typeof value === 'boolean' || values.isBetween(value, 0, values.maxSeconds)
     ? undefined
-    : `give true, or the seconds before the first retry${values.inSeconds(value)}`;
+    : `give true, or the seconds before the first retry${values.secondsHint(value)}`;
 
 const rateLimit: values.Check = (value) =>
   (typeof value === 'string' || typeof value === 'number') && parseRateLimitMs(String(value)) !== undefined
@@ -65,16 +65,16 @@ const tolerated: ReadonlySet<string> = new Set([
  * Reports every option that does not exist or has an invalid value. It throws a `TypeError`, whose stack shows where
  * `task()` was called. If the task can do without these options, it only warns.
  */
-export function demandUsable(options: TaskOptions, task: string, warn: (text: string) => void): void {
-  const wrong = Object.entries(options).flatMap(([name, value]) => {
-    const text = wrongnessOf(name, value);
+export function validateTaskOptions(options: TaskOptions, task: string, warn: (text: string) => void): void {
+  const problems = Object.entries(options).flatMap(([name, value]) => {
+    const text = describeProblem(name, value);
     return text === undefined ? [] : [{ text, isTolerated: !Object.hasOwn(checks, name) || tolerated.has(name) }];
   });
-  const conflict = wrong.length === 0 ? conflictIn(options) : undefined;
-  if (conflict !== undefined) wrong.push({ text: conflict, isTolerated: false });
-  if (wrong.length === 0) return;
-  const all = `options of the task${task === '' ? '' : ` ${task}`}: ${wrong.map(({ text }) => text).join('. ')}`;
-  if (!wrong.every(({ isTolerated }) => isTolerated)) throw new TypeError(all);
+  const conflict = problems.length === 0 ? conflictIn(options) : undefined;
+  if (conflict !== undefined) problems.push({ text: conflict, isTolerated: false });
+  if (problems.length === 0) return;
+  const all = `options of the task${task === '' ? '' : ` ${task}`}: ${problems.map(({ text }) => text).join('. ')}`;
+  if (!problems.every(({ isTolerated }) => isTolerated)) throw new TypeError(all);
   warn(all);
 }
 
@@ -85,12 +85,12 @@ function conflictIn({ timeLimit, softTimeLimit, inline, ownProcess }: TaskOption
     : undefined;
 }
 
-function wrongnessOf(name: string, value: unknown): string | undefined {
+function describeProblem(name: string, value: unknown): string | undefined {
   if (!Object.hasOwn(checks, name)) {
     const names = Object.keys(checks);
     const near = nearestWord(name, names);
     return `there is no option ${name}; ${near === undefined ? `there are ${names.join(', ')}` : `write ${near}`}`;
   }
-  const wayOut = value === undefined ? undefined : checks[name as keyof TaskOptions](value);
-  return wayOut === undefined ? undefined : `${name} is ${values.shownValue(value)}; ${wayOut}`;
+  const advice = value === undefined ? undefined : checks[name as keyof TaskOptions](value);
+  return advice === undefined ? undefined : `${name} is ${values.formatValue(value)}; ${advice}`;
 }

@@ -26,55 +26,55 @@ export interface TaskContext {
   readonly updateState: (state: string, meta?: unknown) => Promise<void>;
 }
 
-type TakeError = (error: unknown) => void;
+type ErrorHandler = (error: unknown) => void;
 
 /**
  * The task whose code runs, or the module that is being loaded. All asynchronous work that this code starts keeps its
  * origin, however long it lasts.
  */
-interface Origin {
+interface CodeOrigin {
   readonly context?: () => TaskContext;
   /** Receives the errors that this code does not catch. */
-  readonly takeError: TakeError;
+  readonly takeError: ErrorHandler;
   /** Receives what this code writes to stdout and stderr. */
   readonly takePrint?: CallHost['print'] | undefined;
 }
 
-const running = new AsyncLocalStorage<Origin>();
+const currentOrigin = new AsyncLocalStorage<CodeOrigin>();
 
 /** The request of the task whose code runs now, which may have ended. */
-export function requestOfOrigin(): TaskRequest | undefined {
-  return running.getStore()?.context?.().request;
+export function currentRequest(): TaskRequest | undefined {
+  return currentOrigin.getStore()?.context?.().request;
 }
 
-const findTaskId = (): string | undefined => requestOfOrigin()?.id;
-const findHeaders = (): TaskRequest['headers'] | undefined => requestOfOrigin()?.headers;
+const findTaskId = (): string | undefined => currentRequest()?.id;
+const findHeaders = (): TaskRequest['headers'] | undefined => currentRequest()?.headers;
 
 /** The context of the task that calls this function, directly or through other functions. Throws outside a task. */
 export function current(): TaskContext {
-  const context = running.getStore()?.context?.();
+  const context = currentOrigin.getStore()?.context?.();
   if (context === undefined) throw new Error('current() has no task: it can only be called while one runs');
   return context;
 }
 
-export function runWithin<T>(origin: Origin, call: () => T): T {
+export function runWithOrigin<T>(origin: CodeOrigin, call: () => T): T {
   // Not at import, because a task module may bring a second copy of this file, which runs no tasks.
   shareRunningTaskId(findTaskId);
   shareRunningTaskHeaders(findHeaders);
-  return running.run(origin, call);
+  return currentOrigin.run(origin, call);
 }
 
 /**
  * Returns the function that receives uncaught errors of the code that runs now. Undefined if this code belongs to
  * neither a task nor a task module.
  */
-export function errorTaker(): TakeError | undefined {
-  return running.getStore()?.takeError;
+export function currentErrorHandler(): ErrorHandler | undefined {
+  return currentOrigin.getStore()?.takeError;
 }
 
 /** Returns the function that receives what the code that runs now prints. Undefined outside a task. */
-export function printTaker(): Origin['takePrint'] {
-  return running.getStore()?.takePrint;
+export function currentPrintHandler(): CodeOrigin['takePrint'] {
+  return currentOrigin.getStore()?.takePrint;
 }
 
 const hostKey = Symbol('host');

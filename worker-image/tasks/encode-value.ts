@@ -26,7 +26,7 @@ export class EncodeError extends Error {
 export function encodeValue(value: unknown, tensors?: Tensors): JsonText {
   if (value === null || value === undefined) return nullText;
   try {
-    if (tensors !== undefined) return stringifyPythonJson(held(value), encoderInto(tensors));
+    if (tensors !== undefined) return stringifyPythonJson(wrapBuffer(value), encoderInto(tensors));
     return stringifyPythonJson(value, encodeMember);
   } catch (error) {
     throw error instanceof EncodeError ? error : new EncodeError(reasonOf(error));
@@ -41,14 +41,14 @@ function encoderInto(tensors: Tensors): Replacer {
   const copies = new Map<object, object>();
   return function encode(key, json) {
     const value = (this as Readonly<Record<string, unknown>>)[key];
-    if (value instanceof HeldBuffer) return tensors.add(value.buffer);
+    if (value instanceof WrappedBuffer) return tensors.add(value.buffer);
     if (types.isAnyArrayBuffer(value) || ArrayBuffer.isView(value)) return tensors.add(value);
-    return withHeldBuffers(encodeMember.call(this, key, json), copies);
+    return withWrappedBuffers(encodeMember.call(this, key, json), copies);
   };
 }
 
 /** Hides a Buffer from `JSON.stringify`, whose call of its `toJSON` would make a list with a number for each byte. */
-class HeldBuffer {
+class WrappedBuffer {
   readonly buffer: Buffer;
 
   constructor(buffer: Buffer) {
@@ -56,22 +56,22 @@ class HeldBuffer {
   }
 }
 
-function held(value: unknown): unknown {
-  return Buffer.isBuffer(value) ? new HeldBuffer(value) : value;
+function wrapBuffer(value: unknown): unknown {
+  return Buffer.isBuffer(value) ? new WrappedBuffer(value) : value;
 }
 
 /** An object always gets the same copy, so that `JSON.stringify` still notices one that contains itself. */
-function withHeldBuffers(json: unknown, copies: Map<object, object>): unknown {
+function withWrappedBuffers(json: unknown, copies: Map<object, object>): unknown {
   if (typeof json !== 'object' || json === null || !Object.values(json).some((each) => Buffer.isBuffer(each)))
     return json;
-  const copy = copies.get(json) ?? heldIn(json);
+  const copy = copies.get(json) ?? wrapBuffersIn(json);
   copies.set(json, copy);
   return copy;
 }
 
-function heldIn(json: object): object {
-  if (Array.isArray(json)) return json.map(held);
-  return Object.fromEntries(Object.entries(json).map(([key, each]) => [key, held(each)]));
+function wrapBuffersIn(json: object): object {
+  if (Array.isArray(json)) return json.map(wrapBuffer);
+  return Object.fromEntries(Object.entries(json).map(([key, each]) => [key, wrapBuffer(each)]));
 }
 
 /**
@@ -114,12 +114,12 @@ function encodeParts(key: string, value: object): unknown {
   if (types.isSet(value)) return [...value];
   if (isError(value)) return encodeThrown(value);
   const kind = Object.prototype.toString.call(value).slice('[object '.length, -1);
-  const isSeen = kind === 'Object' || kind === 'Array' || types.isBoxedPrimitive(value);
-  if (isSeen || Object.keys(value).length > 0) return value;
-  throw new EncodeError(`${describeKey(key)} is a ${kind}, of which a message would hold nothing; ${wayOutFor(value)}`);
+  const isVisibleToJson = kind === 'Object' || kind === 'Array' || types.isBoxedPrimitive(value);
+  if (isVisibleToJson || Object.keys(value).length > 0) return value;
+  throw new EncodeError(`${describeKey(key)} is a ${kind}, of which a message would hold nothing; ${adviceFor(value)}`);
 }
 
-function wayOutFor(value: object): string {
+function adviceFor(value: object): string {
   if (types.isPromise(value)) return 'await it';
   return Symbol.asyncIterator in value
     ? 'collect its items with await Array.fromAsync(…), as for the list of a step with stream'

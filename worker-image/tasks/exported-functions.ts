@@ -1,7 +1,7 @@
 // Finds the functions that a user's task module exports, each of which becomes a task. It handles named exports,
 // default exports and CommonJS modules.
 import { types } from 'node:util';
-import { saidOf, type TaskFunction } from './task.ts';
+import { taskMetadataOf, type TaskFunction } from './task.ts';
 
 export interface TaskModule {
   readonly name: string;
@@ -19,20 +19,20 @@ export interface ExportedFunction {
    */
   readonly holder: object | undefined;
   /** True if the function has no named export: it is the module's default export, or a part of it. */
-  readonly isOfWhole: boolean;
+  readonly isFromDefaultExport: boolean;
 }
 
 type Entries = Readonly<Record<string, unknown>>;
 
-export function functionsOf({ name: module, exports }: TaskModule): readonly ExportedFunction[] {
+export function exportedFunctionsOf({ name: module, exports }: TaskModule): readonly ExportedFunction[] {
   // Node gives the exports of a CommonJS module as `default`, and again as `module.exports`.
-  const { default: whole, 'module.exports': _same, ...others } = exports as Entries;
+  const { default: defaultExport, 'module.exports': _same, ...others } = exports as Entries;
   const holder = types.isModuleNamespaceObject(exports) ? undefined : exports;
   const named = Object.entries(others).map(([name, value]) => {
-    const isOfWhole = isObject(whole) && whole[name] === value;
-    return { name, value, module, holder: isOfWhole ? whole : holder, isOfWhole: false };
+    const isFromDefaultExport = isObject(defaultExport) && defaultExport[name] === value;
+    return { name, value, module, holder: isFromDefaultExport ? defaultExport : holder, isFromDefaultExport: false };
   });
-  return [...named, ...wholeOf(whole, module)].filter(isCallable);
+  return [...named, ...defaultExportFunctionsOf(defaultExport, module)].filter(isCallable);
 }
 
 type Exported = Omit<ExportedFunction, 'value'> & { readonly value: unknown };
@@ -41,16 +41,16 @@ type Exported = Omit<ExportedFunction, 'value'> & { readonly value: unknown };
  * The functions of a default export. A function counts under its own name and as `default`. An object counts with each
  * function that it contains.
  */
-function wholeOf(whole: unknown, module: string): readonly Exported[] {
-  const about = { module, isOfWhole: true };
-  if (typeof whole === 'function')
-    return [saidOf(whole as TaskFunction).call.name || 'default', 'default'].map((name) => ({
-      ...{ ...about, name, value: whole, holder: undefined },
+function defaultExportFunctionsOf(defaultExport: unknown, module: string): readonly Exported[] {
+  const common = { module, isFromDefaultExport: true };
+  if (typeof defaultExport === 'function')
+    return [taskMetadataOf(defaultExport as TaskFunction).call.name || 'default', 'default'].map((name) => ({
+      ...{ ...common, name, value: defaultExport, holder: undefined },
     }));
-  if (!isObject(whole)) return [];
-  const held = Object.entries(whole).map(([name, value]) => ({ ...about, name, value, holder: whole }));
+  if (!isObject(defaultExport)) return [];
+  const members = Object.entries(defaultExport).map(([name, value]) => ({ ...common, name, value, holder: defaultExport }));
   // TypeScript compiles an ES module with a default export to a CommonJS module of this form.
-  return '__esModule' in whole ? [...held, ...wholeOf(whole['default'], module)] : held;
+  return '__esModule' in defaultExport ? [...members, ...defaultExportFunctionsOf(defaultExport['default'], module)] : members;
 }
 
 function isObject(value: unknown): value is Entries {
@@ -60,7 +60,7 @@ function isObject(value: unknown): value is Entries {
 /** Classes are functions too, but a message cannot call them. */
 function isCallable(exported: Exported): exported is ExportedFunction {
   const { value } = exported;
-  return typeof value === 'function' && !isClass(saidOf(value as TaskFunction).call);
+  return typeof value === 'function' && !isClass(taskMetadataOf(value as TaskFunction).call);
 }
 
 export function isClass(value: unknown): boolean {

@@ -1,11 +1,11 @@
-import { functionsOf, isClass, type TaskModule } from './exported-functions.ts';
+import { exportedFunctionsOf, isClass, type TaskModule } from './exported-functions.ts';
 
 /**
  * Returns warnings for a task module that exports no task, but has methods of a class or an object that its author may
  * have meant as tasks. A message cannot call those.
  */
-export function hiddenFunctions(module: TaskModule): readonly string[] {
-  if (functionsOf(module).length > 0) return [];
+export function methodWarningsOf(module: TaskModule): readonly string[] {
+  if (exportedFunctionsOf(module).length > 0) return [];
   const { 'module.exports': _same, ...exports } = module.exports as Readonly<Record<string, unknown>>;
   return Object.entries(exports).flatMap(([name, value]) => {
     const [first] = methodsOf(value);

@@ -1,15 +1,15 @@
 import type { TaskRequest } from './call.ts';
-import { requestOfOrigin } from './context.ts';
+import { currentRequest } from './context.ts';
 
 /**
  * Patches `process.exit` to throw when leftover code of a finished task calls it while another task runs in the same
  * thread, which it would kill. `refuses` gets the request of the task whose code makes the call.
  */
-export function guardExit(refuses: (caller: TaskRequest) => boolean): void {
+export function guardExit(shouldRefuse: (caller: TaskRequest) => boolean): void {
   const exit = process.exit.bind(process);
   process.exit = (...code) => {
-    const caller = requestOfOrigin();
-    if (caller === undefined || !refuses(caller)) return exit(...code);
+    const caller = currentRequest();
+    if (caller === undefined || !shouldRefuse(caller)) return exit(...code);
     const message = 'process.exit was called after its task had ended, while another task runs';
     throw Object.assign(new Error(message), { name: 'LateExit' });
   };

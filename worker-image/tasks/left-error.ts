@@ -1,10 +1,10 @@
-import type { Raised } from '#core/execution/outcome.ts';
+import type { RaisedError } from '#core/execution/outcome.ts';
 
 /**
  * An uncaught error that fails no task: it came after its task had ended, or from code that a task module runs by
  * itself. Examples are a rejected promise that nobody awaits, and an `error` event without a listener.
  */
-export interface LeftError extends Raised {
+export interface BackgroundError extends RaisedError {
   /** The task that the error comes from. Undefined for a module. */
   readonly request: { readonly id: string; readonly task: string; readonly key: string | undefined } | undefined;
 }

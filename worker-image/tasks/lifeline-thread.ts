@@ -2,10 +2,10 @@
 // the kernel closes however the worker dies. It then kills the task process and all its descendants.
 import { Socket } from 'node:net';
 import { workerData } from 'node:worker_threads';
-import { endFamily, type Family } from './process-family.ts';
-import { processFiles } from './thread-message.ts';
+import { killProcessTree, type ProcessTree } from './process-family.ts';
+import { processFds } from './thread-message.ts';
 
-new Socket({ fd: processFiles.lifeline, writable: false })
+new Socket({ fd: processFds.lifeline, writable: false })
   .on('error', () => undefined)
-  .on('close', () => endFamily(workerData as Family))
+  .on('close', () => killProcessTree(workerData as ProcessTree))
   .resume();

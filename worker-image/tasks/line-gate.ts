@@ -21,8 +21,8 @@ export class BatchGate {
 
   /** Claims a call for the thread. False if the main thread has taken it back. */
   claim(n: number): boolean {
-    const wanted = BigInt(n);
-    return Atomics.compareExchange(this.#next, 0, wanted, wanted + 1n) === wanted;
+    const expected = BigInt(n);
+    return Atomics.compareExchange(this.#next, 0, expected, expected + 1n) === expected;
   }
 
   /**

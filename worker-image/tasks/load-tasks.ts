@@ -4,16 +4,16 @@ import { readdirSync, statSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { runWithin } from './context.ts';
-import { hiddenFunctions } from './hidden-functions.ts';
-import type { LeftError } from './left-error.ts';
-import { demandRunnable, moduleError, ModuleUnusable } from './module-error.ts';
+import { runWithOrigin } from './context.ts';
+import { methodWarningsOf } from './hidden-functions.ts';
+import type { BackgroundError } from './left-error.ts';
+import { assertRunnable, moduleError, ModuleUnusable } from './module-error.ts';
 import { withDetectedFormat } from './module-format.ts';
-import { raisedBy } from './raised-by.ts';
+import { toRaisedError } from './raised-by.ts';
 import { registryOf, type Registry } from './registry.ts';
 import * as api from './task-api.ts';
 
-const DEEPEST = 5;
+const MAX_DEPTH = 5;
 /** The names of task modules in a folder. Other files are loaded only if a task module imports them. */
 const taskModule = /(^|[.-])tasks\.(ts|mts|js|mjs)$/;
 const API_URL = 'arpeggio:tasks';
@@ -28,23 +28,23 @@ export class TasksNotFound extends Error {
  * `TasksNotFound`, `DuplicateTask` or `ModuleUnusable`. After `claimUncaught`, `leave` receives the uncaught errors of
  * code that a module runs by itself, while it is loaded and later.
  */
-export async function loadTasks(path: string, leave: (error: LeftError) => void = () => undefined): Promise<Registry> {
-  offerApi();
+export async function loadTasks(path: string, onBackgroundError: (error: BackgroundError) => void = () => undefined): Promise<Registry> {
+  registerApiModule();
   const files = path.split(delimiter).flatMap((each) => filesAt(resolve(each)));
   const loaded = await Promise.allSettled(
     files.map(async (file) => {
       const name = basename(file).replace(/\.\w+$/, '');
-      const takeError = (error: unknown): void => leave({ request: undefined, ...raisedBy(error, name) });
-      return { name, exports: await runWithin({ takeError }, () => exportsOf(file)) };
+      const takeError = (error: unknown): void => onBackgroundError({ request: undefined, ...toRaisedError(error, name) });
+      return { name, exports: await runWithOrigin({ takeError }, () => exportsOf(file)) };
     }),
   );
-  const modules = allOf(loaded);
-  for (const hidden of modules.flatMap(hiddenFunctions)) console.warn(hidden);
+  const modules = valuesOrThrow(loaded);
+  for (const warning of modules.flatMap(methodWarningsOf)) console.warn(warning);
   return registryOf(modules);
 }
 
 /** Throws the errors of all modules together, so that nobody has to fix one to learn of the next. */
-function allOf<T>(loaded: readonly PromiseSettledResult<T>[]): readonly T[] {
+function valuesOrThrow<T>(loaded: readonly PromiseSettledResult<T>[]): readonly T[] {
   const errors = loaded.flatMap((each) => (each.status === 'rejected' ? [each.reason as Error] : []));
   const messages = new Set(errors.map(({ message }) => message));
   if (messages.size > 1) throw new ModuleUnusable([...messages].join('\n'), { cause: errors[0] });
@@ -53,7 +53,7 @@ function allOf<T>(loaded: readonly PromiseSettledResult<T>[]): readonly T[] {
 }
 
 async function exportsOf(file: string): Promise<object> {
-  demandRunnable(file);
+  assertRunnable(file);
   try {
     return (await import(pathToFileURL(file).href)) as object;
   } catch (error) {
@@ -76,7 +76,7 @@ export function hasTaskModules(folder: string): boolean {
 }
 
 function search(folder: string, depth: number): readonly string[] {
-  if (depth > DEEPEST) return [];
+  if (depth > MAX_DEPTH) return [];
   const entries = readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
   return entries.flatMap((entry) => {
     const path = join(folder, entry.name);
@@ -88,12 +88,12 @@ function search(folder: string, depth: number): readonly string[] {
   });
 }
 
-let isOffered = false;
+let isApiRegistered = false;
 
 /** Task modules that import `arpeggio` get the API of this running program, wherever the modules are. */
-function offerApi(): void {
-  if (isOffered) return;
-  isOffered = true;
+function registerApiModule(): void {
+  if (isApiRegistered) return;
+  isApiRegistered = true;
   const holder = globalThis as { [key: symbol]: unknown };
   holder[Symbol.for(API_URL)] = api;
   const source = Object.keys(api)

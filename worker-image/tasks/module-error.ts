@@ -11,19 +11,19 @@ export class ModuleUnusable extends Error {
 const runnable = /\.[cm]?[jt]s$/;
 
 /** Throws `ModuleUnusable` for a file that Node would not run, or would not load as a module. */
-export function demandRunnable(file: string): void {
+export function assertRunnable(file: string): void {
   if (runnable.test(file)) return;
-  const wayOut = file.endsWith('.py')
+  const advice = file.endsWith('.py')
     ? 'tasks in Python run on Celery workers'
     : 'give a task module that ends in .ts, .mts, .js or .mjs, or a folder of them';
-  throw new ModuleUnusable(`${file} is no TypeScript and no JavaScript; ${wayOut}`);
+  throw new ModuleUnusable(`${file} is no TypeScript and no JavaScript; ${advice}`);
 }
 
 /** Explains an error that was thrown while a module was loaded, for the author of the module. */
 export function moduleError(file: string, thrown: unknown): ModuleUnusable {
   if (thrown instanceof ModuleUnusable) return thrown;
   if (!(thrown instanceof Error)) return new ModuleUnusable(`${file} threw ${String(thrown)}`);
-  const text = `${sourceLocationIn(thrown) ?? file}: ${thrown.name}: ${thrown.message}${wayOutOf(thrown)}`;
+  const text = `${sourceLocationIn(thrown) ?? file}: ${thrown.name}: ${thrown.message}${adviceFor(thrown)}`;
   return new ModuleUnusable(text, { cause: thrown });
 }
 
@@ -46,7 +46,7 @@ function sourceLocationIn({ stack = '' }: Error): string | undefined {
   return locations.find((location) => location !== undefined && dirname(location) !== ownFolder);
 }
 
-function wayOutOf({ code }: NodeJS.ErrnoException): string {
+function adviceFor({ code }: NodeJS.ErrnoException): string {
   if (code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX')
     return '; Node takes types away and turns nothing into code: write a constant object in place of an enum, assign parameter properties yourself, or give the JavaScript that a compiler made';
   if (code === 'ERR_UNKNOWN_FILE_EXTENSION') return `; Node ${process.version} runs no TypeScript: use 22.18 or newer`;

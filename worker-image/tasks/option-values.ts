@@ -19,13 +19,13 @@ export const textList: Check = (value) =>
 
 /** Seconds to wait. */
 export const delay: Check = (value) =>
-  isBetween(value, 0, maxSeconds) ? undefined : `give seconds, from 0 to ${maxSeconds}${inSeconds(value)}`;
+  isBetween(value, 0, maxSeconds) ? undefined : `give seconds, from 0 to ${maxSeconds}${secondsHint(value)}`;
 
 /** Seconds that a task may take. */
 export const limit: Check = (value) =>
   value !== 0 && isBetween(value, 0, maxSeconds)
     ? undefined
-    : `give seconds above 0${inSeconds(value)}, or leave it out for no limit`;
+    : `give seconds above 0${secondsHint(value)}, or leave it out for no limit`;
 
 export const count: Check = (value) =>
   value === null || (Number.isInteger(value) && isBetween(value, 0, Number.MAX_SAFE_INTEGER))
@@ -37,12 +37,12 @@ export function isBetween(value: unknown, min: number, max: number): boolean {
 }
 
 /** For a duration in a Workflow's notation, such as `10m`, returns a hint with its value in seconds. Otherwise ''. */
-export function inSeconds(value: unknown): string {
+export function secondsHint(value: unknown): string {
   const ms = typeof value === 'string' ? parseDurationMs(/^\d+$/.test(value) ? `${value}s` : value) : undefined;
   return ms === undefined ? '' : `: ${ms / 1_000}`;
 }
 
 /** Formats an invalid value for an error message. */
-export function shownValue(value: unknown): string {
+export function formatValue(value: unknown): string {
   return inspect(value, { breakLength: Infinity, depth: 1, maxStringLength: 80, maxArrayLength: 5 });
 }

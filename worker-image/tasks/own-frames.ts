@@ -4,7 +4,7 @@
 const calledByWorker = /^\s*at calledByWorker\b/;
 
 /** From the call of the task on, the frames of a stack are the worker's own. */
-export function ownFrames(frames: readonly string[]): readonly string[] {
+export function userFramesOf(frames: readonly string[]): readonly string[] {
   const call = frames.findIndex((frame) => calledByWorker.test(frame));
   return call === -1 ? frames : frames.slice(0, call);
 }

@@ -21,28 +21,28 @@ export interface Parameter {
  * show them.
  */
 export function parametersOf(call: TaskFunction, { parameters, bind }: TaskOptions): readonly Parameter[] | undefined {
-  if (parameters === undefined) return ownParameters(call);
-  return [...(bind === true ? [unnamed] : []), ...parameters.map(written)];
+  if (parameters === undefined) return cachedParametersOf(call);
+  return [...(bind === true ? [unnamed] : []), ...parameters.map(declaredParameter)];
 }
 
 const unnamed: Parameter = { name: undefined, isOptional: true, isRest: false, takesOptions: 'Never' };
 
 /** A parameter that was named in `task({ parameters })`. */
-function written(name: string): Parameter {
+function declaredParameter(name: string): Parameter {
   return name.startsWith('...') ? { ...unnamed, takesOptions: 'Surely' } : { ...unnamed, name };
 }
 
-const known = new WeakMap<TaskFunction, readonly Parameter[] | undefined>();
+const cache = new WeakMap<TaskFunction, readonly Parameter[] | undefined>();
 
-function ownParameters(call: TaskFunction): readonly Parameter[] | undefined {
-  if (!known.has(call)) known.set(call, parametersIn(Function.prototype.toString.call(call)));
-  return known.get(call);
+function cachedParametersOf(call: TaskFunction): readonly Parameter[] | undefined {
+  if (!cache.has(call)) cache.set(call, parametersIn(Function.prototype.toString.call(call)));
+  return cache.get(call);
 }
 
 function parametersIn(functionText: string): readonly Parameter[] | undefined {
   if (opaqueFunctionPattern.test(functionText)) return undefined;
-  const parts = partsOf(listIn(functionText), ',');
-  return parts.filter((part) => part !== '').map(read);
+  const parts = splitTopLevel(parameterListOf(functionText), ',');
+  return parts.filter((part) => part !== '').map(parseParameter);
 }
 
 /**
@@ -74,7 +74,7 @@ function* tokensOf(text: string): Generator<Token> {
  * The text of the parameter list of a function, a method or an arrow function. Loading a complete parser would cost
  * every thread more time than most tasks take.
  */
-function listIn(functionText: string): string {
+function parameterListOf(functionText: string): string {
   let list: string | undefined;
   let head = '';
   for (const { text, depth } of tokensOf(functionText)) {
@@ -88,11 +88,11 @@ function listIn(functionText: string): string {
 }
 
 /** Splits a text at every `sign` that is not within brackets. */
-function partsOf(text: string, sign: string): readonly string[] {
+function splitTopLevel(text: string, separator: string): readonly string[] {
   const parts: string[] = [];
   let part = '';
   for (const token of tokensOf(text)) {
-    if (token.depth > 0 || token.text !== sign) part += token.text;
+    if (token.depth > 0 || token.text !== separator) part += token.text;
     else {
       parts.push(part.trim());
       part = '';
@@ -104,16 +104,16 @@ function partsOf(text: string, sign: string): readonly string[] {
 /** A default value that is not an object: text, a number, a list, true or false. */
 const plainDefault = /^(?:["'`\d[-]|true\b|false\b)/;
 
-function read(text: string): Parameter {
-  const [left = '', byDefault] = partsOf(text, '=');
+function parseParameter(text: string): Parameter {
+  const [left = '', defaultValue] = splitTopLevel(text, '=');
   const isRest = left.startsWith('...');
-  const isOptional = isRest || byDefault !== undefined;
+  const isOptional = isRest || defaultValue !== undefined;
   if (isRest || left.startsWith('{')) return { name: undefined, isOptional, isRest, takesOptions: 'Surely' };
   if (left.startsWith('[')) return { name: undefined, isOptional, isRest, takesOptions: 'Never' };
-  return { name: left, isOptional, isRest, takesOptions: optionsBy(byDefault) };
+  return { name: left, isOptional, isRest, takesOptions: takesOptionsByDefaultValue(defaultValue) };
 }
 
-function optionsBy(byDefault = ''): Parameter['takesOptions'] {
-  if (byDefault.startsWith('{')) return 'Surely';
-  return plainDefault.test(byDefault) ? 'Never' : 'Perhaps';
+function takesOptionsByDefaultValue(defaultValue = ''): Parameter['takesOptions'] {
+  if (defaultValue.startsWith('{')) return 'Surely';
+  return plainDefault.test(defaultValue) ? 'Never' : 'Perhaps';
 }

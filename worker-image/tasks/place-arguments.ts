@@ -10,22 +10,22 @@ type Named = Readonly<Record<string, unknown>>;
  * more argument, which the function does not notice. Mocks of tasks in tests need that.
  */
 export function bindArguments(args: readonly unknown[], named: Named, parameters: readonly Parameter[]): unknown[] {
-  const placed = [...args];
+  const bound = [...args];
   const others: [string, unknown][] = [];
   for (const [name, value] of Object.entries(named)) {
     const at = parameters.findIndex((parameter) => parameter.name === name);
-    if (at >= args.length) placed[at] = value;
+    if (at >= args.length) bound[at] = value;
     else others.push([name, value]);
   }
-  if (others.length === 0) return placed;
+  if (others.length === 0) return bound;
   const names = others.map(([name]) => name);
   const isFirst = others.length === Object.keys(named).length;
   if (isFirst && hasAll(parameters, args.length, names)) return [...args, named];
   const likely = isFirst ? likelyOptionsIndexOf(parameters, args.length, names) : undefined;
   const at = optionsIndexOf(parameters, args.length) ?? likely;
-  if (at === undefined || at in placed) throw new TypeError(whyNot(names, parameters, args.length));
-  placed[at] = Object.fromEntries(others);
-  return placed;
+  if (at === undefined || at in bound) throw new TypeError(describeMismatch(names, parameters, args.length));
+  bound[at] = Object.fromEntries(others);
+  return bound;
 }
 
 /** Whether every parameter is given by its position, and none of these names is a parameter. */
@@ -48,10 +48,10 @@ function likelyOptionsIndexOf(parameters: readonly Parameter[], positionalCount:
   return parameters[positionalCount]?.takesOptions === 'Perhaps' && isLast && !isTaken ? positionalCount : undefined;
 }
 
-function whyNot(names: readonly string[], parameters: readonly Parameter[], positionalCount: number): string {
+function describeMismatch(names: readonly string[], parameters: readonly Parameter[], positionalCount: number): string {
   const twice = parameters.slice(0, positionalCount).find(({ name }) => name !== undefined && names.includes(name));
   if (twice !== undefined) return `the argument ${twice.name} is given twice: by its place and by its name`;
-  const there = parameters.flatMap(({ name }) => name ?? []);
-  const list = there.length === 0 ? 'there are none' : `there are ${there.join(', ')}`;
+  const parameterNames = parameters.flatMap(({ name }) => name ?? []);
+  const list = parameterNames.length === 0 ? 'there are none' : `there are ${parameterNames.join(', ')}`;
   return `no parameter is called ${names.join(' or ')}; ${list} (task({ parameters }) tells those of minified or wrapped code)`;
 }

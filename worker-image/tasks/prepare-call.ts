@@ -6,7 +6,7 @@ import { streamHeader } from '#core/celery/streamed-arguments.ts';
 import type { CallArguments, CallHost, TaskCall } from './call.ts';
 import { TensorWriter } from './tensors.ts';
 import { decodeValue } from './typed-value.ts';
-import type { AskForValues } from './value-question.ts';
+import type { RequestValues } from './value-question.ts';
 import { ValueReader } from './value-reader.ts';
 
 /** A call with its resolved arguments, in the thread that runs it. */
@@ -17,7 +17,7 @@ export interface PreparedCall extends TaskCall {
   readonly tensors?: TensorWriter | undefined;
 }
 
-const nobody: AskForValues = () => Promise.resolve({ kind: 'Unavailable', message: 'this call has no value store' });
+const noValueStore: RequestValues = () => Promise.resolve({ kind: 'Unavailable', message: 'this call has no value store' });
 
 /** Whether the call may have references, iterators or a binary result. The messages of all these have this header. */
 export function needsPreparing({ request }: TaskCall): boolean {
@@ -27,14 +27,14 @@ export function needsPreparing({ request }: TaskCall): boolean {
 /** Fetches the values that the arguments refer to. Throws `ValueUnavailable`. */
 export async function prepareCall(call: TaskCall, host: CallHost): Promise<PreparedCall & { given: CallArguments }> {
   const { [referenceArgumentsHeader]: marked, [streamHeader]: places, [binaryHeader]: binary } = call.request.headers;
-  const reader = new ValueReader(String((marked as readonly unknown[])[0]), host.askForValues ?? nobody);
+  const reader = new ValueReader(String((marked as readonly unknown[])[0]), host.requestValues ?? noValueStore);
   const streamed = new Set<unknown>(Array.isArray(places) ? places : []);
   const args: unknown[][] = [];
   for (const [at, each] of (decodeValue(call.argsText) as unknown[]).entries())
     args.push(streamed.has(at) ? [await reader.streamed(each)] : await reader.list([each]));
   const named: [string, unknown][] = [];
   for (const [name, each] of Object.entries(decodeValue(call.kwargsText) as object))
-    named.push([name, await (streamed.has(name) ? reader.streamed(each) : reader.whole(each))]);
+    named.push([name, await (streamed.has(name) ? reader.streamed(each) : reader.resolve(each))]);
   const given = { args: args.flat(), named: Object.fromEntries(named) };
   return { ...call, given, tensors: binary === undefined ? undefined : new TensorWriter() };
 }

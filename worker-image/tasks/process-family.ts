@@ -5,16 +5,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 /**
  * The programs that a task process starts inherit this variable, so they are found even when their parents have exited.
  */
-export const familyVariable = 'ARPEGGIO_TASK_PROCESS';
+export const processTreeVariable = 'ARPEGGIO_TASK_PROCESS';
 
 /** A task process, which leads a session, and all its descendants. */
-export interface Family {
+export interface ProcessTree {
   readonly leader: number;
   /** The value of `familyVariable`, which is unique to this tree. */
   readonly mark: string;
 }
 
-interface Listed {
+interface ProcessStat {
   readonly pid: number;
   readonly parent: number;
   readonly session: number;
@@ -28,20 +28,20 @@ const MAX_ROUNDS = 10;
  * Kills a process tree, even if this process is its leader. A signal to the process group would miss programs that have
  * left it, as browsers do under Puppeteer. Only Linux lists those; elsewhere only the group is killed.
  */
-export function endFamily(family: Family): void {
+export function killProcessTree(tree: ProcessTree): void {
   const killed = new Set([process.pid]);
   for (let round = 0; round < MAX_ROUNDS; round += 1) {
-    const found = membersOf(family).filter((pid) => !killed.has(pid));
+    const found = membersOf(tree).filter((pid) => !killed.has(pid));
     if (found.length === 0) break;
     for (const pid of found) kill(pid);
     for (const pid of found) killed.add(pid);
   }
-  kill(process.platform === 'win32' ? family.leader : -family.leader);
+  kill(process.platform === 'win32' ? tree.leader : -tree.leader);
 }
 
-function membersOf({ leader, mark }: Family): readonly number[] {
+function membersOf({ leader, mark }: ProcessTree): readonly number[] {
   const all = processesSinceOurStart();
-  const isMarked = (pid: number): boolean => procFile(pid, 'environ').includes(`${familyVariable}=${mark}`);
+  const isMarked = (pid: number): boolean => procFile(pid, 'environ').includes(`${processTreeVariable}=${mark}`);
   const members = new Set(all.filter(({ pid, session }) => session === leader || isMarked(pid)).map(({ pid }) => pid));
   // The loop also visits what it adds.
   for (const member of members)
@@ -49,15 +49,15 @@ function membersOf({ leader, mark }: Family): readonly number[] {
   return [...members];
 }
 
-function processesSinceOurStart(): readonly Listed[] {
-  const [own] = listed(process.pid);
+function processesSinceOurStart(): readonly ProcessStat[] {
+  const [own] = readStat(process.pid);
   if (own === undefined) return [];
   const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);
-  return pids.flatMap(listed).filter(({ startedAt }) => startedAt >= own.startedAt);
+  return pids.flatMap(readStat).filter(({ startedAt }) => startedAt >= own.startedAt);
 }
 
 /** See proc_pid_stat(5). The program's name, in brackets, may contain anything. */
-function listed(pid: number): readonly Listed[] {
+function readStat(pid: number): readonly ProcessStat[] {
   const text = procFile(pid, 'stat');
   if (text === '') return [];
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');

@@ -5,9 +5,9 @@ import { writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { Worker } from 'node:worker_threads';
 import { frameOf, FrameReader } from './frames.ts';
-import { endFamily, familyVariable, type Family } from './process-family.ts';
-import { asTexts } from './thread-host.ts';
-import { processFiles, type FromTaskThread, type TaskSettings, type ToTaskThread } from './thread-message.ts';
+import { killProcessTree, processTreeVariable, type ProcessTree } from './process-family.ts';
+import { stringifyFields } from './thread-host.ts';
+import { processFds, type FromTaskThread, type TaskSettings, type ToTaskThread } from './thread-message.ts';
 import type { WorkerLink } from './worker-link.ts';
 
 /** Next to this file, in the sources and in each bundle. */
@@ -17,17 +17,17 @@ const lifelineUrl = new URL(
 );
 
 export function openProcessLink(): WorkerLink {
-  const [mark, [settings]] = [process.env[familyVariable], process.argv.splice(2)];
+  const [mark, [settings]] = [process.env[processTreeVariable], process.argv.splice(2)];
   if (mark === undefined || settings === undefined)
     throw new Error('task-thread is started by the worker, not by itself');
-  const family: Family = { leader: process.pid, mark };
+  const tree: ProcessTree = { leader: process.pid, mark };
   // The watchdog thread must not load what the user has Node preload, such as the agent of a tracer.
-  new Worker(lifelineUrl, { workerData: family, execArgv: [], env: {}, name: 'arpeggio-lifeline' }).unref();
-  waitAtFullPipes();
+  new Worker(lifelineUrl, { workerData: tree, execArgv: [], env: {}, name: 'arpeggio-lifeline' }).unref();
+  makeStdioBlocking();
   markDetached(mark);
   // Unlike a thread, the process would exit if it were only waiting for a module that never finishes loading.
-  const input = new Socket({ fd: processFiles.toProcess, writable: false });
-  input.on('error', () => undefined).on('close', () => endFamily(family));
+  const input = new Socket({ fd: processFds.toProcess, writable: false });
+  input.on('error', () => undefined).on('close', () => killProcessTree(tree));
   return {
     ...(JSON.parse(settings) as TaskSettings),
     // Written synchronously, so that the worker gets every message that was sent before a crash.
@@ -36,7 +36,7 @@ export function openProcessLink(): WorkerLink {
       try {
         writeAll(frame);
       } catch {
-        endFamily(family);
+        killProcessTree(tree);
       }
     },
     listen(onMessage) {
@@ -52,7 +52,7 @@ export function openProcessLink(): WorkerLink {
 function writeAll(frame: Buffer): void {
   for (let at = 0; at < frame.length;)
     try {
-      at += writeSync(processFiles.fromProcess, frame, at);
+      at += writeSync(processFds.fromProcess, frame, at);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EINTR') throw error;
     }
@@ -64,7 +64,7 @@ function safeFrameOf(message: FromTaskThread): Buffer {
     return frameOf(message);
   } catch (error) {
     if (message.kind !== 'Log') throw error;
-    return frameOf({ ...message, fields: asTexts(message.fields) });
+    return frameOf({ ...message, fields: stringifyFields(message.fields) });
   }
 }
 
@@ -80,7 +80,7 @@ interface SpawnRequest {
 function markDetached(mark: string): void {
   const prototype = ChildProcess.prototype as unknown as { spawn: (request: SpawnRequest) => unknown };
   const { spawn } = prototype;
-  const pair = `${familyVariable}=${mark}`;
+  const pair = `${processTreeVariable}=${mark}`;
   prototype.spawn = function (this: unknown, request) {
     const { detached, envPairs = [pair] } = request;
     const isHidden = detached === true && !envPairs.includes(pair);
@@ -92,7 +92,7 @@ function markDetached(mark: string): void {
  * Node makes stdout and stderr non-blocking. Native code and child processes would then lose output when a pipe is
  * full.
  */
-function waitAtFullPipes(): void {
+function makeStdioBlocking(): void {
   for (const stream of [process.stdout, process.stderr]) {
     const handle = Reflect.get(stream, '_handle') as { setBlocking?(isBlocking: boolean): void } | undefined;
     handle?.setBlocking?.(true);

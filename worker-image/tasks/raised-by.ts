@@ -1,9 +1,9 @@
 // Converts whatever a TypeScript task throws into an exception as Celery stores it, with a type, message, Python module
 // and traceback.
 import { stringifyJson } from '#core/base/json-text.ts';
-import type { Raised } from '#core/execution/outcome.ts';
+import type { RaisedError } from '#core/execution/outcome.ts';
 import { isError } from './is-error.ts';
-import { basesOf, firstCause, messageOf, tracebackOf, typeOf } from './thrown.ts';
+import { basesOf, rootCauseOf, messageOf, tracebackOf, thrownTypeOf } from './thrown.ts';
 
 /**
  * JavaScript's own errors. They are reported as errors of `builtins`, Python's module for the errors of the language.
@@ -19,8 +19,8 @@ const modules: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** `module` is that of the task that threw the value. */
-export function raisedBy(thrown: unknown, module: string): Raised {
-  const type = typeOf(thrown);
+export function toRaisedError(thrown: unknown, module: string): RaisedError {
+  const type = thrownTypeOf(thrown);
   return {
     exception: {
       type,
@@ -38,10 +38,10 @@ export function raisedBy(thrown: unknown, module: string): Raised {
  */
 function messageWithCause(thrown: unknown): string {
   const message = messageOf(thrown);
-  const cause = firstCause(thrown);
+  const cause = rootCauseOf(thrown);
   const why = cause === undefined ? '' : messageOf(cause);
   if (cause === undefined || (why !== '' && message.includes(why))) return message;
-  const type = typeOf(cause);
+  const type = thrownTypeOf(cause);
   const causeText = why === '' ? type : type === 'Error' ? why : `${type}: ${why}`;
   return `${message} (caused by ${causeText})`.trim();
 }

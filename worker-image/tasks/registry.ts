@@ -1,8 +1,8 @@
 // Builds the worker's registry of tasks by name from the functions that the user's modules export, with the options
 // that `task()` gave them, and detects duplicate names.
-import { shownRetries } from './auto-retry.ts';
-import { functionsOf, type ExportedFunction, type TaskModule } from './exported-functions.ts';
-import { saidOf, type TaskFunction } from './task.ts';
+import { retryOptionsForInspect } from './auto-retry.ts';
+import { exportedFunctionsOf, type ExportedFunction, type TaskModule } from './exported-functions.ts';
+import { taskMetadataOf, type TaskFunction } from './task.ts';
 import type { TaskInfo, TaskOptions } from './task-options.ts';
 
 export interface RegisteredTask extends Pick<ExportedFunction, 'module' | 'holder'> {
@@ -19,7 +19,7 @@ export class DuplicateTask extends Error {
 }
 
 /** A task, and whether its author chose this name explicitly. Where names collide, such a task replaces the others. */
-interface Found {
+interface Candidate {
   readonly task: RegisteredTask;
   readonly isMeant: boolean;
 }
@@ -29,9 +29,9 @@ interface Found {
  * Throws `DuplicateTask` if two modules export the same name.
  */
 export function registryOf(modules: readonly TaskModule[]): Registry {
-  const functions = modules.flatMap(functionsOf);
-  const wrapped = functions.filter(({ value }) => saidOf(value).call !== value);
-  const elsewhere = new Set(wrapped.flatMap(({ value }) => saidOf(value).options));
+  const functions = modules.flatMap(exportedFunctionsOf);
+  const wrapped = functions.filter(({ value }) => taskMetadataOf(value).call !== value);
+  const elsewhere = new Set(wrapped.flatMap(({ value }) => taskMetadataOf(value).options));
   const found = functions.flatMap((exported) => tasksOf(exported, elsewhere));
   const registry = new Map<string, RegisteredTask>();
   for (const { task } of found.filter(({ isMeant }) => isMeant)) {
@@ -57,16 +57,16 @@ export function registryOf(modules: readonly TaskModule[]): Registry {
  * also a task under its bare name, unless another function has that name. `elsewhere` contains the options of functions
  * that `task` returned and that are exported themselves: their tasks come from those exports.
  */
-function tasksOf(exported: ExportedFunction, elsewhere: ReadonlySet<TaskOptions>): readonly Found[] {
-  const { value, isOfWhole } = exported;
-  const { call, options: said } = saidOf(value);
-  const own = value === call ? said.filter((options) => !elsewhere.has(options)) : said;
-  const meant = own.map((options) => ({
+function tasksOf(exported: ExportedFunction, elsewhere: ReadonlySet<TaskOptions>): readonly Candidate[] {
+  const { value, isFromDefaultExport } = exported;
+  const { call, options: allOptions } = taskMetadataOf(value);
+  const ownOptions = value === call ? allOptions.filter((options) => !elsewhere.has(options)) : allOptions;
+  const explicit = ownOptions.map((options) => ({
     task: entryOf(exported, call, options),
-    isMeant: !isOfWhole || options.name !== undefined,
+    isMeant: !isFromDefaultExport || options.name !== undefined,
   }));
-  if (value !== call) return meant;
-  return [...meant, { task: entryOf(exported, call, {}), isMeant: said.length === 0 && !isOfWhole }];
+  if (value !== call) return explicit;
+  return [...explicit, { task: entryOf(exported, call, {}), isMeant: allOptions.length === 0 && !isFromDefaultExport }];
 }
 
 function entryOf({ name, module, holder }: ExportedFunction, call: TaskFunction, options: TaskOptions): RegisteredTask {
@@ -82,7 +82,7 @@ function entryOf({ name, module, holder }: ExportedFunction, call: TaskFunction,
     rateLimit: options.rateLimit?.toString(),
     ignoreResult: options.ignoreResult,
     priority: options.priority,
-    retries: shownRetries(options),
+    retries: retryOptionsForInspect(options),
   };
   return { info, call, holder, options, module };
 }

@@ -1,7 +1,7 @@
 // The error with which a task requests a retry, like Celery's `Retry`, and the validation of its options. It is part of
 // the public task API.
 import { isError } from './is-error.ts';
-import { count, inSeconds, maxSeconds, shownValue } from './option-values.ts';
+import { count, secondsHint, maxSeconds, formatValue } from './option-values.ts';
 
 export interface RetryOptions {
   /** Seconds until the next run. Default: the task's `defaultRetryDelay`. */
@@ -24,30 +24,30 @@ export class RetryRequest extends Error {
 
   constructor(options: RetryOptions = {}) {
     super('Retry', options.error === undefined ? {} : { cause: options.error });
-    demandUsable({ ...options });
+    validateRetryOptions({ ...options });
     this.options = options;
   }
 }
 
 /** Tasks in JavaScript may pass anything. A negative countdown has already elapsed, as in Celery. */
-function demandUsable({ countdown, maxRetries }: Readonly<Record<string, unknown>>): void {
+function validateRetryOptions({ countdown, maxRetries }: Readonly<Record<string, unknown>>): void {
   if (countdown !== undefined && !(Number(countdown) <= maxSeconds)) {
     throw new TypeError(
-      `retry: countdown is ${shownValue(countdown)}; give seconds, at most ${maxSeconds}${inSeconds(countdown)}. To give up, throw an error instead`,
+      `retry: countdown is ${formatValue(countdown)}; give seconds, at most ${maxSeconds}${secondsHint(countdown)}. To give up, throw an error instead`,
     );
   }
   if (maxRetries !== undefined && Number.isNaN(Number(maxRetries))) {
-    throw new TypeError(`retry: maxRetries is ${shownValue(maxRetries)}; ${count(maxRetries) ?? ''}`);
+    throw new TypeError(`retry: maxRetries is ${formatValue(maxRetries)}; ${count(maxRetries) ?? ''}`);
   }
 }
 
-const names: ReadonlySet<string> = new Set(['countdown', 'error', 'maxRetries'] satisfies (keyof RetryOptions)[]);
+const optionNames: ReadonlySet<string> = new Set(['countdown', 'error', 'maxRetries'] satisfies (keyof RetryOptions)[]);
 
 /** A warning about options that `retry` does not know. Undefined if there are none. */
 export function unknownRetryOptions(options: RetryOptions): string | undefined {
   if (isError(options)) return 'retry got an error in place of its options, and ignores it; write retry({ error })';
-  const unknown = Object.keys(options).filter((name) => !names.has(name));
+  const unknown = Object.keys(options).filter((name) => !optionNames.has(name));
   return unknown.length === 0
     ? undefined
-    : `retry ignores ${unknown.join(', ')}; its options are ${[...names].join(', ')}`;
+    : `retry ignores ${unknown.join(', ')}; its options are ${[...optionNames].join(', ')}`;
 }

@@ -2,7 +2,7 @@
 // the task up in the registry, and runs it.
 import type { CallHost, CallOutcome, TaskCall } from './call.ts';
 import { needsPreparing, prepareCall, type PreparedCall } from './prepare-call.ts';
-import { raisedBy } from './raised-by.ts';
+import { toRaisedError } from './raised-by.ts';
 import { isMap, runMap } from './run-map.ts';
 import { runTask } from './run-task.ts';
 import type { Registry } from './registry.ts';
@@ -23,11 +23,11 @@ async function runWithValues(registry: Registry, call: TaskCall, host: CallHost)
   try {
     prepared = await prepareCall(call, host);
   } catch (error) {
-    return { kind: 'Failed', exception: raisedBy(error, 'arpeggio').exception, traceback: null };
+    return { kind: 'Failed', exception: toRaisedError(error, 'arpeggio').exception, traceback: null };
   }
   const signal = host.signal();
   // The task was revoked while its values were fetched, or its message belongs to another worker by now.
-  if (signal.aborted) return { kind: 'Failed', ...raisedBy(signal.reason, 'arpeggio') };
+  if (signal.aborted) return { kind: 'Failed', ...toRaisedError(signal.reason, 'arpeggio') };
   host.hasValues?.(prepared.given);
   const outcome = await runPrepared(registry, prepared, host);
   if (outcome.kind !== 'Succeeded') return outcome;

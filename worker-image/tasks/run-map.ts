@@ -5,10 +5,10 @@ import { celeryException } from '#core/celery/exception.ts';
 import { decodeMapCall, mapTask, starmapTask } from '#core/celery/map-call.ts';
 import type { CallHost, CallOutcome } from './call.ts';
 import type { PreparedCall } from './prepare-call.ts';
-import { raisedBy } from './raised-by.ts';
+import { toRaisedError } from './raised-by.ts';
 import type { Registry } from './registry.ts';
 import { runTask } from './run-task.ts';
-import { isFinal } from './stop-error.ts';
+import { isHardStop } from './stop-error.ts';
 import { decodeValue } from './typed-value.ts';
 
 /**
@@ -44,7 +44,7 @@ export async function runMap(registry: Registry, call: PreparedCall, host: CallH
     if (performance.now() - yieldedAtMs < YIELD_INTERVAL_MS) continue;
     await new Promise((resolve) => setImmediate(resolve));
     const signal = host.signal();
-    if (signal.aborted && isFinal(signal.reason)) return { kind: 'Failed', ...raisedBy(signal.reason, 'arpeggio') };
+    if (signal.aborted && isHardStop(signal.reason)) return { kind: 'Failed', ...toRaisedError(signal.reason, 'arpeggio') };
     yieldedAtMs = performance.now();
   }
   return { kind: 'Succeeded', resultText: arrayOf(results) };

@@ -3,15 +3,15 @@
 import { stringifyJson } from '#core/base/json-text.ts';
 import { celeryException, type CeleryException } from '#core/celery/exception.ts';
 import { withJournal } from '../logs/call-output.ts';
-import { backoffSeconds, defaultMaxRetries, defaultRetryDelaySeconds, isRetriedByItself } from './auto-retry.ts';
+import { backoffSeconds, defaultMaxRetries, defaultRetryDelaySeconds, shouldAutoRetry } from './auto-retry.ts';
 import type { CallHost, CallOutcome, PrintStream, TaskRequest } from './call.ts';
-import { buildContext, runWithin, type TaskContext } from './context.ts';
+import { buildContext, runWithOrigin, type TaskContext } from './context.ts';
 import { encodeValue } from './encode-value.ts';
 import { Ignore } from './ignore.ts';
 import { parametersOf } from './parameters.ts';
 import { bindArguments } from './place-arguments.ts';
 import type { PreparedCall } from './prepare-call.ts';
-import { raisedBy } from './raised-by.ts';
+import { toRaisedError } from './raised-by.ts';
 import type { RegisteredTask } from './registry.ts';
 import { Reject } from './reject.ts';
 import { RetryRequest } from './retry.ts';
@@ -27,7 +27,7 @@ export async function runTask(task: RegisteredTask, call: PreparedCall, host: Ca
   const takeError = (error: unknown): void => {
     if (hasEnded) {
       const { id, task: name, key } = call.request;
-      host.leave({ request: { id, task: name, key }, ...raisedBy(error, task.module) });
+      host.leave({ request: { id, task: name, key }, ...toRaisedError(error, task.module) });
     } else {
       host.abandon();
       ended.reject(error);
@@ -46,17 +46,17 @@ export async function runTask(task: RegisteredTask, call: PreparedCall, host: Ca
     const args = argumentsOf(task, call, context);
     // The name of this function marks where the worker's own frames begin in a stack (`own-frames.ts`).
     const calledByWorker = (): unknown => Reflect.apply(task.call, task.holder, args);
-    const returned = runWithin({ context, takeError, takePrint }, calledByWorker);
+    const returned = runWithOrigin({ context, takeError, takePrint }, calledByWorker);
     Promise.resolve(returned).then(ended.resolve, ended.reject);
-    return encoded(await ended.promise, call);
+    return successOutcomeOf(await ended.promise, call);
   } catch (error) {
-    return thrown(error, task, call.request);
+    return outcomeOfThrown(error, task, call.request);
   } finally {
     hasEnded = true;
   }
 }
 
-function encoded(value: unknown, { tensors }: PreparedCall): CallOutcome {
+function successOutcomeOf(value: unknown, { tensors }: PreparedCall): CallOutcome {
   try {
     return { kind: 'Succeeded', resultText: encodeValue(value, tensors) };
   } catch (error) {
@@ -65,18 +65,18 @@ function encoded(value: unknown, { tensors }: PreparedCall): CallOutcome {
   }
 }
 
-function thrown(error: unknown, task: RegisteredTask, request: TaskRequest): CallOutcome {
-  if (error instanceof RetryRequest) return retried(error, task);
+function outcomeOfThrown(error: unknown, task: RegisteredTask, request: TaskRequest): CallOutcome {
+  if (error instanceof RetryRequest) return retryOutcomeOf(error, task);
   if (error instanceof Ignore) return { kind: 'Ignored' };
-  if (!(error instanceof Reject)) return failed(error, task, request);
+  if (!(error instanceof Reject)) return failureOutcomeOf(error, task, request);
   if (error.requeue) return { kind: 'Requeued' };
   return { kind: 'Failed', exception: celeryException('Reject', error.message, false), traceback: error.stack ?? null };
 }
 
 /** The task threw an error of its own. Its options may ask for a retry. */
-function failed(error: unknown, { options, module }: RegisteredTask, request: TaskRequest): CallOutcome {
-  const raised = raisedBy(error, module);
-  if (!isRetriedByItself(error, options)) return { kind: 'Failed', ...raised };
+function failureOutcomeOf(error: unknown, { options, module }: RegisteredTask, request: TaskRequest): CallOutcome {
+  const raised = toRaisedError(error, module);
+  if (!shouldAutoRetry(error, options)) return { kind: 'Failed', ...raised };
   const afterSeconds = backoffSeconds(options, request) ?? options.defaultRetryDelay ?? defaultRetryDelaySeconds;
   return { kind: 'Retried', afterSeconds, maxRetries: maxRetriesOf(options), isBare: false, ...raised };
 }
@@ -90,8 +90,8 @@ function argumentsOf(
   { argsText, kwargsText, given }: PreparedCall,
   context: () => TaskContext,
 ): readonly unknown[] {
-  const own = given?.args ?? (decodeValue(argsText) as unknown[]);
-  const args = options.bind === true ? [context(), ...own] : own;
+  const decodedArgs = given?.args ?? (decodeValue(argsText) as unknown[]);
+  const args = options.bind === true ? [context(), ...decodedArgs] : decodedArgs;
   if (kwargsText === '{}') return args;
   const named = given?.named ?? (decodeValue(kwargsText) as Readonly<Record<string, unknown>>);
   if (Object.keys(named).length === 0) return args;
@@ -99,15 +99,15 @@ function argumentsOf(
   return parameters === undefined ? [...args, named] : bindArguments(args, named, parameters);
 }
 
-function retried({ options, stack }: RetryRequest, { options: own, module }: RegisteredTask): CallOutcome {
-  const afterSeconds = options.countdown ?? own.defaultRetryDelay ?? defaultRetryDelaySeconds;
-  const maxRetries = maxRetriesOf(options.maxRetries === undefined ? own : options);
+function retryOutcomeOf({ options, stack }: RetryRequest, { options: taskOptions, module }: RegisteredTask): CallOutcome {
+  const afterSeconds = options.countdown ?? taskOptions.defaultRetryDelay ?? defaultRetryDelaySeconds;
+  const maxRetries = maxRetriesOf(options.maxRetries === undefined ? taskOptions : options);
   const bare: CeleryException = {
     type: 'Retry',
     messageText: stringifyJson([`Retry in ${afterSeconds}s`]),
     module: 'celery.exceptions',
   };
   const raised =
-    options.error === undefined ? { exception: bare, traceback: stack ?? null } : raisedBy(options.error, module);
+    options.error === undefined ? { exception: bare, traceback: stack ?? null } : toRaisedError(options.error, module);
   return { kind: 'Retried', afterSeconds, maxRetries, isBare: options.error === undefined, ...raised };
 }

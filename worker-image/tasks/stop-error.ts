@@ -21,6 +21,6 @@ export function stopError(reason: StopReason): Error {
 }
 
 /** True for every reason but the soft time limit, after which a task may still clean up and return a result. */
-export function isFinal(reason: unknown): boolean {
+export function isHardStop(reason: unknown): boolean {
   return reason instanceof Error && reason.name !== 'SoftTimeLimitExceeded';
 }

@@ -12,7 +12,7 @@ import { runCall } from './run-call.ts';
 import { openThreadHost, type ThreadHost } from './thread-host.ts';
 import type { ToTaskThread } from './thread-message.ts';
 import { traceContextFor } from './trace-context.ts';
-import { claimUncaught } from './uncaught.ts';
+import { routeUncaughtErrors } from './uncaught.ts';
 import { openThreadLink } from './worker-link.ts';
 
 const worker = parentPort === null ? (await import('./process-link.ts')).openProcessLink() : openThreadLink(parentPort);
@@ -21,7 +21,7 @@ const withinTrace = traceContextFor(tasksPath);
 
 let current: { readonly n: number; readonly link: ThreadHost } | undefined;
 /** The call that an exit would lose. After a `Knock` the worker relies on this process before the call has arrived. */
-let atStake: TaskCall | 'Coming' | undefined;
+let exposedCall: TaskCall | 'Coming' | undefined;
 let wantsExit = false;
 
 async function runBatch(registry: Registry, first: number, calls: readonly PackedCall[]): Promise<void> {
@@ -29,10 +29,10 @@ async function runBatch(registry: Registry, first: number, calls: readonly Packe
     const [n, call, beganMs] = [first + at, unpackCall(packed), performance.now()];
     const link = openThreadHost(n, tell);
     current = { n, link };
-    atStake = call;
+    exposedCall = call;
     const outcome = await withinTrace(call.request, () => runCall(registry, call, link.host));
     link.end();
-    atStake = undefined;
+    exposedCall = undefined;
     const [goesOn, tookMs] = [link.isAbandoned() || wantsExit, performance.now() - beganMs];
     const wantsNext = !goesOn && at + 1 < calls.length;
     const isShared = wantsNext && shareResult(link, { n, outcome, tookMs });
@@ -59,34 +59,34 @@ function shareResult(link: ThreadHost, { n, outcome, tookMs }: { n: number; outc
  */
 function claimBatch(registry: Registry, n: number, calls: readonly PackedCall[]): void {
   const isClaimed = n === 1 || gate === undefined;
-  const isOurs = isClaimed || gate.claim(n);
-  if (!isClaimed) tell(isOurs ? { kind: 'Began', n } : { kind: 'Free' });
-  if (!isOurs) return;
+  const mayRun = isClaimed || gate.claim(n);
+  if (!isClaimed) tell(mayRun ? { kind: 'Began', n } : { kind: 'Free' });
+  if (!mayRun) return;
   results?.clear();
   void runBatch(registry, n, calls);
 }
 
-function serve(registry: Registry, message: ToTaskThread): void {
+function handleMessage(registry: Registry, message: ToTaskThread): void {
   if (message.kind === 'Line') claimBatch(registry, message.n, message.calls);
   else if (message.kind === 'Knock') {
-    atStake = 'Coming';
+    exposedCall = 'Coming';
     tell({ kind: 'Here' });
   } else if (current?.n !== message.n) return;
   else if (message.kind === 'Abort') current.link.abort(message.reason);
-  else if (message.kind === 'Answer') current.link.answered(message.question, message.answer);
+  else if (message.kind === 'Answer') current.link.onReply(message.question, message.answer);
   else current.link.stored(message.state);
 }
 
-claimUncaught();
+routeUncaughtErrors();
 capturePrints(parentPort === null ? 'Process' : 'Thread');
 guardExit((caller) => {
-  const losesAnother = atStake === 'Coming' || (atStake !== undefined && atStake.request.id !== caller.id);
+  const losesAnother = exposedCall === 'Coming' || (exposedCall !== undefined && exposedCall.request.id !== caller.id);
   wantsExit ||= losesAnother;
   return losesAnother;
 });
 try {
   const registry = await loadTasks(tasksPath, (error) => tell({ kind: 'Left', error }));
-  worker.listen((message) => serve(registry, message));
+  worker.listen((message) => handleMessage(registry, message));
   tell({ kind: 'Ready', tasks: [...registry.values()].map(({ info }) => info) });
 } catch (error) {
   tell({ kind: 'Unusable', message: errorText(error) });

@@ -1,7 +1,7 @@
 // `task()`, the public function with which users give a task its options, like Celery's `@app.task`. The options are
 // attached to the function, where the registry finds them.
 import { isMainThread } from 'node:worker_threads';
-import { demandUsable } from './check-options.ts';
+import { validateTaskOptions } from './check-options.ts';
 import type { TaskOptions } from './task-options.ts';
 
 // oxlint-disable-next-line typescript/no-explicit-any -- a task takes whatever its callers send
@@ -11,12 +11,12 @@ export type TaskFunction = (...args: any[]) => unknown;
 const marker = Symbol.for('arpeggio.task');
 
 /** What `task` has recorded about a function: the function itself, and all options that it was given. */
-interface Said {
+interface TaskMetadata {
   readonly call: TaskFunction;
   readonly options: readonly TaskOptions[];
 }
 
-type Marked = TaskFunction & { [marker]?: Said };
+type Marked = TaskFunction & { [marker]?: TaskMetadata };
 
 /**
  * Sets options of a task. Export the function that this returns in place of the original; it is called in the same way:
@@ -25,19 +25,19 @@ type Marked = TaskFunction & { [marker]?: Said };
  */
 export function task<F extends TaskFunction>(options: TaskOptions, call: F): F {
   if (typeof call !== 'function') throw new TypeError('task takes the options first, then the function: task({}, add)');
-  const { call: own } = saidOf(call);
+  const { call: original } = taskMetadataOf(call);
   // Each thread of a worker loads the module again.
-  demandUsable(options, options.name ?? own.name, isMainThread ? console.warn : () => undefined);
+  validateTaskOptions(options, options.name ?? original.name, isMainThread ? console.warn : () => undefined);
   // The original function gets the options too, because the module may export that one.
-  const value: Said = { call: own, options: [...saidOf(own).options, options] };
-  Reflect.defineProperty(own, marker, { value, configurable: true });
-  const said: Said = { call: own, options: [options] };
+  const value: TaskMetadata = { call: original, options: [...taskMetadataOf(original).options, options] };
+  Reflect.defineProperty(original, marker, { value, configurable: true });
+  const metadata: TaskMetadata = { call: original, options: [options] };
   return new Proxy(call, {
-    get: (target, key, receiver): unknown => (key === marker ? said : Reflect.get(target, key, receiver)),
+    get: (target, key, receiver): unknown => (key === marker ? metadata : Reflect.get(target, key, receiver)),
   });
 }
 
 /** What `task` has recorded about a function. A plain function has no options. */
-export function saidOf(call: TaskFunction): Said {
+export function taskMetadataOf(call: TaskFunction): TaskMetadata {
   return (call as Marked)[marker] ?? { call, options: [] };
 }

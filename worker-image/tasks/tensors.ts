@@ -7,7 +7,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import {
   decodeBinaryValue,
   encodeBinaryValue,
-  freeTensorKey,
+  unusedTensorKey,
   isBinaryValue,
   type Placeholder,
   type Tensor,
@@ -34,7 +34,7 @@ export class TensorWriter {
    * A random key that no value of a task has. It is replaced later by a stable one, so that the digest is the same in
    * every run.
    */
-  readonly #mark = randomUUID();
+  readonly #placeholderKey = randomUUID();
   readonly #tensors: Tensor[] = [];
 
   /** Returns the placeholder. The bytes are copied, because the next item of a chunk may use the same array. */
@@ -45,25 +45,25 @@ export class TensorWriter {
     const dtype = typesByName.get(name) ?? 'U8';
     const shape = [dtype === 'U8' ? data.length : (view as Float32Array).length];
     const index = this.#tensors.push({ dtype, shape, data }) - 1;
-    return { [this.#mark]: String(index), as: dtype === 'U8' ? holderOf(value, name) : undefined };
+    return { [this.#placeholderKey]: String(index), as: dtype === 'U8' ? containerKindOf(value, name) : undefined };
   }
 
   /** Builds the object to store from a JSON text with these placeholders. Undefined if there are none. */
   resultOf(text: JsonText): BinaryResult | undefined {
     if (this.#tensors.length === 0) return undefined;
-    const key = freeTensorKey(text);
-    const valueText = text.replaceAll(this.#mark, () => key) as JsonText;
+    const key = unusedTensorKey(text);
+    const valueText = text.replaceAll(this.#placeholderKey, () => key) as JsonText;
     return { content: encodeBinaryValue({ valueText, key, tensors: this.#tensors }), items: this.#itemsIn(text) };
   }
 
   #itemsIn(text: JsonText): number | undefined {
-    if (!text.startsWith(`{"${this.#mark}"`)) return elements(text)?.length;
+    if (!text.startsWith(`{"${this.#placeholderKey}"`)) return elements(text)?.length;
     const [only] = this.#tensors;
     return only?.dtype === 'U8' ? undefined : only?.shape[0];
   }
 }
 
-function holderOf(value: object, name: string): string {
+function containerKindOf(value: object, name: string): string {
   if (Buffer.isBuffer(value)) return 'Buffer';
   if (types.isAnyArrayBuffer(value)) return 'ArrayBuffer';
   return name === 'Uint8Array' ? 'bytes' : name;
@@ -72,8 +72,8 @@ function holderOf(value: object, name: string): string {
 /**
  * Decodes an object of the value store for a task. Throws `ValueUnavailable` for types that JavaScript does not have.
  */
-export function decodeStored(content: Uint8Array, decodeTensor = valueOf): unknown {
-  if (!isBinaryValue(content)) return decodeValue(textOfStored(content));
+export function decodeStoredValue(content: Uint8Array, decodeTensor = valueOf): unknown {
+  if (!isBinaryValue(content)) return decodeValue(storedValueAsJson(content));
   const { valueText, key, tensors } = decodeBinaryValue(content);
   return decodeValue(valueText, (object) => {
     const tensor = Object.hasOwn(object, key) ? tensors[Number(object[key])] : undefined;
@@ -82,12 +82,12 @@ export function decodeStored(content: Uint8Array, decodeTensor = valueOf): unkno
 }
 
 /** Converts an object of the value store to JSON, as if its task had no `binary`: an array becomes a list. */
-export function textOfStored(content: Uint8Array): JsonText {
-  if (isBinaryValue(content)) return encodeValue(decodeStored(content, shownValueOf));
+export function storedValueAsJson(content: Uint8Array): JsonText {
+  if (isBinaryValue(content)) return encodeValue(decodeStoredValue(content, jsonValueOf));
   return Buffer.from(content.buffer, content.byteOffset, content.length).toString('utf8') as JsonText;
 }
 
-function shownValueOf(tensor: Tensor, { as, descr }: Placeholder): unknown {
+function jsonValueOf(tensor: Tensor, { as, descr }: Placeholder): unknown {
   if (as === 'numpy') return `a NumPy array of the type ${JSON.stringify(descr)}`;
   if (as !== undefined) return tensor.data;
   if (tensor.dtype !== 'U8') return arrayOf(tensor);

@@ -3,7 +3,7 @@
 import type { CallHost } from './call.ts';
 import { stopError, type StopReason } from './stop-error.ts';
 import type { FromTaskThread } from './thread-message.ts';
-import type { ValueAnswer } from './value-question.ts';
+import type { ValueResponse } from './value-question.ts';
 
 /** Connects one call in a task thread with the worker's main thread. */
 export interface ThreadHost {
@@ -15,7 +15,7 @@ export interface ThreadHost {
   abort(reason: StopReason): void;
   /** The main thread has stored this state, or never will. */
   stored(state: number): void;
-  answered(question: number, answer: ValueAnswer): void;
+  onReply(requestId: number, answer: ValueResponse): void;
   /** The call has ended. The main thread will not reply any more. */
   end(): void;
 }
@@ -24,7 +24,7 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
   // Created on first use, because most tasks never need them.
   let controller: AbortController | undefined;
   let stopped: StopReason | undefined;
-  const [storing, reading] = [new OpenQuestions<undefined>(), new OpenQuestions<ValueAnswer>()];
+  const [storing, reading] = [new PendingRequests<undefined>(), new PendingRequests<ValueResponse>()];
   let hasEnded = false;
   let isAbandoned = false;
   let hasSentMessage = false;
@@ -37,7 +37,7 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
     hasSentMessage: () => hasSentMessage,
     host: {
       updateState: (name, metaText) =>
-        hasEnded ? Promise.resolve() : storing.ask((state) => post({ kind: 'State', n, state, name, metaText })),
+        hasEnded ? Promise.resolve() : storing.request((state) => post({ kind: 'State', n, state, name, metaText })),
       log(level, message, fields) {
         if (!hasEnded) post({ kind: 'Log', n, level, message, fields: cloneable(fields) });
       },
@@ -50,7 +50,7 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
         }
         return controller.signal;
       },
-      askForValues: (asked) => reading.ask((question) => post({ kind: 'Question', n, question, asked })),
+      requestValues: (request) => reading.request((question) => post({ kind: 'Question', n, question, asked: request })),
       hasValues: () => post({ kind: 'HasValues', n }),
       abandon: () => (isAbandoned = true),
       leave: (error) => post({ kind: 'Left', error }),
@@ -60,34 +60,34 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
       controller?.abort(stopError(stopped));
     },
     stored: (state) => storing.answer(state, undefined),
-    answered: (question, answer) => reading.answer(question, answer),
+    onReply: (question, answer) => reading.answer(question, answer),
     end() {
       hasEnded = true;
-      storing.answerAll(undefined);
+      storing.resolveAll(undefined);
     },
   };
 }
 
 /** Numbers the requests of a call, and resolves each with its reply. */
-class OpenQuestions<Answer> {
-  #open: Map<number, (answer: Answer) => void> | undefined;
+class PendingRequests<Reply> {
+  #pending: Map<number, (answer: Reply) => void> | undefined;
   #count = 0;
 
-  ask(send: (question: number) => void): Promise<Answer> {
-    const { promise, resolve } = Promise.withResolvers<Answer>();
+  request(send: (question: number) => void): Promise<Reply> {
+    const { promise, resolve } = Promise.withResolvers<Reply>();
     this.#count += 1;
-    (this.#open ??= new Map()).set(this.#count, resolve);
+    (this.#pending ??= new Map()).set(this.#count, resolve);
     send(this.#count);
     return promise;
   }
 
-  answer(question: number, answer: Answer): void {
-    this.#open?.get(question)?.(answer);
-    this.#open?.delete(question);
+  answer(question: number, answer: Reply): void {
+    this.#pending?.get(question)?.(answer);
+    this.#pending?.delete(question);
   }
 
-  answerAll(answer: Answer): void {
-    for (const question of this.#open?.keys() ?? []) this.answer(question, answer);
+  resolveAll(answer: Reply): void {
+    for (const question of this.#pending?.keys() ?? []) this.answer(question, answer);
   }
 }
 
@@ -96,10 +96,10 @@ function cloneable(fields: Readonly<Record<string, unknown>>): Readonly<Record<s
   try {
     return structuredClone(fields);
   } catch {
-    return asTexts(fields);
+    return stringifyFields(fields);
   }
 }
 
-export function asTexts(fields: Readonly<Record<string, unknown>>): Readonly<Record<string, string>> {
+export function stringifyFields(fields: Readonly<Record<string, unknown>>): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, String(value)]));
 }

@@ -2,11 +2,11 @@
 // (`task-thread.ts`) with this protocol.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { CallOutcome, LogLevel, PrintStream } from './call.ts';
-import type { LeftError } from './left-error.ts';
+import type { BackgroundError } from './left-error.ts';
 import type { PackedCall } from './packed-call.ts';
 import type { StopReason } from './stop-error.ts';
 import type { TaskInfo } from './task-options.ts';
-import type { ValueAnswer, ValueQuestion } from './value-question.ts';
+import type { ValueResponse, ValueRequest } from './value-question.ts';
 
 /** The settings that a task thread or process gets at its start. */
 export interface TaskSettings {
@@ -19,7 +19,7 @@ export interface TaskSettings {
  * The file descriptors of a task process's pipes in addition to stdout and stderr. Nothing is written to the lifeline:
  * it only closes when the worker dies.
  */
-export const processFiles = { toProcess: 3, fromProcess: 4, lifeline: 5 } as const;
+export const processFds = { toProcess: 3, fromProcess: 4, lifeline: 5 } as const;
 
 /** The `workerData` of a task thread. */
 export interface TaskThreadData extends TaskSettings {
@@ -38,7 +38,7 @@ export interface TaskThreadData extends TaskSettings {
 export type ToTaskThread =
   /** A batch of calls to run one after the other. `n` is the number of the first. */
   | { readonly kind: 'Line'; readonly n: number; readonly calls: readonly PackedCall[] }
-  | { readonly kind: 'Answer'; readonly n: number; readonly question: number; readonly answer: ValueAnswer }
+  | { readonly kind: 'Answer'; readonly n: number; readonly question: number; readonly answer: ValueResponse }
   /** Probes whether a process can take a batch, or is blocked. It replies with `Here`. */
   | { readonly kind: 'Knock' }
   | { readonly kind: 'Abort'; readonly n: number; readonly reason: StopReason }
@@ -63,10 +63,10 @@ export type FromTaskThread =
       readonly tookMs: number;
     }
   /** A request for a large value. `question` is its number within the call. */
-  | { readonly kind: 'Question'; readonly n: number; readonly question: number; readonly asked: ValueQuestion }
+  | { readonly kind: 'Question'; readonly n: number; readonly question: number; readonly asked: ValueRequest }
   | { readonly kind: 'HasValues'; readonly n: number }
   /** An uncaught error of a call that has ended, or of a module. */
-  | { readonly kind: 'Left'; readonly error: LeftError }
+  | { readonly kind: 'Left'; readonly error: BackgroundError }
   | { readonly kind: 'Printed'; readonly n: number; readonly text: string; readonly stream: PrintStream | undefined }
   /** A state that the task reports. `state` is its number within the call. */
   | {

@@ -30,11 +30,11 @@ export function traceContextFor(tasksPath: string): WithinTrace {
 function contextOf(api: Api, headers: TaskRequest['headers'], parent: SpanContext | undefined): OpenTelemetry.Context {
   const { propagation, trace, TraceFlags, ROOT_CONTEXT } = api;
   const texts = Object.fromEntries(Object.entries(headers).filter(([, value]) => typeof value === 'string'));
-  const sent = propagation.extract(ROOT_CONTEXT, texts);
-  if (parent === undefined) return sent;
+  const extracted = propagation.extract(ROOT_CONTEXT, texts);
+  if (parent === undefined) return extracted;
   const { traceId, spanId, isSampled } = parent;
   const traceFlags = isSampled ? TraceFlags.SAMPLED : TraceFlags.NONE;
-  return trace.setSpanContext(sent, { ...trace.getSpanContext(sent), traceId, spanId, traceFlags, isRemote: true });
+  return trace.setSpanContext(extracted, { ...trace.getSpanContext(extracted), traceId, spanId, traceFlags, isRemote: true });
 }
 
 function findApi(tasksPath: string): Api | undefined {

@@ -4,7 +4,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
 
 /** Celery's form for values that JSON does not have: `{"__type__": …, "__value__": …}`. */
-interface Typed {
+interface TypedValue {
   readonly __type__: string;
   readonly __value__: unknown;
 }
@@ -13,7 +13,7 @@ interface Typed {
  * A date with a time becomes a Date, and bytes become a Uint8Array. A date alone, a time, a decimal and a UUID become
  * text.
  */
-function decodeTyped({ __type__: type, __value__: value }: Typed): unknown {
+function decodeTyped({ __type__: type, __value__: value }: TypedValue): unknown {
   const text = String(value);
   switch (type) {
     case 'datetime':
@@ -47,7 +47,7 @@ function withTypes(value: unknown, revive: Revive | undefined): unknown {
   return revived ?? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, withTypes(item, revive)]));
 }
 
-export function isTyped(value: unknown): value is Typed {
+export function isTyped(value: unknown): value is TypedValue {
   if (typeof value !== 'object' || value === null) return false;
   return '__type__' in value && '__value__' in value && Object.keys(value).length === 2;
 }

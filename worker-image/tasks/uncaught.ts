@@ -1,25 +1,25 @@
 // Routes uncaught exceptions and unhandled rejections to the task or module whose code caused them, so that one task's
 // error cannot crash the others.
-import { errorTaker } from './context.ts';
+import { currentErrorHandler } from './context.ts';
 
 const events: ReadonlySet<unknown> = new Set(['uncaughtException', 'unhandledRejection']);
-let isClaimed = false;
+let isInstalled = false;
 
 /**
  * Installs the routing for this thread. Errors that belong to no task or module go where they went before: to the
  * listeners of the process, or they end the thread. This replaces `process.emit`, because a listener would not be
  * enough: a test runner has its own listener, which would receive the error as well.
  */
-export function claimUncaught(): void {
-  if (isClaimed) return;
-  isClaimed = true;
+export function routeUncaughtErrors(): void {
+  if (isInstalled) return;
+  isInstalled = true;
   const emit = process.emit.bind(process) as (...args: unknown[]) => boolean;
-  const claim = (...args: unknown[]): boolean => {
+  const patchedEmit = (...args: unknown[]): boolean => {
     const [event, error] = args;
-    const takeError = events.has(event) ? errorTaker() : undefined;
+    const takeError = events.has(event) ? currentErrorHandler() : undefined;
     if (takeError === undefined) return emit(...args);
     takeError(error);
     return true;
   };
-  Object.assign(process, { emit: claim });
+  Object.assign(process, { emit: patchedEmit });
 }

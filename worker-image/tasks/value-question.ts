@@ -4,15 +4,15 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { ValueReference } from '#core/celery/large-value.ts';
 
 /** A request for an object of the value store, or for results from the run's state. */
-export type ValueQuestion =
+export type ValueRequest =
   | ({ readonly kind: 'Stored' } & ValueReference)
   /** Results that the task's run retains in Redis. */
   | { readonly kind: 'Kept'; readonly fields: readonly string[] };
 
-export type ValueAnswer =
+export type ValueResponse =
   | { readonly kind: 'Stored'; readonly content: Uint8Array }
   | { readonly kind: 'Kept'; readonly texts: readonly JsonText[] }
   | { readonly kind: 'Unavailable'; readonly message: string };
 
 /** Never rejects. */
-export type AskForValues = (question: ValueQuestion) => Promise<ValueAnswer>;
+export type RequestValues = (request: ValueRequest) => Promise<ValueResponse>;

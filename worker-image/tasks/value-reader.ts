@@ -2,12 +2,12 @@
 // and substitutes them. A streamed list is fetched piece by piece, so it need not fit into memory.
 import type { JsonText } from '#core/base/json-text.ts';
 import { markKey, markReferences, rangeKey, urlKey } from '#core/celery/large-value.ts';
-import { fieldsOf, type KeptRange } from '#core/celery/list-parts.ts';
-import { listReading } from '#core/celery/streamed-arguments.ts';
+import { rangeHashFieldsOf, type ResultRange } from '#core/celery/list-parts.ts';
+import { listReadLimits } from '#core/celery/streamed-arguments.ts';
 import { copyOf, isPlainObject } from './copy-value.ts';
-import { decodeStored } from './tensors.ts';
+import { decodeStoredValue } from './tensors.ts';
 import { decodeValue } from './typed-value.ts';
-import type { AskForValues, ValueAnswer, ValueQuestion } from './value-question.ts';
+import type { RequestValues, ValueResponse, ValueRequest } from './value-question.ts';
 import { NoSuchField, ValueUnavailable } from './value-unavailable.ts';
 
 /** A reference in the arguments: a stored value, a slice of a stored list, or a range (`core/celery/list-parts.ts`). */
@@ -17,7 +17,7 @@ interface Reference {
   readonly from?: number;
   readonly count?: number;
   readonly of?: number;
-  readonly [rangeKey]?: KeptRange['fields'];
+  readonly [rangeKey]?: ResultRange['fields'];
   readonly flat?: boolean;
   /** The path of keys from the stored value to the part that is meant. */
   readonly field?: readonly string[];
@@ -30,26 +30,26 @@ interface Part {
 }
 
 /** Ranges with `from` alternate among a few results, so that many are cached. */
-const rememberedRanges = 8;
+const maxCachedRanges = 8;
 
 /** Its methods throw `ValueUnavailable`. */
 export class ValueReader {
   readonly #mark: string;
-  readonly #ask: AskForValues;
+  readonly #requestValues: RequestValues;
   /** An LRU cache: the most recently used comes last. */
-  readonly #remembered = new Map<string, readonly Part[]>();
+  readonly #cachedRanges = new Map<string, readonly Part[]>();
 
-  constructor(mark: string, ask: AskForValues) {
+  constructor(mark: string, requestValues: RequestValues) {
     this.#mark = mark;
-    this.#ask = ask;
+    this.#requestValues = requestValues;
   }
 
-  async whole(input: unknown): Promise<unknown> {
+  async resolve(input: unknown): Promise<unknown> {
     if (!this.#hasReference(input)) return input;
     if (this.#isReference(input)) return (await this.list([input]))[0];
     if (Array.isArray(input)) return this.list(input);
     const entries: [string, unknown][] = [];
-    for (const [key, each] of Object.entries(input as object)) entries.push([key, await this.whole(each)]);
+    for (const [key, each] of Object.entries(input as object)) entries.push([key, await this.resolve(each)]);
     return Object.fromEntries(entries);
   }
 
@@ -61,9 +61,9 @@ export class ValueReader {
 
   /** A list becomes an async iterator, which reads only a little ahead. Any other value is resolved completely. */
   async streamed(input: unknown): Promise<unknown> {
-    if (Array.isArray(input)) return this.#items(input, listReading.aheadBytes);
-    const value = await this.whole(input);
-    return isList(value) ? oneByOne(value) : value;
+    if (Array.isArray(input)) return this.#items(input, listReadLimits.aheadBytes);
+    const value = await this.resolve(input);
+    return isList(value) ? toAsyncIterator(value) : value;
   }
 
   /** Reads the parts in batches. An object that several parts of a batch refer to is fetched and decoded once. */
@@ -86,15 +86,15 @@ export class ValueReader {
     if (from === undefined) return this.#partsIn({ fields, isFlat });
     const key = [...fields, isFlat].join();
     const parts =
-      this.#remembered.get(key) ?? (await this.#partsIn({ fields, isFlat })).flatMap((part) => this.#byItem(part));
-    this.#remembered.delete(key);
-    this.#remembered.set(key, parts);
-    if (this.#remembered.size > rememberedRanges) this.#remembered.delete(this.#remembered.keys().next().value ?? '');
+      this.#cachedRanges.get(key) ?? (await this.#partsIn({ fields, isFlat })).flatMap((part) => this.#byItem(part));
+    this.#cachedRanges.delete(key);
+    this.#cachedRanges.set(key, parts);
+    if (this.#cachedRanges.size > maxCachedRanges) this.#cachedRanges.delete(this.#cachedRanges.keys().next().value ?? '');
     return parts.slice(from, from + count).map((part) => ({ ...part, entry: copyOf(part.entry) }));
   }
 
-  async #partsIn(range: KeptRange): Promise<readonly Part[]> {
-    const { texts } = await this.#answer({ kind: 'Kept', fields: fieldsOf(range) });
+  async #partsIn(range: ResultRange): Promise<readonly Part[]> {
+    const { texts } = await this.#request({ kind: 'Kept', fields: rangeHashFieldsOf(range) });
     return texts.flatMap((text) => {
       const marked = markReferences(text, this.#mark);
       const entries = decodeValue(range.isFlat ? marked : (`[${marked}]` as JsonText)) as unknown[];
@@ -122,11 +122,11 @@ export class ValueReader {
     for (const [at, entry] of batch.entries()) {
       batch[at] = undefined;
       if (!this.#isReference(entry)) {
-        yield await this.whole(entry);
+        yield await this.resolve(entry);
         continue;
       }
       // The objects arrive in the order of their first references.
-      if (!ready.has(entry)) cut((await contents.next()).value as Uint8Array, users.get(entry[urlKey]) ?? [], ready);
+      if (!ready.has(entry)) distributeItems((await contents.next()).value as Uint8Array, users.get(entry[urlKey]) ?? [], ready);
       const items = ready.get(entry)?.reverse() ?? [];
       ready.delete(entry);
       while (items.length > 0) yield items.pop();
@@ -135,17 +135,17 @@ export class ValueReader {
 
   async *#contents(references: Reference[]): AsyncGenerator<Uint8Array> {
     for (references.reverse(); references.length > 0;) {
-      const answers = await Promise.all(
-        takeFew(references).map(({ [urlKey]: url, bytes }) => this.#answer({ kind: 'Stored', url, bytes })),
+      const responses = await Promise.all(
+        takeFetchBatch(references).map(({ [urlKey]: url, bytes }) => this.#request({ kind: 'Stored', url, bytes })),
       );
-      for (let answer = answers.shift(); answer !== undefined; answer = answers.shift()) yield answer.content;
+      for (let response = responses.shift(); response !== undefined; response = responses.shift()) yield response.content;
     }
   }
 
-  async #answer<Kind extends ValueQuestion['kind']>(question: ValueQuestion & { readonly kind: Kind }) {
-    const answer = await this.#ask(question);
-    if (answer.kind === 'Unavailable') throw new ValueUnavailable(answer.message);
-    return answer as ValueAnswer & { readonly kind: Kind };
+  async #request<Kind extends ValueRequest['kind']>(request: ValueRequest & { readonly kind: Kind }) {
+    const response = await this.#requestValues(request);
+    if (response.kind === 'Unavailable') throw new ValueUnavailable(response.message);
+    return response as ValueResponse & { readonly kind: Kind };
   }
 
   #storedBytes(entry: unknown): number {
@@ -163,10 +163,10 @@ export class ValueReader {
 }
 
 /** Takes from the end as many references as may be fetched concurrently. */
-function takeFew(references: Reference[]): readonly Reference[] {
-  const fits = (few: readonly Reference[]): boolean =>
-    few.reduce((sum, { bytes }) => sum + bytes, 0) <= listReading.aheadBytes;
-  let count = Math.min(listReading.atOnce, references.length);
+function takeFetchBatch(references: Reference[]): readonly Reference[] {
+  const fits = (batch: readonly Reference[]): boolean =>
+    batch.reduce((sum, { bytes }) => sum + bytes, 0) <= listReadLimits.aheadBytes;
+  let count = Math.min(listReadLimits.atOnce, references.length);
   while (count > 1 && !fits(references.slice(-count))) count -= 1;
   return references.splice(-count).reverse();
 }
@@ -175,8 +175,8 @@ function takeFew(references: Reference[]): readonly Reference[] {
  * Records the items that each reference to this object resolves to. A task may mutate an item, so one that occurs twice
  * is copied.
  */
-function cut(content: Uint8Array, references: readonly Reference[], ready: Map<Reference, unknown[]>): void {
-  const value = decodeStored(content);
+function distributeItems(content: Uint8Array, references: readonly Reference[], ready: Map<Reference, unknown[]>): void {
+  const value = decodeStoredValue(content);
   const taken = new Set<number>();
   const itemsOf = ({ from, count = 0, field = [], [urlKey]: url }: Reference): unknown[] => {
     if (from === undefined) return [references.length === 1 ? fieldOf(value, field) : copyOf(fieldOf(value, field))];
@@ -207,6 +207,6 @@ function isList(value: unknown): value is ArrayLike<unknown> & Iterable<unknown>
 }
 
 // eslint-disable-next-line @typescript-eslint/require-await -- the task gets the same kind of iterator in all cases
-async function* oneByOne(items: Iterable<unknown>): AsyncGenerator {
+async function* toAsyncIterator(items: Iterable<unknown>): AsyncGenerator {
   yield* items;
 }

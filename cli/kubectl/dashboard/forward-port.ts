@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process';
 import type { ObjectName } from '#io/kube/object.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Call } from '../call.ts';
-import { elsewhereHint } from '../installed-place.ts';
+import type { Invocation } from '../call.ts';
+import { installNamespaceHint } from '../installed-place.ts';
 
 export interface ForwardedPort {
   /** The local port. */
@@ -13,14 +13,14 @@ export interface ForwardedPort {
   stop(): void;
 }
 
-function refusalText({ namespace, name }: ObjectName, said: string): string {
-  const failed = `kubectl port-forward to ${namespace}/${name} failed: ${said}`;
-  if (!/forbidden/i.test(said)) return failed;
+function formatForwardError({ namespace, name }: ObjectName, errorOutput: string): string {
+  const failed = `kubectl port-forward to ${namespace}/${name} failed: ${errorOutput}`;
+  if (!/forbidden/i.test(errorOutput)) return failed;
   return [
     failed,
     `you need to create pods/portforward in namespace ${namespace}, and to get and list its services and pods`,
     "ask an administrator for these rights (docs/watch/access.md has the commands), or for an address of the dashboard (the chart's dashboard.ingress)",
-    elsewhereHint,
+    installNamespaceHint,
   ].join('; ');
 }
 
@@ -28,21 +28,21 @@ function refusalText({ namespace, name }: ObjectName, said: string): string {
  * Forwards a free local port to the `http` port of a Service. kubectl is normally installed, since it has launched this
  * plugin.
  */
-export function forwardPort(call: Call, { namespace, name }: ObjectName): Promise<ForwardedPort> {
+export function forwardPort(call: Invocation, { namespace, name }: ObjectName): Promise<ForwardedPort> {
   const args = ['port-forward', '-n', namespace, `service/${name}`, ':http', '--address=127.0.0.1'];
   // kubectl runs the credential plugin again, which may prompt the user before the port is open.
   const child = spawn('kubectl', [...args, ...call.cluster.kubectlArguments], { stdio: ['inherit', 'pipe', 'pipe'] });
-  let said = '';
+  let errorOutput = '';
   let isOpen = false;
   child.stderr.on('data', (chunk: Buffer) => {
-    said = chunk.toString().trim();
+    errorOutput = chunk.toString().trim();
     if (!isOpen) call.terminal.err(chunk.toString());
   });
   return new Promise((resolve, reject) => {
     // Waits for `close`, because at `exit` the end of stderr may not have been read yet.
-    const ended = new Promise<string>((resolveEnded) => child.once('close', () => resolveEnded(said)));
+    const ended = new Promise<string>((resolveEnded) => child.once('close', () => resolveEnded(errorOutput)));
     child.once('error', () => reject(new Unusable('kubectl is not in the PATH; the dashboard is reached through it')));
-    void ended.then(() => reject(new Unusable(refusalText({ namespace, name }, said))));
+    void ended.then(() => reject(new Unusable(formatForwardError({ namespace, name }, errorOutput))));
     child.stdout.on('data', (chunk: Buffer) => {
       const port = /127\.0\.0\.1:(\d+) ->/.exec(chunk.toString())?.[1];
       if (port === undefined) return;

@@ -10,7 +10,7 @@ const commands: Readonly<Partial<Record<NodeJS.Platform, readonly string[]>>> = 
   win32: ['cmd', '/c', 'start', ''],
   linux: ['xdg-open'],
 };
-const patienceMs = 10_000;
+const browserTimeoutMs = 10_000;
 
 /**
  * Opens a URL in the user's browser, and resolves to whether the browser requested it in time. The URL contains a
@@ -24,24 +24,24 @@ export async function openBrowser(
   const [command, ...args] = commands[process.platform] ?? [];
   if (command === undefined) return false;
   const path = `/${randomUUID()}`;
-  const came = Promise.withResolvers<boolean>();
+  const visited = Promise.withResolvers<boolean>();
   const server = createServer((request, response) => {
     if (request.url !== path) {
       response.writeHead(404).end();
       return;
     }
-    response.writeHead(302, { location: address, connection: 'close' }).end(() => came.resolve(true));
+    response.writeHead(302, { location: address, connection: 'close' }).end(() => visited.resolve(true));
   }).listen(0, '127.0.0.1');
-  const timer = setTimeout(() => came.resolve(false), patienceMs);
+  const timer = setTimeout(() => visited.resolve(false), browserTimeoutMs);
   try {
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
     const child = start(command, [...args, `http://127.0.0.1:${port}${path}`]);
-    child.once('error', () => came.resolve(false));
+    child.once('error', () => visited.resolve(false));
     child.once('exit', (code) => {
-      if (code !== 0) came.resolve(false);
+      if (code !== 0) visited.resolve(false);
     });
-    return await came.promise;
+    return await visited.promise;
   } finally {
     clearTimeout(timer);
     server.close();

@@ -7,9 +7,9 @@ import type { KubeObject, ObjectName } from '#io/kube/object.ts';
 import { objectPath, type Resource } from '#io/kube/resource.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Call } from '../call.ts';
-import { elsewhereHint, findInstallNamespace } from '../installed-place.ts';
-import { outcomes } from '../outcome.ts';
+import { isSet, textOption, type Invocation } from '../call.ts';
+import { installNamespaceHint, findInstallNamespace } from '../installed-place.ts';
+import { pluginExitCodes } from '../outcome.ts';
 import { openBrowser } from './open-browser.ts';
 import { forwardPort } from './forward-port.ts';
 
@@ -18,11 +18,11 @@ const accounts: Resource = { group: '', version: 'v1', plural: 'serviceaccounts'
 /** The labels that the Helm chart gives to the dashboard's Service. */
 export const dashboardLabels = 'app.kubernetes.io/name=arpeggio,app.kubernetes.io/component=dashboard';
 /** The Service name that is assumed if the user may not list Services. */
-const usualName = 'arpeggio-dashboard';
+const defaultServiceName = 'arpeggio-dashboard';
 const tokenSeconds = 3_600;
 
 /** Runs until Ctrl-C. */
-export async function openDashboard(call: Call): Promise<number> {
+export async function openDashboard(call: Invocation): Promise<number> {
   const { terminal, signal } = call;
   const token = await tokenOf(call);
   const service = await findDashboard(call);
@@ -38,24 +38,24 @@ export async function openDashboard(call: Call): Promise<number> {
   forward.stop();
   if (failure !== undefined && !signal.aborted)
     throw new Unusable(`the connection to the dashboard has ended: ${failure}`);
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
 /** Returns a bearer token, because the browser cannot sign in with a client certificate. */
-async function tokenOf(call: Call): Promise<string> {
+async function tokenOf(call: Invocation): Promise<string> {
   const account = textOption(call, 'serviceaccount');
   if (account !== undefined) return accountToken(call, account);
   const { credentials, actsAs } = call.cluster;
-  const own = await credentials.token();
-  if (own !== undefined && actsAs !== undefined)
+  const userToken = await credentials.token();
+  if (userToken !== undefined && actsAs !== undefined)
     call.terminal.err(`warning: a browser cannot impersonate ${actsAs}, so the dashboard has your own rights\n`);
-  if (own !== undefined) return own;
+  if (userToken !== undefined) return userToken;
   throw new Unusable(
     'your kubeconfig has a certificate, with which no browser can sign in: --serviceaccount NAME signs in as that account of the namespace',
   );
 }
 
-async function accountToken({ cluster }: Call, name: string): Promise<string> {
+async function accountToken({ cluster }: Invocation, name: string): Promise<string> {
   const path = objectPath(accounts, { namespace: cluster.namespace, name }, 'token');
   const request = {
     apiVersion: 'authentication.k8s.io/v1',
@@ -72,7 +72,7 @@ async function accountToken({ cluster }: Call, name: string): Promise<string> {
 }
 
 /** Finds the dashboard's Service. Whichever Service is returned receives the user's token. */
-async function findDashboard(call: Call): Promise<ObjectName> {
+async function findDashboard(call: Invocation): Promise<ObjectName> {
   const { cluster, signal } = call;
   const { namespace } = await findInstallNamespace(call);
   try {
@@ -81,9 +81,9 @@ async function findDashboard(call: Call): Promise<ObjectName> {
     if (found !== undefined) return { namespace, name: found.metadata.name };
   } catch (error) {
     if (!isKubeError(error, 'Forbidden')) throw error;
-    return { namespace, name: usualName };
+    return { namespace, name: defaultServiceName };
   }
   throw new Unusable(
-    `there is no dashboard in namespace ${namespace}: install the chart with dashboard.enabled=true; ${elsewhereHint}`,
+    `there is no dashboard in namespace ${namespace}: install the chart with dashboard.enabled=true; ${installNamespaceHint}`,
   );
 }

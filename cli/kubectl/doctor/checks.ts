@@ -5,13 +5,13 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
-import type { Call } from '../call.ts';
-import { elsewhereHint, findInstallNamespace } from '../installed-place.ts';
+import type { Invocation } from '../call.ts';
+import { installNamespaceHint, findInstallNamespace } from '../installed-place.ts';
 import type { Finding } from './finding.ts';
 
-type Checked = Omit<Finding, 'about'>;
+type CheckOutcome = Omit<Finding, 'about'>;
 
-export async function serverAnswers({ cluster }: Call): Promise<Checked> {
+export async function checkApiServer({ cluster }: Invocation): Promise<CheckOutcome> {
   const text = await cluster.client.call({ method: 'GET', path: '/version' });
   const { gitVersion = '' } = JSON.parse(text) as { readonly gitVersion?: string };
   return {
@@ -20,7 +20,7 @@ export async function serverAnswers({ cluster }: Call): Promise<Checked> {
   };
 }
 
-export async function resourcesAreThere({ cluster }: Call): Promise<Checked> {
+export async function checkCrds({ cluster }: Invocation): Promise<CheckOutcome> {
   try {
     await cluster.client.call({ method: 'GET', path: '/apis/arpeggio.dev/v1alpha1' });
     return { state: 'Good', sentence: 'Workflow, TaskQueue and WorkerPool are known' };
@@ -37,7 +37,7 @@ interface Pod extends KubeObject {
 
 const operatorLabels = 'app.kubernetes.io/name=arpeggio,app.kubernetes.io/component=operator';
 
-export async function operatorRuns(call: Call): Promise<Checked> {
+export async function checkOperator(call: Invocation): Promise<CheckOutcome> {
   const { cluster, signal } = call;
   const { namespace, isAssumed } = await findInstallNamespace(call);
   const scope = { resource: resources.pods, namespace, labelSelector: operatorLabels };
@@ -50,7 +50,7 @@ export async function operatorRuns(call: Call): Promise<Checked> {
   const [first] = objects;
   if (first === undefined) {
     const sentence = `there is no pod of the operator in namespace ${namespace}`;
-    if (isAssumed) return { state: 'Unknown', sentence: `${sentence}; ${elsewhereHint}` };
+    if (isAssumed) return { state: 'Unknown', sentence: `${sentence}; ${installNamespaceHint}` };
     return { state: 'Bad', sentence, command: `kubectl describe deployments -n ${namespace} -l ${operatorLabels}` };
   }
   const command = `kubectl logs -n ${namespace} ${first.metadata.name}`;
@@ -58,7 +58,7 @@ export async function operatorRuns(call: Call): Promise<Checked> {
 }
 
 /** Without the data API, dead letters, results and the individual tasks of a run cannot be shown. */
-export async function dataApiAnswers({ cluster }: Call): Promise<Checked> {
+export async function checkDataApi({ cluster }: Invocation): Promise<CheckOutcome> {
   try {
     await cluster.client.call({ method: 'GET', path: `/apis/${dataApiGroupVersion}` });
     return { state: 'Good', sentence: 'shows results, dead letters and each task of a run' };
@@ -69,7 +69,7 @@ export async function dataApiAnswers({ cluster }: Call): Promise<Checked> {
   }
 }
 
-const wanted = [
+const requiredPermissions = [
   { group: 'arpeggio.dev', resource: 'workflows', verb: 'list', for: 'see runs' },
   { group: 'arpeggio.dev', resource: 'workflows', verb: 'create', for: 'submit' },
   { group: 'arpeggio.dev', resource: 'workflows', verb: 'patch', for: 'retry, cancel and suspend' },
@@ -77,10 +77,10 @@ const wanted = [
   { group: 'data.arpeggio.dev', resource: 'taskresults', verb: 'get', for: 'read results' },
 ] as const;
 
-export async function rightsAreThere({ cluster }: Call): Promise<Checked> {
+export async function checkPermissions({ cluster }: Invocation): Promise<CheckOutcome> {
   const { client, namespace } = cluster;
-  const answers = await Promise.all(
-    wanted.map(async ({ for: purpose, ...attributes }) => {
+  const deniedPurposes = await Promise.all(
+    requiredPermissions.map(async ({ for: purpose, ...attributes }) => {
       const review = {
         ...{ apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview' },
         spec: { resourceAttributes: { namespace, ...attributes } },
@@ -91,7 +91,7 @@ export async function rightsAreThere({ cluster }: Call): Promise<Checked> {
       return status.allowed ? undefined : purpose;
     }),
   );
-  const missing = answers.filter((purpose) => purpose !== undefined);
+  const missing = deniedPurposes.filter((purpose) => purpose !== undefined);
   if (missing.length === 0)
     return {
       state: 'Good',

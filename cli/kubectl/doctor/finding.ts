@@ -14,7 +14,7 @@ export interface Finding extends Why {
   readonly affects?: readonly string[];
 }
 
-export function unanswered(about: string, error: unknown): Finding {
+export function findingOfApiError(about: string, error: unknown): Finding {
   if (!isKubeError(error)) throw error;
   return { about, state: error.code === 'Forbidden' ? 'Unknown' : 'Bad', sentence: errorText(error) };
 }

@@ -8,17 +8,17 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { hasFailed, withFailedRuns, type RunOutcome } from '#core/why/failed-runs.ts';
 import { hasEnded } from '#core/why/has-ended.ts';
-import { runSeenOf } from '#core/why/run-troubles.ts';
+import { observedRunOf } from '#core/why/run-troubles.ts';
 import { findTroubles, type Finding as Found, type Subject } from '#core/why/troubles.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
-import { conditionOf, counted } from '#core/why/why.ts';
+import { conditionOf, pluralize } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { isSet, type Call } from '../call.ts';
+import { isSet, type Invocation } from '../call.ts';
 import { kinds, listAll, type Kind } from '../objects.ts';
-import { unanswered, type Finding } from './finding.ts';
+import { findingOfApiError, type Finding } from './finding.ts';
 
-const words: Readonly<Record<ResourceKind, Kind>> = {
+const shortKinds: Readonly<Record<ResourceKind, Kind>> = {
   Workflow: 'workflow',
   TaskQueue: 'queue',
   WorkerPool: 'pool',
@@ -30,8 +30,8 @@ const words: Readonly<Record<ResourceKind, Kind>> = {
 type ByNamespace<T> = (namespace: string) => readonly T[] | undefined;
 
 /** Returns one finding for each cause, in the selected namespace or in all. */
-export async function objectFindings(call: Call): Promise<readonly Finding[]> {
-  const unread: Finding[] = [];
+export async function objectFindings(call: Invocation): Promise<readonly Finding[]> {
+  const listErrors: Finding[] = [];
   const namespaces = new Set<string>();
   const list = async <T extends KubeObject>(kind: Kind): Promise<ByNamespace<T>> => {
     try {
@@ -40,7 +40,7 @@ export async function objectFindings(call: Call): Promise<readonly Finding[]> {
       return (namespace) => grouped.get(namespace) ?? [];
     } catch (error) {
       // Another check already reports that Arpeggio is not installed.
-      if (!isKubeError(error, 'NotFound')) unread.push(unanswered(`${kind}s`, error));
+      if (!isKubeError(error, 'NotFound')) listErrors.push(findingOfApiError(`${kind}s`, error));
       return () => undefined;
     }
   };
@@ -52,20 +52,20 @@ export async function objectFindings(call: Call): Promise<readonly Finding[]> {
     list<Workflow>('workflow'),
   ]);
   const found = [...namespaces].toSorted().flatMap((namespace) => {
-    const around = { queues: queues(namespace), pools: pools(namespace) };
-    const runs = workflows(namespace)?.map((workflow) => runSeenOf(workflow, around));
-    const seen = { ...around, runs, schedules: schedules(namespace), templates: templates(namespace) };
+    const context = { queues: queues(namespace), pools: pools(namespace) };
+    const runs = workflows(namespace)?.map((workflow) => observedRunOf(workflow, context));
+    const seen = { ...context, runs, schedules: schedules(namespace), templates: templates(namespace) };
     const all = withFailedRuns(findTroubles(seen), workflows(namespace)?.flatMap(failureOf) ?? [], Date.now());
     const namespaceSuffix = isSet(call, 'allNamespaces') ? ` in ${namespace}` : '';
-    return [...fewFailures(all).map((each) => findingOf(each, namespaceSuffix)), ...unknownMemoryLimits(around.queues, namespaceSuffix)];
+    return [...truncateFailures(all).map((each) => findingOf(each, namespaceSuffix)), ...unknownMemoryLimits(context.queues, namespaceSuffix)];
   });
-  return [...unread.toSorted((a, b) => a.about.localeCompare(b.about)), ...found];
+  return [...listErrors.toSorted((a, b) => a.about.localeCompare(b.about)), ...found];
 }
 
 /** Reports connections whose Redis memory limit is unknown, so that there will be no warning before Redis is full. */
 function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, namespaceSuffix: string): readonly Finding[] {
-  return [...Map.groupBy(queues ?? [], ({ spec }) => spec.connection)].flatMap(([connection, own]): Finding[] => {
-    const [memory] = own.flatMap((queue) => conditionOf(queue, 'RedisMemoryAvailable') ?? []);
+  return [...Map.groupBy(queues ?? [], ({ spec }) => spec.connection)].flatMap(([connection, mainCause]): Finding[] => {
+    const [memory] = mainCause.flatMap((queue) => conditionOf(queue, 'RedisMemoryAvailable') ?? []);
     if (memory?.status !== 'Unknown') return [];
     return [{ about: `connection ${connection}${namespaceSuffix}`, state: 'Unknown', sentence: memory.message }];
   });
@@ -83,7 +83,7 @@ function failureOf(workflow: Workflow): readonly RunOutcome[] {
 const maxFailuresShown = 10;
 
 /** Truncates the list of failed runs, so that many distinct errors do not push broken objects off the screen. */
-function fewFailures(all: readonly Found[]): readonly Found[] {
+function truncateFailures(all: readonly Found[]): readonly Found[] {
   const [first, ...others] = all
     .filter(({ kind, level }) => kind === 'Workflow' && level === 'Warning')
     .slice(maxFailuresShown);
@@ -91,7 +91,7 @@ function fewFailures(all: readonly Found[]): readonly Found[] {
   const more = others.reduce((sum, { sufferers }) => sum + 1 + sufferers.length, 0);
   const why = {
     ...first.why,
-    sentence: `${first.why.sentence}; besides, ${counted(more, 'run')} failed with other errors`,
+    sentence: `${first.why.sentence}; besides, ${pluralize(more, 'run')} failed with other errors`,
   };
   return [...all.slice(0, all.indexOf(first)), { ...first, why }];
 }
@@ -110,5 +110,5 @@ function findingOf(found: Found, namespaceSuffix: string): Finding {
 }
 
 function nameOf({ kind, name }: Subject): string {
-  return `${words[kind]}/${name}`;
+  return `${shortKinds[kind]}/${name}`;
 }

@@ -5,18 +5,18 @@ import { whyStray } from '#core/why/why-stray.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { isSet, type Call } from '../call.ts';
+import { isSet, type Invocation } from '../call.ts';
 import { backlogs as resource } from '../fleet/read-keys.ts';
 import type { Finding } from './finding.ts';
 
 /** The findings are informational, because workers outside Arpeggio may consume these queues. */
-export async function strayFindings(call: Call): Promise<readonly Finding[]> {
-  const isEverywhere = isSet(call, 'allNamespaces');
-  const scope = { resource, ...(isEverywhere ? {} : { namespace: call.cluster.namespace }), labelSelector: strayLabel };
+export async function strayQueueFindings(call: Invocation): Promise<readonly Finding[]> {
+  const isAllNamespaces = isSet(call, 'allNamespaces');
+  const scope = { resource, ...(isAllNamespaces ? {} : { namespace: call.cluster.namespace }), labelSelector: strayLabel };
   try {
     const { objects } = await listObjects<Backlog & KubeObject>(call.cluster.client, scope, call.signal);
     return objects.flatMap(({ metadata: { namespace }, queueName, stray }): Finding[] => {
-      const about = `queue ${queueName}${isEverywhere ? ` in ${namespace}` : ''}`;
+      const about = `queue ${queueName}${isAllNamespaces ? ` in ${namespace}` : ''}`;
       return stray === undefined ? [] : [{ about, state: 'Note', ...whyStray(queueName, stray, namespace) }];
     });
   } catch (error) {

@@ -1,12 +1,12 @@
 import { plainLine } from '#core/base/plain-text.ts';
 import type { BeatEntry } from '#core/resources/beat-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { failingWords } from '#core/why/beat-trouble.ts';
+import { describeBeatFailures } from '#core/why/beat-trouble.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { isSet, type Call } from '../call.ts';
+import { isSet, type Invocation } from '../call.ts';
 import { findObject, kinds, listAll } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
-import { formatOf, printObjects } from '../print-objects.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { outputFormatOf, printObjects } from '../print-objects.ts';
 import { printTable, type Column } from '../table.ts';
 
 type Pool = WorkerPool & KubeObject;
@@ -16,24 +16,24 @@ type Row = BeatEntry & { readonly pool: Pool };
  * The `kubectl arpeggio beat` command: lists the Celery beat entries of WorkerPools, with their last, next and missed
  * runs.
  */
-export async function showBeat(call: Call): Promise<number> {
+export async function showBeat(call: Invocation): Promise<number> {
   const pools = await poolsOf(call);
-  if (printObjects(call, kinds.pool, { objects: pools, isOne: call.words.length === 1 })) return outcomes.Succeeded;
-  const isEverywhere = isSet(call, 'allNamespaces');
+  if (printObjects(call, kinds.pool, { objects: pools, isOne: call.words.length === 1 })) return pluginExitCodes.Succeeded;
+  const isAllNamespaces = isSet(call, 'allNamespaces');
   const rows = pools.flatMap((pool) => (pool.status?.beat?.entries ?? []).map((entry) => ({ ...entry, pool })));
-  const scopeText = isEverywhere ? 'in this cluster' : `in namespace ${call.cluster.namespace}`;
+  const scopeText = isAllNamespaces ? 'in this cluster' : `in namespace ${call.cluster.namespace}`;
   if (pools.length === 0) call.terminal.err(`no WorkerPool ${scopeText} has celery.beat\n`);
   if (rows.length > 0)
-    printTable(rows, isEverywhere ? [namespaceColumn, ...columns] : columns, {
+    printTable(rows, isAllNamespaces ? [namespaceColumn, ...columns] : columns, {
       terminal: call.terminal,
-      isWide: formatOf(call) === 'wide',
+      isWide: outputFormatOf(call) === 'wide',
     });
   for (const pool of pools)
-    for (const remark of remarksOn(pool)) call.terminal.err(`pool ${pool.metadata.name}: ${plainLine(remark)}\n`);
-  return outcomes.Succeeded;
+    for (const warning of beatWarnings(pool)) call.terminal.err(`pool ${pool.metadata.name}: ${plainLine(warning)}\n`);
+  return pluginExitCodes.Succeeded;
 }
 
-async function poolsOf(call: Call): Promise<readonly Pool[]> {
+async function poolsOf(call: Invocation): Promise<readonly Pool[]> {
   if (call.words.length > 0) return Promise.all(call.words.map((name) => findObject<Pool>(call, 'pool', name)));
   return (await listAll<Pool>(call, kinds.pool)).filter(({ spec }) => spec.celery?.beat !== undefined);
 }
@@ -53,23 +53,23 @@ const columns: readonly Column<Row>[] = [
   { title: 'LAST TASK', of: ({ lastTaskId }) => lastTaskId, isWide: true },
 ];
 
-function remarksOn({ spec, status = {} }: Pool): readonly string[] {
+function beatWarnings({ spec, status = {} }: Pool): readonly string[] {
   if (spec.celery?.beat === undefined) return ['it has no celery.beat'];
   const { entries = [], entryCount } = status.beat ?? {};
   return [
-    ...conditionRemarks(
+    ...conditionWarnings(
       status.conditions?.find(({ type }) => type === 'BeatSending'),
       entryCount,
     ),
     ...entries.flatMap(({ name, error }) => (error === undefined ? [] : [`${name} was not sent: ${error}`])),
     ...entries.flatMap(({ name, failing }) =>
-      failing === undefined ? [] : [`the task of ${name} ${failingWords(failing)}`],
+      failing === undefined ? [] : [`the task of ${name} ${describeBeatFailures(failing)}`],
     ),
     ...((entryCount ?? 0) > entries.length ? [`${entries.length} of ${entryCount} entries are shown`] : []),
   ];
 }
 
-function conditionRemarks(
+function conditionWarnings(
   condition: { readonly reason: string; readonly message: string } | undefined,
   entryCount: number | undefined,
 ): readonly string[] {

@@ -1,56 +1,56 @@
 // The `kubectl arpeggio cache list|clear` command: lists or deletes the cached results of tasks with `cache`, through
 // the data API.
-import { counted } from '#core/why/why.ts';
+import { pluralize } from '#core/why/why.ts';
 import type { CacheEntryFields } from '#core/resources/queue-contents/cache-entry.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath } from '#io/kube/resource.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Call } from '../call.ts';
-import { outcomes } from '../outcome.ts';
-import { formatOf, printObjects } from '../print-objects.ts';
+import { isSet, textOption, type Invocation } from '../call.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { outputFormatOf, printObjects } from '../print-objects.ts';
 import { dataResources } from '../runs/read-run.ts';
 import { printTable, type Column } from '../table.ts';
 import { ageOf } from './queues.ts';
-import { withNamespace } from './show-fleet.ts';
-import { newestLast } from '../objects.ts';
+import { withNamespaceColumn } from './show-fleet.ts';
+import { sortOldestFirst } from '../objects.ts';
 
 type Entry = CacheEntryFields & KubeObject;
 
 const resource = dataResources.cacheEntries;
 
 /** The options that filter entries by the field of the same name. */
-const choosing = ['task', 'workflow'] as const;
+const filterFields = ['task', 'workflow'] as const;
 
-export async function handleCache(call: Call): Promise<number> {
+export async function handleCache(call: Invocation): Promise<number> {
   const [action = 'list'] = call.words;
   if (action !== 'list' && action !== 'clear')
     throw new Unusable(`cache ${action} is nothing; there are cache list and cache clear`);
   await (action === 'list' ? list(call) : clear(call));
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
 /** Empty if no filter was given. */
-function fieldSelectorOf(call: Call): string {
-  const terms = choosing.flatMap((field) => {
+function fieldSelectorOf(call: Invocation): string {
+  const terms = filterFields.flatMap((field) => {
     const value = textOption(call, field);
     return value === undefined ? [] : [`${field}=${value}`];
   });
   return terms.join(',');
 }
 
-async function list(call: Call): Promise<void> {
+async function list(call: Invocation): Promise<void> {
   const { cluster, terminal, signal } = call;
   const isAll = isSet(call, 'allNamespaces');
   const scope = { resource, ...(isAll ? {} : { namespace: cluster.namespace }) };
   const found = await listObjects<Entry>(cluster.client, scope, signal);
-  const objects = newestLast(found.objects).filter((entry) =>
-    choosing.every((field) => (textOption(call, field) ?? entry[field]) === entry[field]),
+  const objects = sortOldestFirst(found.objects).filter((entry) =>
+    filterFields.every((field) => (textOption(call, field) ?? entry[field]) === entry[field]),
   );
   if (printObjects(call, resource, { objects })) return;
   if (objects.length === 0) terminal.err('the cache has no such entries\n');
   else
-    printTable(objects, withNamespace(columnsOf(Date.now()), isAll), { terminal, isWide: formatOf(call) === 'wide' });
+    printTable(objects, withNamespaceColumn(columnsOf(Date.now()), isAll), { terminal, isWide: outputFormatOf(call) === 'wide' });
 }
 
 function columnsOf(nowMs: number): readonly Column<Entry>[] {
@@ -66,7 +66,7 @@ function columnsOf(nowMs: number): readonly Column<Entry>[] {
   ];
 }
 
-async function clear(call: Call): Promise<void> {
+async function clear(call: Invocation): Promise<void> {
   const { client, namespace } = call.cluster;
   const fieldSelector = fieldSelectorOf(call);
   if (isSet(call, 'allNamespaces')) throw new Unusable('-A is only for cache list; name one namespace with -n');
@@ -80,7 +80,7 @@ async function clear(call: Call): Promise<void> {
     count += page.items.length;
     after = page.metadata.continue ?? '';
   } while (after !== '');
-  call.terminal.out(`${counted(count, 'cached result')} cleared\n`);
+  call.terminal.out(`${pluralize(count, 'cached result')} cleared\n`);
 }
 
 interface DeletedPage {

@@ -8,43 +8,43 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { objectPath } from '#io/kube/resource.ts';
 import { deleteObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Call } from '../call.ts';
-import { outcomes } from '../outcome.ts';
-import { formatOf, printObjects } from '../print-objects.ts';
+import { isSet, textOption, type Invocation } from '../call.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { outputFormatOf, printObjects } from '../print-objects.ts';
 import { dataResources } from '../runs/read-run.ts';
 import { printTable, type Column } from '../table.ts';
 import { ageOf } from './queues.ts';
-import { withNamespace } from './show-fleet.ts';
+import { withNamespaceColumn } from './show-fleet.ts';
 
 type DeadLetter = DeadLetterFields & KubeObject;
 
 /** The options that filter dead letters by the field of the same name. */
-const choosing = ['task', 'taskId', 'reason'] as const;
+const filterFields = ['task', 'taskId', 'reason'] as const;
 
-export async function handleDead(call: Call): Promise<number> {
+export async function handleDeadLetters(call: Invocation): Promise<number> {
   const [action = 'list', ...names] = call.words;
   switch (action) {
     case 'list':
-      return listDead(call, names);
+      return listDeadLetters(call, names);
     case 'send':
-      return eachChosen(call, names, { done: 'is sent again', act: sendAgain });
+      return applyToSelected(call, names, { done: 'is sent again', act: resend });
     case 'drop':
-      return eachChosen(call, names, { done: 'is dropped', act: drop });
+      return applyToSelected(call, names, { done: 'is dropped', act: drop });
     default:
       throw new Unusable(`dead ${action} is nothing; there are dead list, dead send and dead drop`);
   }
 }
 
-async function listDead(call: Call, queues: readonly string[]): Promise<number> {
-  const objects = await readDead(call, queues);
-  if (printObjects(call, dataResources.deadLetters, { objects })) return outcomes.Succeeded;
+async function listDeadLetters(call: Invocation, queues: readonly string[]): Promise<number> {
+  const objects = await readDeadLetters(call, queues);
+  if (printObjects(call, dataResources.deadLetters, { objects })) return pluginExitCodes.Succeeded;
   if (objects.length === 0) call.terminal.err('there are no dead letters\n');
   else
-    printTable(objects, withNamespace(columnsOf(Date.now()), isSet(call, 'allNamespaces')), {
+    printTable(objects, withNamespaceColumn(columnsOf(Date.now()), isSet(call, 'allNamespaces')), {
       terminal: call.terminal,
-      isWide: formatOf(call) === 'wide',
+      isWide: outputFormatOf(call) === 'wide',
     });
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
 function columnsOf(nowMs: number): readonly Column<DeadLetter>[] {
@@ -61,7 +61,7 @@ function columnsOf(nowMs: number): readonly Column<DeadLetter>[] {
   ];
 }
 
-async function readDead(call: Call, named: readonly string[]): Promise<readonly DeadLetter[]> {
+async function readDeadLetters(call: Invocation, named: readonly string[]): Promise<readonly DeadLetter[]> {
   const queues = named.concat(textOption(call, 'queue') ?? []);
   const { cluster, signal } = call;
   const scope = isSet(call, 'allNamespaces') ? {} : { namespace: cluster.namespace };
@@ -72,22 +72,22 @@ async function readDead(call: Call, named: readonly string[]): Promise<readonly 
     signal,
   );
   return found.objects.filter((letter) =>
-    choosing.every((key) => (textOption(call, key) ?? letter[key]) === letter[key]),
+    filterFields.every((key) => (textOption(call, key) ?? letter[key]) === letter[key]),
   );
 }
 
 interface Action {
   readonly done: string;
-  readonly act: (call: Call, name: Named) => Promise<unknown>;
+  readonly act: (call: Invocation, name: Named) => Promise<unknown>;
 }
 type Named = { readonly namespace: string; readonly name: string };
 
 /** Applies an action to each selected dead letter. If one is rejected, the others are still processed. */
-async function eachChosen(call: Call, names: readonly string[], { done, act }: Action): Promise<number> {
-  const chosen = await chosenBy(call, names);
-  if (chosen.length === 0) call.terminal.err('there are no such dead letters\n');
+async function applyToSelected(call: Invocation, names: readonly string[], { done, act }: Action): Promise<number> {
+  const selected = await selectDeadLetters(call, names);
+  if (selected.length === 0) call.terminal.err('there are no such dead letters\n');
   let refused = 0;
-  for (const letter of chosen) {
+  for (const letter of selected) {
     try {
       await act(call, letter);
       call.terminal.out(`${letter.name} ${done}\n`);
@@ -99,25 +99,25 @@ async function eachChosen(call: Call, names: readonly string[], { done, act }: A
       call.terminal.err(`${letter.name}: ${plainLine(error.message.replace(/^[A-Z]+ \S+: (\d+ )?/, ''))}\n`);
     }
   }
-  return refused === 0 ? outcomes.Succeeded : outcomes.Failed;
+  return refused === 0 ? pluginExitCodes.Succeeded : pluginExitCodes.Failed;
 }
 
 /** Returns the dead letters named on the command line, or all that match the filter options. */
-async function chosenBy(call: Call, names: readonly string[]): Promise<readonly Named[]> {
+async function selectDeadLetters(call: Invocation, names: readonly string[]): Promise<readonly Named[]> {
   const { namespace } = call.cluster;
   if (isSet(call, 'allNamespaces')) throw new Unusable('-A is only for dead list; name one namespace with -n');
   if (textOption(call, 'output') !== undefined) throw new Unusable('-o is only for dead list');
-  const isChosen =
-    isSet(call, 'all') || ['queue', ...choosing].some((option) => textOption(call, option) !== undefined);
-  if (names.length > 0 && isChosen)
+  const hasFilter =
+    isSet(call, 'all') || ['queue', ...filterFields].some((option) => textOption(call, option) !== undefined);
+  if (names.length > 0 && hasFilter)
     throw new Unusable('give names, or choose by --queue, --task, --task-id, --reason or --all, not both');
   if (names.length > 0) return names.map((name) => ({ namespace, name }));
-  if (!isChosen) throw new Unusable('give names, --queue, --task, --task-id, --reason or --all; dead list shows them');
-  const letters = await readDead(call, []);
+  if (!hasFilter) throw new Unusable('give names, --queue, --task, --task-id, --reason or --all; dead list shows them');
+  const letters = await readDeadLetters(call, []);
   return letters.map(({ metadata }) => ({ namespace, name: metadata.name }));
 }
 
-async function sendAgain({ cluster }: Call, letter: Named): Promise<void> {
+async function resend({ cluster }: Invocation, letter: Named): Promise<void> {
   await cluster.client.call({
     method: 'PATCH',
     path: objectPath(dataResources.deadLetters, letter),
@@ -126,7 +126,7 @@ async function sendAgain({ cluster }: Call, letter: Named): Promise<void> {
   });
 }
 
-async function drop({ cluster }: Call, letter: Named): Promise<void> {
-  const wasThere = await deleteObject(cluster.client, dataResources.deadLetters, letter);
-  if (!wasThere) throw new KubeError('NotFound', 'there is no such dead letter');
+async function drop({ cluster }: Invocation, letter: Named): Promise<void> {
+  const existed = await deleteObject(cluster.client, dataResources.deadLetters, letter);
+  if (!existed) throw new KubeError('NotFound', 'there is no such dead letter');
 }

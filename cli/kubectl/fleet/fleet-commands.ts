@@ -1,4 +1,4 @@
-import { installedIn, output } from '../shared-flags.ts';
+import { installNamespaceFlag, outputFlag } from '../shared-flags.ts';
 import type { Subcommand } from '../subcommand.ts';
 
 /**
@@ -9,28 +9,28 @@ export const fleetCommands: readonly Subcommand[] = [
   {
     usage: 'queues [names...]',
     summary: 'show how much waits in each queue, for how long, and why',
-    options: [output],
+    options: [outputFlag],
     names: 'queue',
     load: async () => (await import('./queues.ts')).showQueues,
   },
   {
     usage: 'keys [queues...]',
     summary: 'show the busiest keys of queues with perKey, and how many calls unique has merged',
-    options: [output],
+    options: [outputFlag],
     names: 'queue',
     load: async () => (await import('./keys.ts')).showKeys,
   },
   {
     usage: 'pools [names...]',
     summary: 'show the pods of each pool, how busy they are, and which pool is too small',
-    options: [output],
+    options: [outputFlag],
     names: 'pool',
     load: async () => (await import('./pools.ts')).showPools,
   },
   {
     usage: 'beat [pools...]',
     summary: 'show the entries of celery beat: last run, next run, and what was missed',
-    options: [output],
+    options: [outputFlag],
     names: 'pool',
     load: async () => (await import('./beat.ts')).showBeat,
   },
@@ -43,9 +43,9 @@ export const fleetCommands: readonly Subcommand[] = [
       ['--task-id <id>', 'only those with this task id'],
       ['--reason <word>', 'only those with this reason, such as Failed or Poison'],
       ['--all', 'send or drop all of the namespace'],
-      output,
+      outputFlag,
     ],
-    load: async () => (await import('./dead-letters.ts')).handleDead,
+    load: async () => (await import('./dead-letters.ts')).handleDeadLetters,
   },
   {
     usage: 'unschedule [queues...]',
@@ -65,8 +65,8 @@ export const fleetCommands: readonly Subcommand[] = [
     usage: 'doctor',
     summary:
       'check the installation, your rights, and the queues, pools, schedules, templates and waiting runs of the namespace',
-    options: [installedIn, output],
-    load: async () => (await import('../doctor/doctor.ts')).examine,
+    options: [installNamespaceFlag, outputFlag],
+    load: async () => (await import('../doctor/doctor.ts')).runDoctor,
   },
   {
     usage: 'dashboard',
@@ -74,7 +74,7 @@ export const fleetCommands: readonly Subcommand[] = [
     options: [
       ['--serviceaccount <name>', 'sign in as this ServiceAccount of the namespace, for an hour'],
       ['--print', 'print the address with the token and open no browser'],
-      installedIn,
+      installNamespaceFlag,
     ],
     load: async () => (await import('../dashboard/open-dashboard.ts')).openDashboard,
   },

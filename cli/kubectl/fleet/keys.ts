@@ -7,11 +7,11 @@ import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { keyRuleWarnings, keysText } from '#core/why/why-keys.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, type Call } from '../call.ts';
-import { outcomes } from '../outcome.ts';
+import { isSet, type Invocation } from '../call.ts';
+import { pluginExitCodes } from '../outcome.ts';
 import { printObjects } from '../print-objects.ts';
 import { printTable, type Column } from '../table.ts';
-import { chosenQueues } from './chosen-queues.ts';
+import { selectQueues } from './chosen-queues.ts';
 import { keyBacklogs, readKeys, type QueueKeys } from './read-keys.ts';
 
 // The key is the last column, so that a long key does not displace the numbers.
@@ -22,33 +22,33 @@ const columns: readonly Column<BusyKey>[] = [
   { title: 'KEY', of: keyCell },
 ];
 
-export async function showKeys(call: Call): Promise<number> {
+export async function showKeys(call: Invocation): Promise<number> {
   const { terminal, words } = call;
   const shown: (readonly [TaskQueue, QueueKeys])[] = [];
   for (const queue of await keyedQueues(call)) shown.push([queue, await keysOf(call, queue)]);
   const objects = shown.map(([, keys]) => keys);
   if (objects.some(({ busiestKeys }) => busiestKeys?.some(({ line, key }) => line === 'Key' && key === undefined)))
     terminal.err('keys are arguments of tasks: to see them, ask for the role edit, or for get on keybacklogs\n');
-  if (printObjects(call, keyBacklogs, { objects, isOne: words.length === 1 })) return outcomes.Succeeded;
+  if (printObjects(call, keyBacklogs, { objects, isOne: words.length === 1 })) return pluginExitCodes.Succeeded;
   if (shown.length === 0) terminal.err('no TaskQueue here has perKey or unique\n');
   for (const [at, [queue, keys]] of shown.entries()) {
-    terminal.out(`${at === 0 ? '' : '\n'}${plainLine(headOf(call, queue, keys))}\n`);
+    terminal.out(`${at === 0 ? '' : '\n'}${plainLine(formatHeading(call, queue, keys))}\n`);
     const { busiestKeys = [] } = keys;
     if (busiestKeys.length > 0) printTable(busiestKeys, columns, { terminal, isWide: true });
     const warnings = keyRuleWarnings({ metadata: queue.metadata, spec: queue.spec }, keys);
     for (const { sentence } of warnings) terminal.out(`Note: ${plainLine(sentence)}\n`);
   }
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
-async function keyedQueues(call: Call): Promise<readonly TaskQueue[]> {
-  const queues = await chosenQueues(call);
+async function keyedQueues(call: Invocation): Promise<readonly TaskQueue[]> {
+  const queues = await selectQueues(call);
   const plain = queues.find((queue) => !isKeyed(queue));
   if (plain === undefined || call.words.length === 0) return queues.filter(isKeyed);
   throw new Unusable(`TaskQueue ${plain.metadata.name} has neither spec.perKey nor spec.unique, so it knows no keys`);
 }
 
-async function keysOf(call: Call, { metadata }: TaskQueue): Promise<QueueKeys> {
+async function keysOf(call: Invocation, { metadata }: TaskQueue): Promise<QueueKeys> {
   const keys = await readKeys(call, metadata);
   if (keys !== undefined) return keys;
   throw new Unusable(
@@ -56,7 +56,7 @@ async function keysOf(call: Call, { metadata }: TaskQueue): Promise<QueueKeys> {
   );
 }
 
-function headOf(call: Call, { metadata, spec }: TaskQueue, keys: QueueKeys): string {
+function formatHeading(call: Invocation, { metadata, spec }: TaskQueue, keys: QueueKeys): string {
   const parts = [
     `${numberText(keys.waiting)} waiting`,
     keys.parked === undefined ? 'its rules are not in force yet' : `${numberText(keys.parked)} parked`,

@@ -1,21 +1,21 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { wholeSentence } from '#core/why/together.ts';
+import { formatWhyOnOneLine } from '#core/why/together.ts';
 import { whyPool } from '#core/why/why-pool.ts';
-import type { Surroundings } from '#core/why/why.ts';
+import type { WhyContext } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import type { Call } from '../call.ts';
+import type { Invocation } from '../call.ts';
 import type { Column } from '../table.ts';
-import { showFleet } from './show-fleet.ts';
+import { showObjectList } from './show-fleet.ts';
 
 /**
  * The `kubectl arpeggio pools` command: prints a table of WorkerPools with their ready and maximum pods, their busy
  * slots, and the reason for their state.
  */
-export async function showPools(call: Call): Promise<number> {
-  return showFleet<WorkerPool & KubeObject>(call, 'pool', poolColumns);
+export async function showPools(call: Invocation): Promise<number> {
+  return showObjectList<WorkerPool & KubeObject>(call, 'pool', poolColumns);
 }
 
-export function poolColumns(aroundIn: (namespace: string) => Surroundings): readonly Column<WorkerPool>[] {
+export function poolColumns(contextIn: (namespace: string) => WhyContext): readonly Column<WorkerPool>[] {
   return [
     { title: 'POOL', of: ({ metadata }) => metadata.name },
     { title: 'QUEUES', of: ({ spec }) => spec.queues.join(',') },
@@ -24,7 +24,7 @@ export function poolColumns(aroundIn: (namespace: string) => Surroundings): read
     { title: 'BUSY', of: ({ status }) => (status?.slots === undefined ? undefined : busyText(status.slots)) },
     { title: 'IMAGE', of: ({ spec }) => spec.image, isWide: true },
     { title: 'DECISION', of: ({ status }) => status?.lastDecision?.reason, isWide: true },
-    { title: 'WHY', of: (pool) => wholeSentence(whyPool(pool, aroundIn(pool.metadata.namespace))) },
+    { title: 'WHY', of: (pool) => formatWhyOnOneLine(whyPool(pool, contextIn(pool.metadata.namespace))) },
   ];
 }
 

@@ -1,22 +1,22 @@
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { wholeSentence } from '#core/why/together.ts';
+import { formatWhyOnOneLine } from '#core/why/together.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
-import type { Surroundings } from '#core/why/why.ts';
+import type { WhyContext } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import type { Call } from '../call.ts';
+import type { Invocation } from '../call.ts';
 import type { Column } from '../table.ts';
-import { showFleet } from './show-fleet.ts';
+import { showObjectList } from './show-fleet.ts';
 
 /**
  * The `kubectl arpeggio queues` command: prints a table of TaskQueues with how many tasks wait, for how long, and why.
  */
-export async function showQueues(call: Call): Promise<number> {
-  return showFleet<TaskQueue & KubeObject>(call, 'queue', queueColumns);
+export async function showQueues(call: Invocation): Promise<number> {
+  return showObjectList<TaskQueue & KubeObject>(call, 'queue', queueColumns);
 }
 
 export function queueColumns(
-  aroundIn: (namespace: string) => Surroundings,
+  contextIn: (namespace: string) => WhyContext,
   nowMs: number,
 ): readonly Column<TaskQueue>[] {
   return [
@@ -32,7 +32,7 @@ export function queueColumns(
     { title: 'WORKERS', of: ({ status }) => status?.workers },
     { title: 'DEAD', of: ({ status }) => status?.dead },
     { title: 'CALLED', of: ({ status }) => status?.queueName, isWide: true },
-    { title: 'WHY', of: (queue) => wholeSentence(whyQueue(queue, aroundIn(queue.metadata.namespace))) },
+    { title: 'WHY', of: (queue) => formatWhyOnOneLine(whyQueue(queue, contextIn(queue.metadata.namespace))) },
   ];
 }
 
@@ -44,5 +44,5 @@ function sum(one: number | undefined, other: number | undefined): number | undef
 export function ageOf(since: string | undefined, nowMs: number): string | undefined {
   if (since === undefined) return undefined;
   const seconds = Math.max(0, Math.floor((nowMs - Date.parse(since)) / 1_000));
-  return seconds === 0 ? '0s' : durationText(seconds * 1_000);
+  return seconds === 0 ? '0s' : formatDuration(seconds * 1_000);
 }

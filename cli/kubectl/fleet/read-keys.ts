@@ -4,7 +4,7 @@ import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/dat
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import type { Call } from '../call.ts';
+import type { Invocation } from '../call.ts';
 
 export const backlogs = { group: dataApiGroup, version: dataApiVersion, plural: 'backlogs', kind: 'Backlog' } as const;
 export const keyBacklogs = { ...backlogs, plural: 'keybacklogs', kind: 'KeyBacklog' } as const;
@@ -16,7 +16,7 @@ export type QueueKeys = (Backlog | KeyBacklog) & KubeObject;
  * instead, which has the counts without the keys.
  */
 export async function readKeys(
-  { cluster: { client } }: Call,
+  { cluster: { client } }: Invocation,
   { namespace, name }: { readonly namespace: string; readonly name: string },
 ): Promise<QueueKeys | undefined> {
   return readObject<QueueKeys>(client, keyBacklogs, { namespace, name }).catch((error: unknown) => {

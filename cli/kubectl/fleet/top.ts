@@ -6,18 +6,18 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { LiveArea } from '../../show/live-area.ts';
-import { isSet, type Call } from '../call.ts';
-import { failureText } from '../failure-text.ts';
-import { byNamespace, kinds, listAll, listRuns } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
+import { isSet, type Invocation } from '../call.ts';
+import { formatCommandError } from '../failure-text.ts';
+import { contextByNamespace, kinds, listAll, listRuns } from '../objects.ts';
+import { pluginExitCodes } from '../outcome.ts';
 import { hasEnded } from '../runs/follow-run.ts';
 import { runColumns } from '../runs/get-runs.ts';
 import { tableLines, type Column } from '../table.ts';
 import { poolColumns } from './pools.ts';
 import { queueColumns } from './queues.ts';
-import { withNamespace } from './show-fleet.ts';
+import { withNamespaceColumn } from './show-fleet.ts';
 
-const usualPauseMs = 2_000;
+const defaultRefreshIntervalMs = 2_000;
 /**
  * Listing 10,000 runs is expensive for the API server, so the pause between refreshes is at least this multiple of the
  * time that the last one took.
@@ -27,23 +27,23 @@ const pauseFactor = 4;
 const maxCanvasRuns = 500;
 
 /** If the output is not a terminal, the tables are printed once. */
-export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<number> {
+export async function showTop(call: Invocation, pauseMs = defaultRefreshIntervalMs): Promise<number> {
   const { terminal, signal } = call;
   if (!terminal.isLive) {
     terminal.out(`${(await renderScreen(call, Number.POSITIVE_INFINITY)).join('\n')}\n`);
-    return outcomes.Succeeded;
+    return pluginExitCodes.Succeeded;
   }
   const area = new LiveArea({ write: (text) => terminal.out(text), columns: () => terminal.size().columns });
-  let seen: readonly string[] = [];
+  let lastScreen: readonly string[] = [];
   try {
     while (!signal.aborted) {
       const beganMs = performance.now();
       try {
         // Reserves one row for the cursor, and one for the warning about stale data.
-        seen = await renderScreen(call, terminal.size().rows - 2);
-        area.draw(seen);
+        lastScreen = await renderScreen(call, terminal.size().rows - 2);
+        area.draw(lastScreen);
       } catch (error) {
-        area.draw([...seen, ...staleWarning(call, error)]);
+        area.draw([...lastScreen, ...staleWarning(call, error)]);
       }
       const delayMs = Math.max(pauseMs, pauseFactor * (performance.now() - beganMs));
       await pause(delayMs, undefined, { signal }).catch(() => undefined);
@@ -51,47 +51,47 @@ export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<numbe
   } finally {
     area.end();
   }
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
 /**
  * Returns the warning that is shown below the last screen while the cluster does not respond. Rethrows errors that are
  * not transient.
  */
-function staleWarning({ signal }: Call, error: unknown): readonly string[] {
+function staleWarning({ signal }: Invocation, error: unknown): readonly string[] {
   if (signal.aborted) return [];
   if (!isKubeError(error) || !error.retryable) throw error;
-  return [`not up to date: ${failureText(error) ?? ''}`];
+  return [`not up to date: ${formatCommandError(error) ?? ''}`];
 }
 
-async function renderScreen(call: Call, maxRows: number): Promise<readonly string[]> {
+async function renderScreen(call: Invocation, maxRows: number): Promise<readonly string[]> {
   const [{ runs, hasMore }, queues, pools] = await Promise.all([
     listRuns(call, { most: maxCanvasRuns, fieldSelector: 'ended=false' }),
     listAll<TaskQueue & KubeObject>(call, kinds.queue),
     listAll<WorkerPool & KubeObject>(call, kinds.pool),
   ]);
-  const aroundIn = byNamespace({ queues, pools });
+  const contextIn = contextByNamespace({ queues, pools });
   const nowMs = Date.now();
   const running = runs.filter((run) => !hasEnded(run));
   const fullest = queues.toSorted((a, b) => waitingIn(b) - waitingIn(a));
   const busiest = pools.toSorted((a, b) => busyIn(b) - busyIn(a));
   // Three titles and two empty lines between the tables.
-  const each = Math.max(1, Math.floor((maxRows - 5) / 3));
+  const rowsPerTable = Math.max(1, Math.floor((maxRows - 5) / 3));
   const table = <T extends KubeObject>(
     rows: readonly T[],
     columns: readonly Column<T>[],
-    isCut = false,
+    isTruncated = false,
   ): readonly string[] => {
-    const shown = rows.length > each ? rows.slice(0, each - 1) : rows;
-    const more = isCut ? ['… and more'] : shown === rows ? [] : [`… and ${rows.length - shown.length} more`];
-    return [...tableLines(shown, withNamespace(columns, isSet(call, 'allNamespaces')), false), ...more];
+    const shown = rows.length > rowsPerTable ? rows.slice(0, rowsPerTable - 1) : rows;
+    const more = isTruncated ? ['… and more'] : shown === rows ? [] : [`… and ${rows.length - shown.length} more`];
+    return [...tableLines(shown, withNamespaceColumn(columns, isSet(call, 'allNamespaces')), false), ...more];
   };
   return [
-    ...table(busiest, poolColumns(aroundIn)),
+    ...table(busiest, poolColumns(contextIn)),
     '',
-    ...table(fullest, queueColumns(aroundIn, nowMs)),
+    ...table(fullest, queueColumns(contextIn, nowMs)),
     '',
-    ...table(running, runColumns(aroundIn, nowMs), hasMore),
+    ...table(running, runColumns(contextIn, nowMs), hasMore),
   ];
 }
 

@@ -9,31 +9,31 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { patchSpec, readObject } from '#io/kube/verbs.ts';
 import { processTimers, abortableSleep } from '#io/process-timers.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Call } from '../call.ts';
+import type { Invocation } from '../call.ts';
 import { kinds } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
-import { inTypedContext } from '../typed-context.ts';
-import { chosenQueues, type Queue } from './chosen-queues.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { withClusterFlags } from '../typed-context.ts';
+import { selectQueues, type Queue } from './chosen-queues.ts';
 import { backlogs } from './read-keys.ts';
 
 /** The operator sees the change within this time. Until then, workers may still schedule messages. */
 const POLL_INTERVAL_MS = 1_500;
 const MAX_POLLS_WITHOUT_PROGRESS = 20;
 
-export async function unschedule(call: Call): Promise<number> {
-  const queues = await chosenQueues(call);
+export async function unschedule(call: Invocation): Promise<number> {
+  const queues = await selectQueues(call);
   if (queues.length === 0) call.terminal.err('there are no TaskQueues\n');
-  for (const queue of queues) await release(call, queue);
+  for (const queue of queues) await disableSchedulingAndKeys(call, queue);
   if (queues.length > 0) await abortableSleep(processTimers, POLL_INTERVAL_MS, call.signal);
   let isComplete = true;
   for (const queue of queues) {
-    const left = leftText(await untilEmpty(call, queue));
+    const remaining = describeRemaining(await waitUntilEmpty(call, queue));
     const [name, also] = [nameOf(queue), rulesOf(queue) === undefined ? '' : '. No message is parked'];
-    if (left === '') call.terminal.out(`${name} has no scheduled messages; workers keep them until their eta${also}\n`);
-    else call.terminal.err(`${name} still has ${left}; kubectl arpeggio doctor may say why\n`);
-    isComplete &&= left === '';
+    if (remaining === '') call.terminal.out(`${name} has no scheduled messages; workers keep them until their eta${also}\n`);
+    else call.terminal.err(`${name} still has ${remaining}; kubectl arpeggio doctor may say why\n`);
+    isComplete &&= remaining === '';
   }
-  return isComplete ? outcomes.Succeeded : outcomes.Failed;
+  return isComplete ? pluginExitCodes.Succeeded : pluginExitCodes.Failed;
 }
 
 const nameOf = ({ metadata }: Queue): string => `queue ${metadata.namespace}/${metadata.name}`;
@@ -42,11 +42,11 @@ function rulesOf({ spec: { perKey, unique } }: Queue): object | undefined {
   return (perKey ?? unique) === undefined ? undefined : defined({ perKey, unique });
 }
 
-async function release(call: Call, queue: Queue): Promise<void> {
+async function disableSchedulingAndKeys(call: Invocation, queue: Queue): Promise<void> {
   await patchSpec(call.cluster.client, kinds.queue, queue, { etaWaitsIn: 'Worker', perKey: null, unique: null });
   const rules = rulesOf(queue);
   if (rules === undefined) return;
-  const { sentence, command } = inTypedContext(call, {
+  const { sentence, command } = withClusterFlags(call, {
     sentence: `${nameOf(queue)}: removed ${Object.keys(rules).join(' and ')}; this undoes that:`,
     command: patchCommand('taskqueues', queue.metadata, rules),
   });
@@ -57,7 +57,7 @@ async function release(call: Call, queue: Queue): Promise<void> {
  * Describes what remains, and is empty if nothing does. While `parked` is defined, even as 0, the key rules are in
  * force and more messages may be parked.
  */
-function leftText({ scheduled, parked }: BacklogFields): string {
+function describeRemaining({ scheduled, parked }: BacklogFields): string {
   const ofKeys = parked === 0 ? 'its rules by key in force' : `${parked} parked messages`;
   const parts = [
     ...(scheduled === 0 ? [] : [`${scheduled} scheduled messages`]),
@@ -67,15 +67,15 @@ function leftText({ scheduled, parked }: BacklogFields): string {
 }
 
 /** Polls the backlog, and resolves to it when nothing remains or the counts stop falling. */
-async function untilEmpty({ cluster, signal }: Call, { metadata: { name, namespace } }: Queue): Promise<BacklogFields> {
+async function waitUntilEmpty({ cluster, signal }: Invocation, { metadata: { name, namespace } }: Queue): Promise<BacklogFields> {
   for (let [fewest, polls] = [Infinity, 0]; ;) {
     const backlog = await readObject<BacklogFields & KubeObject>(cluster.client, backlogs, { name, namespace });
     if (backlog === undefined)
       throw new Unusable(`the data API does not count the messages of queue ${name}; kubectl arpeggio doctor says why`);
-    const left = backlog.scheduled + (backlog.parked ?? 0);
-    polls = left < fewest ? 0 : polls + 1;
-    fewest = Math.min(fewest, left);
-    if (leftText(backlog) === '' || polls === MAX_POLLS_WITHOUT_PROGRESS) return backlog;
+    const remaining = backlog.scheduled + (backlog.parked ?? 0);
+    polls = remaining < fewest ? 0 : polls + 1;
+    fewest = Math.min(fewest, remaining);
+    if (describeRemaining(backlog) === '' || polls === MAX_POLLS_WITHOUT_PROGRESS) return backlog;
     await abortableSleep(processTimers, POLL_INTERVAL_MS, signal);
   }
 }

@@ -1,67 +1,67 @@
 // Generates the YAML that `kubectl arpeggio init` prints: TaskQueues and WorkerPools for an existing Celery app.
 import { chunksOf } from '#core/base/chunks.ts';
-import { troublesOf } from '#core/celery/settings/setting-concerns.ts';
+import { describeUnsafeSettings } from '#core/celery/settings/setting-concerns.ts';
 import { noticesOf } from '#core/celery/settings/setting-notices.ts';
 import { taskQueuesOfApp } from '#core/from-celery/task-queues-of-app.ts';
 import { defaultConnectionName } from '#core/resources/task-queue.ts';
 import type { AppDescription } from './app-description.ts';
-import { commentText, objectText } from './commented-yaml.ts';
+import { formatYamlComment, formatObjectYaml } from './commented-yaml.ts';
 import type { InitOptions } from './init-options.ts';
-import { poolPassages, type FoundApp } from './pool-passages.ts';
-import { lockComments, uniquePassages } from './unique-passages.ts';
+import { poolSections, type InspectedApp } from './pool-passages.ts';
+import { lockComments, uniqueSections } from './unique-passages.ts';
 
 /** Maximum number of queues that one pool may serve. */
 const maxQueuesPerPool = 64;
 /** The queue to which `arpeggio_celery` sends canvases by default. */
-const usualCanvasQueue = 'workflows';
+const defaultCanvasQueue = 'workflows';
 
 type Options = InitOptions & { readonly namespace: string; readonly isApplied?: true };
 type Queue = AppDescription['queues'][number];
 
 /** Returns the YAML, with a comment wherever the user has to make a choice. */
-export function appManifests(found: FoundApp, options: Options): string {
+export function appManifests(found: InspectedApp, options: Options): string {
   const { app } = found;
   const leftOut: string[] = [];
   const routed = app.queues.map((queue) => ({ ...queue, routes: routesOf(queue, app) }));
   const queues = taskQueuesOfApp(routed, { ...app, leftOut: (sentence) => leftOut.push(`CHOOSE: ${sentence}.`) }).map(
     ({ name, spec }) => {
       const queue = app.queues.find((each) => each.name === (spec['queueName'] ?? name));
-      return { name, spec, queue, isServed: queue === undefined || !keepsDeadLetters(queue, app) };
+      return { name, spec, queue, isServed: queue === undefined || !isDeadLetterQueue(queue, app) };
     },
   );
   const connection = options.connection === defaultConnectionName ? undefined : options.connection;
   const served = queues.filter(({ isServed }) => isServed).map(({ name }) => name);
   const objects = [
     ...queues.map(({ name, spec, ...about }) => {
-      const unique = uniquePassages(about.queue?.name, app);
+      const unique = uniqueSections(about.queue?.name, app);
       // Forces one field, because the user could not uncomment the suggested fields below `spec: {}`.
       const needsField = unique.length > 0 && Object.keys(spec).length === 0;
       const fields = { connection: needsField ? options.connection : connection, ...spec };
-      return objectText('TaskQueue', name, [{ comments: queueComments(about), fields }, ...unique]);
+      return formatObjectYaml('TaskQueue', name, [{ comments: queueComments(about), fields }, ...unique]);
     }),
-    canvasQueueText(connection, [...queues.map(({ name }) => name), ...app.queues.map(({ name }) => name)]),
+    canvasQueueYaml(connection, [...queues.map(({ name }) => name), ...app.queues.map(({ name }) => name)]),
     ...poolsFor(served, options).map(({ name, names }, at) =>
       // Only the first pool runs beat, because one beat sends to all queues.
-      objectText('WorkerPool', name, poolPassages(names, at === 0 ? found : withoutSchedule(found), options)),
+      formatObjectYaml('WorkerPool', name, poolSections(names, at === 0 ? found : withoutSchedule(found), options)),
     ),
   ];
-  return commentText([...headComments(app, options), ...leftOut]) + objects.join('---\n');
+  return formatYamlComment([...headComments(app, options), ...leftOut]) + objects.join('---\n');
 }
 
-export function withoutSchedule(found: FoundApp): FoundApp {
+export function withoutSchedule(found: InspectedApp): InspectedApp {
   return { ...found, app: { ...found.app, hasSchedule: false } };
 }
 
 /** Returns the TaskQueue that receives sent canvases. Its name avoids `taken`, the names of the app's queues. */
-function canvasQueueText(connection: string | undefined, taken: readonly string[]): string {
-  let name = usualCanvasQueue;
+function canvasQueueYaml(connection: string | undefined, taken: readonly string[]): string {
+  let name = defaultCanvasQueue;
   while (taken.includes(name)) name = `arpeggio-${name}`;
-  const install = `arpeggio_celery.install(app${name === usualCanvasQueue ? '' : `, queue='${name}'`})`;
+  const install = `arpeggio_celery.install(app${name === defaultCanvasQueue ? '' : `, queue='${name}'`})`;
   const comments = [
     `After ${install}, the app sends its chains, groups and chords here.`,
     'A run gets a Workflow when its tasks have run for workflowAfter, when it fails, or when it is asked for.',
   ];
-  return objectText('TaskQueue', name, [{ comments, fields: { connection, canvases: { workflowAfter: '10s' } } }]);
+  return formatObjectYaml('TaskQueue', name, [{ comments, fields: { connection, canvases: { workflowAfter: '10s' } } }]);
 }
 
 /** Returns the routes of a TaskQueue, which the tasks of YAML Workflows follow. The default queue needs none. */
@@ -73,7 +73,7 @@ function routesOf({ name }: Queue, { tasks, defaultQueue }: AppDescription): rea
  * Whether the queue only receives the RabbitMQ dead letters of another queue. A worker on it would run tasks that
  * expired or were rejected.
  */
-function keepsDeadLetters({ name, exchanges }: Queue, { queues, tasks, defaultQueue }: AppDescription): boolean {
+function isDeadLetterQueue({ name, exchanges }: Queue, { queues, tasks, defaultQueue }: AppDescription): boolean {
   if (name === defaultQueue || Object.values(tasks).some(({ queue }) => queue === name)) return false;
   return queues.some(
     ({ name: source, arguments: { 'x-dead-letter-exchange': exchange, 'x-dead-letter-routing-key': key } }) => {
@@ -111,9 +111,9 @@ function poolsFor(queues: readonly string[], { name, hasPoolPerQueue }: Options)
     const stem = hasPoolPerQueue
       ? `${name}-${names.join().replaceAll('.', '-')}`.slice(0, 48).replace(/-+$/, '')
       : name;
-    const free = taken.has(stem) ? `${stem}-${at + 1}` : stem;
-    taken.add(free);
-    return { name: free, names };
+    const uniqueName = taken.has(stem) ? `${stem}-${at + 1}` : stem;
+    taken.add(uniqueName);
+    return { name: uniqueName, names };
   });
 }
 
@@ -123,7 +123,7 @@ function headComments(app: AppDescription, options: Options): readonly string[] 
     `The Celery app ${options.app} of ${options.pod.image}. Tasks: ${Object.keys(app.tasks).length}. Queues: ${app.queues.length}.`,
     'Queues that only calls name, as in apply_async(queue=…), cannot be found. Add a TaskQueue for each.',
     ...connectionComments(app, options),
-    ...[...troublesOf(app.settings), ...noticesOf(app.settings)].map(({ sentence }) => `NOTE: ${sentence}.`),
+    ...[...describeUnsafeSettings(app.settings), ...noticesOf(app.settings)].map(({ sentence }) => `NOTE: ${sentence}.`),
     ...lockComments(app),
     ...[...doubts].flatMap(([doubt, tasks]) => {
       const names = `${tasks

@@ -1,7 +1,7 @@
 // Implements `kubectl arpeggio init --apply`: creates the generated TaskQueues and WorkerPools in the cluster, and
 // prints the next steps. It never overwrites an object that it did not create for the same pool.
 import { plainLine } from '#core/base/plain-text.ts';
-import { shellWord } from '#core/why/commands.ts';
+import { shellQuote } from '#core/why/commands.ts';
 import { applyObject } from '#io/kube/apply.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -9,26 +9,26 @@ import { resources, type Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
 import { parseManifests } from '../../manifest/parse-manifests.ts';
-import type { Call } from '../call.ts';
-import { outcomes } from '../outcome.ts';
+import type { Invocation } from '../call.ts';
+import { pluginExitCodes } from '../outcome.ts';
 import { readClientSettings } from '../read-client-settings.ts';
-import { inTypedContext } from '../typed-context.ts';
+import { withClusterFlags } from '../typed-context.ts';
 import { appManifests, withoutSchedule } from './app-manifests.ts';
 import type { InitOptions } from './init-options.ts';
-import { keptOf, type FoundApp } from './pool-passages.ts';
+import { keepValuesOf, type InspectedApp } from './pool-passages.ts';
 
 /**
  * Marks the objects that `--apply` created. Its value is the name of the pool, and `--apply` changes only objects with
  * the same value.
  */
-const madeFor = 'arpeggio.dev/init';
+const initLabel = 'arpeggio.dev/init';
 const shownTasks = 5;
 
 /**
  * Checks up front that Arpeggio is installed and the connection Secret exists, so that no image is pulled and run in
  * vain, and a forgotten `-n` creates no objects. Throws `KubeError`.
  */
-export async function assertCanApply({ cluster }: Call, { connection }: InitOptions): Promise<void> {
+export async function assertCanApply({ cluster }: Invocation, { connection }: InitOptions): Promise<void> {
   const { client, namespace } = cluster;
   await client.call({ method: 'GET', path: '/apis/arpeggio.dev/v1alpha1' });
   const isAbsent = await readObject(client, resources.secrets, { namespace, name: connection }).then(
@@ -45,47 +45,47 @@ export async function assertCanApply({ cluster }: Call, { connection }: InitOpti
 }
 
 /** Does not start beat: the app's existing beat may still be running, and each entry would be sent twice. */
-export async function applyApp(call: Call, found: FoundApp, options: InitOptions): Promise<number> {
+export async function applyApp(call: Invocation, found: InspectedApp, options: InitOptions): Promise<number> {
   const { client, namespace } = call.cluster;
   const text = appManifests(withoutSchedule(found), { ...options, namespace, isApplied: true });
   const objects = parseManifests({ name: 'init', text }).manifests.map(({ value }) => {
     const object = value as KubeObject;
-    return { ...object, metadata: { ...object.metadata, namespace, labels: { [madeFor]: options.name } } };
+    return { ...object, metadata: { ...object.metadata, namespace, labels: { [initLabel]: options.name } } };
   });
-  await assertNoneIsForeign(call, objects, options.name);
+  await assertNoConflicts(call, objects, options.name);
   for (const object of objects) {
     await applyObject(client, resourceOf(object), object);
     call.terminal.out(`${titleOf(object)} is applied\n`);
   }
   // The comments above the first object are about the app as a whole.
   call.terminal.err(text.slice(0, text.search(/^apiVersion:/m)));
-  const kubectl = (args: string): string => inTypedContext(call, { sentence: '', command: `kubectl ${args}` }).command;
-  const hasOwnResultStore = keptOf(found).includes('ResultBackend');
+  const kubectl = (args: string): string => withClusterFlags(call, { sentence: '', command: `kubectl ${args}` }).command;
+  const hasOwnResultStore = keepValuesOf(found).includes('ResultBackend');
   const clients = await readClientSettings(client, { namespace, name: options.connection, hasOwnResultStore }, kubectl);
-  for (const line of [...clients, ...wayOn(call, found)]) call.terminal.err(`${plainLine(line)}\n`);
-  return outcomes.Succeeded;
+  for (const line of [...clients, ...nextSteps(call, found)]) call.terminal.err(`${plainLine(line)}\n`);
+  return pluginExitCodes.Succeeded;
 }
 
-async function assertNoneIsForeign({ cluster }: Call, objects: readonly KubeObject[], pool: string): Promise<void> {
+async function assertNoConflicts({ cluster }: Invocation, objects: readonly KubeObject[], pool: string): Promise<void> {
   const { client, namespace } = cluster;
-  const foreign: string[] = [];
+  const conflicts: string[] = [];
   for (const object of objects) {
-    const there = await readObject(client, resourceOf(object), { namespace, name: object.metadata.name });
-    if (there !== undefined && there.metadata.labels?.[madeFor] !== pool) foreign.push(titleOf(object));
+    const existing = await readObject(client, resourceOf(object), { namespace, name: object.metadata.name });
+    if (existing !== undefined && existing.metadata.labels?.[initLabel] !== pool) conflicts.push(titleOf(object));
   }
-  if (foreign.length === 0) return;
+  if (conflicts.length === 0) return;
   throw new Unusable(
-    `nothing is applied: namespace ${namespace} has ${foreign.join(', ')} already, and not from init --apply for ${pool}; name another namespace with -n, or leave out --apply and edit what is printed`,
+    `nothing is applied: namespace ${namespace} has ${conflicts.join(', ')} already, and not from init --apply for ${pool}; name another namespace with -n, or leave out --apply and edit what is printed`,
   );
 }
 
-function wayOn(call: Call, { app }: FoundApp): readonly string[] {
+function nextSteps(call: Invocation, { app }: InspectedApp): readonly string[] {
   const names = Object.keys(app.tasks).filter((name) => !name.startsWith('celery.'));
   const more = names.length > shownTasks ? ` and ${names.length - shownTasks} more` : '';
   const { words, hint } = sampleCallText(
     app.sampleCall ?? { task: names[0] ?? '', parameters: [], args: [], kwargs: {} },
   );
-  const { sentence, command } = inTypedContext(call, {
+  const { sentence, command } = withClusterFlags(call, {
     sentence: `The app has the tasks ${names.slice(0, shownTasks).join(', ')}${more}.${hint}`,
     command: `kubectl arpeggio call ${words} -n ${call.cluster.namespace}`,
   });
@@ -96,10 +96,10 @@ function wayOn(call: Call, { app }: FoundApp): readonly string[] {
   ];
 }
 
-function sampleCallText({ task, parameters, args, kwargs }: NonNullable<FoundApp['app']['sampleCall']>) {
+function sampleCallText({ task, parameters, args, kwargs }: NonNullable<InspectedApp['app']['sampleCall']>) {
   const named = Object.keys(kwargs).length === 0 ? [] : ['--kwargs', JSON.stringify(kwargs)];
   return {
-    words: [task, '--args', JSON.stringify(args), ...named].map(shellWord).join(' '),
+    words: [task, '--args', JSON.stringify(args), ...named].map(shellQuote).join(' '),
     hint: parameters.length === 0 ? '' : ` ${task} needs ${parameters.join(', ')}: put in values of your own.`,
   };
 }

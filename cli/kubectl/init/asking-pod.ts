@@ -1,14 +1,14 @@
 // Builds the temporary pod in which `kubectl arpeggio init` runs the user's image. The launcher imports the Celery app
 // there, and prints a description of it.
 import { defined } from '#core/base/defined.ts';
-import { descriptionTerms } from '#core/celery/description-terms.ts';
+import { describeAppProtocol } from '#core/celery/description-terms.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { restrictedContainer } from '#operator/desired/pod-runtime.ts';
 import { launcher, withoutWhiteSpace } from '#operator/desired/runtimes/launcher.ts';
 import type { InitOptions } from './init-options.ts';
 
 /** One way to start Python in the image. */
-export interface Start {
+export interface StartMethod {
   readonly python: readonly string[];
   /** Whether the image's ENTRYPOINT gets the command as its arguments. */
   readonly usesEntrypoint: boolean;
@@ -16,17 +16,17 @@ export interface Start {
   readonly namespaceChoosesUser: boolean;
 }
 
-export const askingContainer = 'ask';
+export const inspectionContainer = 'ask';
 
 /** The pod has the same user, environment variables and security restrictions as the pods of a pool. */
-export function buildAskingPod(options: InitOptions, start: Start, metadata: KubeObject['metadata']): KubeObject {
+export function buildInspectionPod(options: InitOptions, start: StartMethod, metadata: KubeObject['metadata']): KubeObject {
   const { image, envFrom, volumes = [], imagePullSecrets, serviceAccountName, runAsUser } = options.pod;
-  const words = [...start.python, '-c', ...withoutWhiteSpace(launcher.words), descriptionTerms.option, options.app];
+  const command = [...start.python, '-c', ...withoutWhiteSpace(launcher.words), describeAppProtocol.option, options.app];
   const user = start.namespaceChoosesUser ? {} : { runAsUser: 1_000, runAsGroup: 0, fsGroup: 65_532 };
   const container = {
-    name: askingContainer,
+    name: inspectionContainer,
     image,
-    [start.usesEntrypoint ? 'args' : 'command']: words,
+    [start.usesEntrypoint ? 'args' : 'command']: command,
     env: variablesOf(options, start),
     ...defined({ envFrom }),
     volumeMounts: volumes.map(({ name, mountPath }) => ({ name, mountPath })),
@@ -59,11 +59,11 @@ export function buildAskingPod(options: InitOptions, start: Start, metadata: Kub
  * hide the app's own result backend. An ENTRYPOINT may ignore its arguments and start a worker, which would take real
  * tasks and then be killed, so it gets an unreachable broker URL.
  */
-function variablesOf({ connection, pod: { env = [] } }: InitOptions, { usesEntrypoint }: Start): readonly object[] {
-  const ofSecret = { valueFrom: { secretKeyRef: { name: connection, key: 'broker', optional: true } } };
-  const ofPool = [
-    { name: 'CELERY_BROKER_URL', ...(usesEntrypoint ? { value: 'redis://broker.invalid:6379/0' } : ofSecret) },
+function variablesOf({ connection, pod: { env = [] } }: InitOptions, { usesEntrypoint }: StartMethod): readonly object[] {
+  const fromSecret = { valueFrom: { secretKeyRef: { name: connection, key: 'broker', optional: true } } };
+  const poolVariables = [
+    { name: 'CELERY_BROKER_URL', ...(usesEntrypoint ? { value: 'redis://broker.invalid:6379/0' } : fromSecret) },
     ...['USER', 'LOGNAME'].map((name) => ({ name, value: 'celery' })),
   ];
-  return [...ofPool.filter(({ name }) => !env.some((given) => given.name === name)), ...env];
+  return [...poolVariables.filter(({ name }) => !env.some((given) => given.name === name)), ...env];
 }

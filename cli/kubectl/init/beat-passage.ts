@@ -2,23 +2,23 @@
 // that explain it.
 import type { AppDescription } from './app-description.ts';
 
-export interface BeatPassage {
+export interface BeatSection {
   /** The value of `celery.beat`. Absent if the pool gets none. */
   readonly beat?: { readonly scheduler?: string };
   readonly comments: readonly string[];
 }
 
-const onlyBeat =
+const singleBeatComment =
   'CHOOSE: the app has a schedule, and beat sends it from one more pod. Stop the celery beat that you run now, or both send it.';
-const byDjango =
+const djangoBeatComment =
   'CHOOSE: the app has django-celery-beat and sets no beat_scheduler. Leave scheduler out if you start beat without -S django.';
-const byRedBeat =
+const redBeatComment =
   'CHOOSE: the app has a schedule, and a pool cannot run RedBeat. Keep your own beat, or send beat_schedule with beat: { scheduler: "celery.beat:PersistentScheduler" }.';
 
 /** Returns no `beat` if the app has no periodic schedule, or uses RedBeat, which a pool cannot run. */
-export function beatPassage({ hasSchedule, beatScheduler, hasDjangoBeat }: AppDescription): BeatPassage {
+export function beatSection({ hasSchedule, beatScheduler, hasDjangoBeat }: AppDescription): BeatSection {
   if (!hasSchedule) return { comments: [] };
-  if (beatScheduler?.startsWith('redbeat') === true) return { comments: [byRedBeat] };
-  if (hasDjangoBeat && beatScheduler === null) return { beat: { scheduler: 'django' }, comments: [onlyBeat, byDjango] };
-  return { beat: {}, comments: [onlyBeat] };
+  if (beatScheduler?.startsWith('redbeat') === true) return { comments: [redBeatComment] };
+  if (hasDjangoBeat && beatScheduler === null) return { beat: { scheduler: 'django' }, comments: [singleBeatComment, djangoBeatComment] };
+  return { beat: {}, comments: [singleBeatComment] };
 }

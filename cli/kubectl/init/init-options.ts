@@ -6,7 +6,7 @@ import { taskQueueName } from '#core/from-celery/task-queue-name.ts';
 import { defaultConnectionName } from '#core/resources/task-queue.ts';
 import { workerPoolSpecSchema, type WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Call } from '../call.ts';
+import { isSet, textOption, type Invocation } from '../call.ts';
 
 /** The fields that the inspection pod and the generated pools have in common. */
 export type PodFields = Pick<
@@ -27,7 +27,7 @@ export interface InitOptions {
   readonly timeoutMs: number;
 }
 
-type Arguments = Pick<Call, 'words' | 'options'>;
+type Arguments = Pick<Invocation, 'words' | 'options'>;
 
 /** Throws `Unusable`. */
 export function readInitOptions(call: Arguments): InitOptions {

@@ -1,24 +1,24 @@
 // The `kubectl arpeggio init` command: runs the user's image in a temporary pod to inspect its Celery app, then prints
 // or applies TaskQueues and WorkerPools for it.
 import { plainLine } from '#core/base/plain-text.ts';
-import { descriptionTerms } from '#core/celery/description-terms.ts';
+import { describeAppProtocol } from '#core/celery/description-terms.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, type Call, type Perform } from '../call.ts';
-import { outcomes } from '../outcome.ts';
+import { isSet, type Invocation, type CommandHandler } from '../call.ts';
+import { pluginExitCodes } from '../outcome.ts';
 import { appManifests } from './app-manifests.ts';
 import { applyApp, assertCanApply } from './apply-app.ts';
-import type { Start } from './asking-pod.ts';
+import type { StartMethod } from './asking-pod.ts';
 import { readInitOptions, type InitOptions } from './init-options.ts';
-import type { FoundApp } from './pool-passages.ts';
-import { runAskingPod, type Outcome } from './run-asking-pod.ts';
+import type { InspectedApp } from './pool-passages.ts';
+import { runInspectionPod, type InspectionOutcome } from './run-asking-pod.ts';
 
 const shownLines = 20;
 
-type Way = Omit<Start, 'namespaceChoosesUser'>;
+type PythonInvocation = Omit<StartMethod, 'namespaceChoosesUser'>;
 
 /** The YAML goes to stdout, and everything else to stderr. */
-export const initApp: Perform = async (call) => {
+export const initApp: CommandHandler = async (call) => {
   const options = readInitOptions(call);
   // By default these signals would end the process at once, and leave the pod behind.
   const ended = new AbortController();
@@ -28,17 +28,17 @@ export const initApp: Perform = async (call) => {
     const found = await describeApp({ ...call, signal: AbortSignal.any([call.signal, ended.signal]) }, options);
     if (isSet(call, 'apply')) return await applyApp(call, found, options);
     call.terminal.out(appManifests(found, { ...options, namespace: call.cluster.namespace }));
-    return outcomes.Succeeded;
+    return pluginExitCodes.Succeeded;
   } catch (error) {
-    if (ended.signal.aborted) return outcomes.Terminated;
+    if (ended.signal.aborted) return pluginExitCodes.Terminated;
     throw error;
   }
 };
 
-async function describeApp(call: Call, options: InitOptions): Promise<FoundApp> {
+async function describeApp(call: Invocation, options: InitOptions): Promise<InspectedApp> {
   const { terminal } = call;
-  const tried: (Way & { readonly says: string; readonly log: readonly string[] })[] = [];
-  for (const way of waysOf(options)) {
+  const tried: (PythonInvocation & { readonly says: string; readonly log: readonly string[] })[] = [];
+  for (const way of pythonInvocationsOf(options)) {
     const how = `${way.python.join(' ')}${way.usesEntrypoint ? '' : ', without the ENTRYPOINT'}`;
     terminal.err(`running ${plainLine(options.pod.image)} in namespace ${call.cluster.namespace} (${how})\n`);
     const outcome = await runOnAnyCluster(call, options, way);
@@ -64,22 +64,22 @@ async function describeApp(call: Call, options: InitOptions): Promise<FoundApp> 
  * Lists the ways to start Python, in the order in which they are tried. Docker's way comes first: the ENTRYPOINT gets
  * the command.
  */
-function waysOf({ python, triesEntrypoint }: InitOptions): readonly Way[] {
+function pythonInvocationsOf({ python, triesEntrypoint }: InitOptions): readonly PythonInvocation[] {
   return (python === undefined ? [['python'], ['python3']] : [python]).flatMap((each) =>
     (triesEntrypoint ? [true, false] : [false]).map((usesEntrypoint) => ({ python: each, usesEntrypoint })),
   );
 }
 
-async function runOnAnyCluster(call: Call, options: InitOptions, way: Way): Promise<Outcome> {
+async function runOnAnyCluster(call: Invocation, options: InitOptions, way: PythonInvocation): Promise<InspectionOutcome> {
   try {
-    return await runAskingPod(call, options, { ...way, namespaceChoosesUser: false });
+    return await runInspectionPod(call, options, { ...way, namespaceChoosesUser: false });
   } catch (error) {
     if (!isKubeError(error, 'Forbidden') || !error.message.includes('security context constraint')) throw error;
-    return runAskingPod(call, options, { ...way, namespaceChoosesUser: true });
+    return runInspectionPod(call, options, { ...way, namespaceChoosesUser: true });
   }
 }
 
-function showLog({ terminal }: Call, log: readonly string[]): void {
-  const lines = log.filter((line) => line.trim() !== '' && line !== descriptionTerms.begun);
+function showLog({ terminal }: Invocation, log: readonly string[]): void {
+  const lines = log.filter((line) => line.trim() !== '' && line !== describeAppProtocol.begun);
   for (const line of lines.slice(-shownLines)) terminal.err(`  | ${plainLine(line.slice(0, 300))}\n`);
 }

@@ -1,22 +1,22 @@
 // Interprets the container state and log of the pod that `kubectl arpeggio init` runs: it has described the Celery app,
 // never started Python, or failed. Failures come with advice.
-import { descriptionTerms } from '#core/celery/description-terms.ts';
-import { unfitExitCode } from '#core/celery/launcher-terms.ts';
+import { describeAppProtocol } from '#core/celery/description-terms.ts';
+import { unusableImageExitCode } from '#core/celery/launcher-terms.ts';
 import { appDescriptionSchema, type AppDescription } from './app-description.ts';
 
-interface Said {
+interface StateDetail {
   readonly reason?: string;
   readonly message?: string;
 }
 
 export interface ContainerState {
-  readonly waiting?: Said;
+  readonly waiting?: StateDetail;
   readonly running?: object;
-  readonly terminated?: Said & { readonly exitCode?: number };
+  readonly terminated?: StateDetail & { readonly exitCode?: number };
 }
 
 /** The result of one attempt to start the image. */
-export type Ending =
+export type InspectionResult =
   | { readonly is: 'Described'; readonly app: AppDescription }
   /** The launcher never ran, so another way to start Python may work. */
   | { readonly is: 'NotBegun'; readonly says: string }
@@ -29,21 +29,21 @@ const pullFailures: ReadonlySet<string> = new Set([
   'InvalidImageName',
 ]);
 
-export function hasBegun(log: readonly string[]): boolean {
-  return log.includes(descriptionTerms.begun);
+export function hasLauncherStarted(log: readonly string[]): boolean {
+  return log.includes(describeAppProtocol.begun);
 }
 
 /** Returns undefined while the pod may still produce a description. */
-export function judgeEnding({ waiting, terminated }: ContainerState, log: readonly string[]): Ending | undefined {
-  const descriptionLine = log.findLast((line) => line.startsWith(descriptionTerms.mark));
-  const app = descriptionLine === undefined ? undefined : descriptionIn(descriptionLine.slice(descriptionTerms.mark.length));
+export function inspectionResultOf({ waiting, terminated }: ContainerState, log: readonly string[]): InspectionResult | undefined {
+  const descriptionLine = log.findLast((line) => line.startsWith(describeAppProtocol.mark));
+  const app = descriptionLine === undefined ? undefined : parseDescription(descriptionLine.slice(describeAppProtocol.mark.length));
   if (app !== undefined) return { is: 'Described', app };
-  if (waiting !== undefined) return judgeWaiting(waiting);
-  return terminated === undefined ? undefined : judgeTerminated(terminated, log);
+  if (waiting !== undefined) return resultOfWaiting(waiting);
+  return terminated === undefined ? undefined : resultOfTerminated(terminated, log);
 }
 
 /** Returns undefined for a line that is still incomplete. */
-function descriptionIn(text: string): AppDescription | undefined {
+function parseDescription(text: string): AppDescription | undefined {
   try {
     return appDescriptionSchema.parse(JSON.parse(text));
   } catch {
@@ -51,11 +51,11 @@ function descriptionIn(text: string): AppDescription | undefined {
   }
 }
 
-function judgeWaiting({ reason = '', message = reason }: Said): Ending | undefined {
+function resultOfWaiting({ reason = '', message = reason }: StateDetail): InspectionResult | undefined {
   if (pullFailures.has(reason)) {
-    const wayOut =
+    const advice =
       'check its name and tag. On a local cluster, load it into the nodes first: npm run deploy -- --load-image NAME:TAG. For a private registry, give --image-pull-secret';
-    return { is: 'Failed', says: `the cluster cannot pull the image (${message}); ${wayOut}` };
+    return { is: 'Failed', says: `the cluster cannot pull the image (${message}); ${advice}` };
   }
   if (reason === 'CreateContainerConfigError')
     return { is: 'Failed', says: `the pod cannot start: ${message}; check --env-from, and the namespace of -n` };
@@ -63,20 +63,20 @@ function judgeWaiting({ reason = '', message = reason }: Said): Ending | undefin
   return isUnstartable ? { is: 'NotBegun', says: message } : undefined;
 }
 
-function judgeTerminated(
+function resultOfTerminated(
   { exitCode, reason = '', message = '' }: NonNullable<ContainerState['terminated']>,
   log: readonly string[],
-): Ending {
+): InspectionResult {
   const [, why, sentence] = /^(\w+): (.*)/.exec(message) ?? [];
-  if (exitCode === unfitExitCode && sentence !== undefined) return { is: 'Failed', says: inOptions(why, sentence) };
+  if (exitCode === unusableImageExitCode && sentence !== undefined) return { is: 'Failed', says: rewordForFlags(why, sentence) };
   const likelyCause = exitCode === 137 ? ', probably for lack of memory' : '';
   const end = `exit code ${String(exitCode)}${reason === 'OOMKilled' ? ', out of memory' : likelyCause}`;
-  if (hasBegun(log)) return { is: 'Failed', says: `Python ended before it had described the app (${end})` };
+  if (hasLauncherStarted(log)) return { is: 'Failed', says: `Python ended before it had described the app (${end})` };
   return { is: 'NotBegun', says: message.trim() === '' ? `it ended with ${end}` : message.trim() };
 }
 
 /** The launcher's messages name fields of a WorkerPool. Replaces them with the flags of `init`, and adds advice. */
-function inOptions(reason: string | undefined, sentence: string): string {
+function rewordForFlags(reason: string | undefined, sentence: string): string {
   const says = sentence
     .replace('spec.celery.app', '--app')
     .replace('spec.celery.command', '--python')

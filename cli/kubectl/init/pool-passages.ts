@@ -3,12 +3,12 @@
 import { defined } from '#core/base/defined.ts';
 import { celeryVariables } from '#core/resources/celery-worker.ts';
 import type { AppDescription } from './app-description.ts';
-import { beatPassage } from './beat-passage.ts';
-import type { Passage } from './commented-yaml.ts';
+import { beatSection } from './beat-passage.ts';
+import type { SpecSection } from './commented-yaml.ts';
 import type { InitOptions } from './init-options.ts';
 
 /** The description of an app, and how Python was started in its image. */
-export interface FoundApp {
+export interface InspectedApp {
   readonly app: AppDescription;
   readonly python: readonly string[];
   readonly usesEntrypoint: boolean;
@@ -24,33 +24,33 @@ const pools: Readonly<Record<string, string>> = {
   eventlet: 'eventlet',
   solo: 'solo',
 };
-const usualConcurrency = 2;
-const usualMaxReplicas = 4;
+const defaultConcurrency = 2;
+const defaultMaxReplicas = 4;
 // These comments ask the user about what the image does not reveal: how its worker is started, and what the app's
 // clients do.
-const ownOptions =
+const workerOptionsComment =
   'CHOOSE: the options of your celery worker are not known here. If it has -P gevent, eventlet, threads or solo, write that as pool into celery. Without it, the pool runs prefork.';
-const ownProgram =
+const customStartComment =
   'CHOOSE: if a program of the app starts your worker, and not celery -A, app must name a module that prepares the same.';
-const ownCheck = 'If the app looks for a worker before it sends a task (inspect, ping), add minReplicas: 1.';
+const workerPingComment = 'If the app looks for a worker before it sends a task (inspect, ping), add minReplicas: 1.';
 
 /** Returns the spec of a pool that serves these TaskQueues. */
-export function poolPassages(queues: readonly string[], found: FoundApp, options: InitOptions): readonly Passage[] {
+export function poolSections(queues: readonly string[], found: InspectedApp, options: InitOptions): readonly SpecSection[] {
   const { app } = found;
   const { image, env: _, ...pod } = options.pod;
   const pool = Object.hasOwn(pools, app.pool) ? pools[app.pool] : undefined;
   const command = commandOf(found);
-  const kept = keptOf(found);
-  const { beat, comments: aboutBeat } = beatPassage(app);
-  const apart = 'CHOOSE: queues that need other nodes or another size belong in pools of their own: --pool-per-queue.';
+  const kept = keepValuesOf(found);
+  const { beat, comments: aboutBeat } = beatSection(app);
+  const separatePoolsComment = 'CHOOSE: queues that need other nodes or another size belong in pools of their own: --pool-per-queue.';
   return [
-    { comments: queues.length > 1 ? [apart] : [], fields: { queues, runtime: 'Celery', image } },
+    { comments: queues.length > 1 ? [separatePoolsComment] : [], fields: { queues, runtime: 'Celery', image } },
     {
       comments: [
-        ...kept.map((each) => whyKept[each]),
+        ...kept.map((each) => keepComments[each]),
         ...entrypointComments(found),
-        ...(pool === undefined ? [ownOptions] : []),
-        ownProgram,
+        ...(pool === undefined ? [workerOptionsComment] : []),
+        customStartComment,
         ...aboutBeat,
       ],
       fields: {
@@ -58,15 +58,15 @@ export function poolPassages(queues: readonly string[], found: FoundApp, options
       },
     },
     { fields: pod },
-    variablesPassage(options, kept.includes('ResultBackend')),
+    envSection(options, kept.includes('ResultBackend')),
     {
       comments: [
         'CHOOSE: how many tasks one pod runs at once, and how many pods there may be. Without work there is none.',
-        ownCheck,
+        workerPingComment,
       ],
       fields: {
-        concurrency: pool === 'solo' ? 1 : (app.concurrency ?? usualConcurrency),
-        autoscaling: { maxReplicas: usualMaxReplicas },
+        concurrency: pool === 'solo' ? 1 : (app.concurrency ?? defaultConcurrency),
+        autoscaling: { maxReplicas: defaultMaxReplicas },
       },
     },
     { comments: ['CHOOSE: what one pod needs, such as', 'resources: { requests: { cpu: 500m, memory: 512Mi } }'] },
@@ -83,24 +83,24 @@ export function poolPassages(queues: readonly string[], found: FoundApp, options
 }
 
 /** The startup probe runs without the ENTRYPOINT, so it would not find a virtualenv that the ENTRYPOINT activates. */
-function commandOf({ app, python, usesEntrypoint }: FoundApp): readonly string[] | undefined {
+function commandOf({ app, python, usesEntrypoint }: InspectedApp): readonly string[] | undefined {
   if (usesEntrypoint && python.length === 1 && app.virtualenvPython !== null) return [app.virtualenvPython];
   return python.join() === 'python' ? undefined : python;
 }
 
-const whyKept = {
+const keepComments = {
   ResultBackend: "ResultBackend: results stay in the app's own store, where its clients look for them.",
   Entrypoint: "Entrypoint: the image's ENTRYPOINT, if it has one, runs before each worker.",
   Home: "Home: Python finds its packages through the image's HOME.",
 } as const;
 
-export function keptOf({ app, usesEntrypoint }: FoundApp): readonly (keyof typeof whyKept)[] {
+export function keepValuesOf({ app, usesEntrypoint }: InspectedApp): readonly (keyof typeof keepComments)[] {
   const hasOwnStore = !['', 'disabled', 'redis', 'rediss', 'sentinel'].includes(app.resultStore);
   const needed = { ResultBackend: hasOwnStore, Entrypoint: usesEntrypoint, Home: app.needsHome };
   return (['ResultBackend', 'Entrypoint', 'Home'] as const).filter((each) => needed[each]);
 }
 
-function entrypointComments({ entrypointFailure }: FoundApp): readonly string[] {
+function entrypointComments({ entrypointFailure }: InspectedApp): readonly string[] {
   if (entrypointFailure === undefined) return [];
   return [
     `CHOOSE: the image's ENTRYPOINT did not hand over to Python (${entrypointFailure}), so the pool skips it. If the workers need it, give it what it lacks or end it with exec "$@", and run init again.`,
@@ -108,11 +108,11 @@ function entrypointComments({ entrypointFailure }: FoundApp): readonly string[] 
 }
 
 /** Omits the variables that a pool sets itself, because it rejects them in `env`. */
-function variablesPassage({ pod: { env = [] } }: InitOptions, keepsResults: boolean): Passage {
-  const ofPool = [...celeryVariables, 'REMAP_SIGTERM'].filter(
+function envSection({ pod: { env = [] } }: InitOptions, keepsResults: boolean): SpecSection {
+  const poolVariables = [...celeryVariables, 'REMAP_SIGTERM'].filter(
     (name) => !keepsResults || name !== 'CELERY_RESULT_BACKEND',
   );
-  const dropped = env.map(({ name }) => name).filter((name) => ofPool.includes(name));
+  const dropped = env.map(({ name }) => name).filter((name) => poolVariables.includes(name));
   const kept = env.filter(({ name }) => !dropped.includes(name));
   return {
     comments: dropped.length === 0 ? [] : [`The pool sets ${dropped.join(', ')} itself.`],

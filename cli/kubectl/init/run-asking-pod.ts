@@ -2,23 +2,23 @@
 // there is a result, and deletes it.
 import { randomBytes } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject, ObjectName } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { createObject, deleteObject, readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Call } from '../call.ts';
-import { askingContainer, buildAskingPod, type Start } from './asking-pod.ts';
+import type { Invocation } from '../call.ts';
+import { inspectionContainer, buildInspectionPod, type StartMethod } from './asking-pod.ts';
 import type { InitOptions } from './init-options.ts';
-import { hasBegun, judgeEnding, type ContainerState, type Ending } from './pod-ending.ts';
+import { hasLauncherStarted, inspectionResultOf, type ContainerState, type InspectionResult } from './pod-ending.ts';
 
 const checkIntervalMs = 500;
 /**
  * How long the image's ENTRYPOINT may take to start Python. One that ignores its arguments never does, while one that
  * migrates a database may need this long.
  */
-const handOverWithinMs = 120_000;
+const entrypointTimeoutMs = 120_000;
 
 interface Pod extends KubeObject {
   readonly status?: {
@@ -29,10 +29,10 @@ interface Pod extends KubeObject {
   };
 }
 
-export type Outcome = Ending & { readonly log: readonly string[] };
+export type InspectionOutcome = InspectionResult & { readonly log: readonly string[] };
 
 /** Runs the image in one pod, and always deletes that pod afterwards. Throws `KubeError`. */
-export async function runAskingPod(call: Call, options: InitOptions, start: Start): Promise<Outcome> {
+export async function runInspectionPod(call: Invocation, options: InitOptions, start: StartMethod): Promise<InspectionOutcome> {
   const { client, namespace } = call.cluster;
   const name = { namespace, name: `arpeggio-init-${randomBytes(4).toString('hex')}` };
   const remove = (): Promise<unknown> =>
@@ -40,7 +40,7 @@ export async function runAskingPod(call: Call, options: InitOptions, start: Star
       call.terminal.err(`warning: a pod may be left: kubectl delete pod -n ${namespace} ${name.name}\n`);
     });
   try {
-    await createObject(client, resources.pods, buildAskingPod(options, start, name));
+    await createObject(client, resources.pods, buildInspectionPod(options, start, name));
   } catch (error) {
     // The pod may have been created even though the response was lost.
     if (isKubeError(error, 'TimedOut') || isKubeError(error, 'Unreachable')) await remove();
@@ -48,22 +48,22 @@ export async function runAskingPod(call: Call, options: InitOptions, start: Star
       throw new Unusable(`there is no namespace ${namespace}; create it, or name another with -n`);
     throw error;
   }
-  return untilEnded(call, name, options).finally(remove);
+  return waitForResult(call, name, options).finally(remove);
 }
 
-async function untilEnded(call: Call, name: ObjectName, { timeoutMs }: InitOptions): Promise<Outcome> {
-  const untilMs = Date.now() + timeoutMs;
-  let handOverAtMs = Infinity;
+async function waitForResult(call: Invocation, name: ObjectName, { timeoutMs }: InitOptions): Promise<InspectionOutcome> {
+  const deadlineMs = Date.now() + timeoutMs;
+  let entrypointDeadlineMs = Infinity;
   for (;;) {
     const pod = await readObject<Pod>(call.cluster.client, resources.pods, name);
     const state = stateOf(pod);
     const log = (state.running ?? state.terminated) === undefined ? [] : await logOf(call, name);
-    const ending = judgeEnding(state, log) ?? lossOf(pod);
-    if (ending !== undefined) return { ...ending, log };
-    if (state.running !== undefined) handOverAtMs = Math.min(handOverAtMs, untilMs, Date.now() + handOverWithinMs);
-    if (Date.now() >= handOverAtMs && !hasBegun(log)) return { is: 'NotBegun', says: 'it did not start Python', log };
-    if (Date.now() >= untilMs) {
-      const says = `no answer within ${durationText(timeoutMs)}: ${delayOf(pod)}; --timeout gives it more time`;
+    const result = inspectionResultOf(state, log) ?? podFailureOf(pod);
+    if (result !== undefined) return { ...result, log };
+    if (state.running !== undefined) entrypointDeadlineMs = Math.min(entrypointDeadlineMs, deadlineMs, Date.now() + entrypointTimeoutMs);
+    if (Date.now() >= entrypointDeadlineMs && !hasLauncherStarted(log)) return { is: 'NotBegun', says: 'it did not start Python', log };
+    if (Date.now() >= deadlineMs) {
+      const says = `no answer within ${formatDuration(timeoutMs)}: ${explainDelay(pod)}; --timeout gives it more time`;
       return { is: 'Failed', says, log };
     }
     await wait(checkIntervalMs, undefined, { signal: call.signal });
@@ -71,16 +71,16 @@ async function untilEnded(call: Call, name: ObjectName, { timeoutMs }: InitOptio
 }
 
 function stateOf(pod: Pod | undefined): ContainerState {
-  return pod?.status?.containerStatuses?.find(({ name }) => name === askingContainer)?.state ?? {};
+  return pod?.status?.containerStatuses?.find(({ name }) => name === inspectionContainer)?.state ?? {};
 }
 
-function lossOf(pod: Pod | undefined): Ending | undefined {
+function podFailureOf(pod: Pod | undefined): InspectionResult | undefined {
   if (pod === undefined) return { is: 'Failed', says: 'somebody deleted the pod; try again' };
   const { phase, message = 'no reason is given' } = pod.status ?? {};
   return phase === 'Failed' ? { is: 'Failed', says: `the pod failed: ${message}` } : undefined;
 }
 
-function delayOf(pod: Pod | undefined): string {
+function explainDelay(pod: Pod | undefined): string {
   if (stateOf(pod).running !== undefined) return 'the app is still being imported, and may wait for a server';
   const [first] = pod?.status?.conditions?.filter(({ status, message }) => status === 'False' && message) ?? [];
   const hint =
@@ -88,9 +88,9 @@ function delayOf(pod: Pod | undefined): string {
   return `the pod has not started (${hint ?? 'no node has taken it'})`;
 }
 
-async function logOf({ cluster, signal }: Call, name: ObjectName): Promise<readonly string[]> {
+async function logOf({ cluster, signal }: Invocation, name: ObjectName): Promise<readonly string[]> {
   const path = objectPath(resources.pods, name, 'log');
-  const query = { container: askingContainer };
+  const query = { container: inspectionContainer };
   try {
     return (await cluster.client.call({ method: 'GET', path, query, accept: '*/*', signal })).split('\n');
   } catch (error) {

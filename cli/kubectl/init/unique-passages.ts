@@ -1,9 +1,9 @@
 // For apps that use celery-once or celery-singleton, `kubectl arpeggio init` suggests replacing their locks with
 // deduplication (`unique` in a TaskQueue). This file builds those suggestions, and the comments on how the behaviour
 // differs.
-import { uniqueOfLock, type TaskLock } from '#core/from-celery/unique-of-lock.ts';
+import { suggestUniqueForLock, type TaskLock } from '#core/from-celery/unique-of-lock.ts';
 import type { AppDescription } from './app-description.ts';
-import type { Passage } from './commented-yaml.ts';
+import type { SpecSection } from './commented-yaml.ts';
 
 /** Maximum number of `unique` entries in a TaskQueue. */
 const maxUniqueEntries = 100;
@@ -35,10 +35,10 @@ export function lockComments({ locks, tasks }: AppDescription): readonly string[
  * Returns `unique` entries for the locked tasks of a queue. They are commented out, because `unique` merges some calls
  * that the lock lets through.
  */
-export function uniquePassages(queue: string | undefined, { locks, tasks }: AppDescription): readonly Passage[] {
+export function uniqueSections(queue: string | undefined, { locks, tasks }: AppDescription): readonly SpecSection[] {
   const found = Object.entries(locks)
     .filter(([task]) => queue !== undefined && tasks[task]?.queue === queue)
-    .map(([task, lock]) => uniqueOfLock(task, lock));
+    .map(([task, lock]) => suggestUniqueForLock(task, lock));
   const entries = found.flatMap(({ entry }) => entry ?? []);
   const [unique, further] = [entries.slice(0, maxUniqueEntries), entries.slice(maxUniqueEntries)];
   const comments = [

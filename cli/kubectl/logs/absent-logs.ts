@@ -2,75 +2,75 @@
 // stored, the tracebacks of failed tasks and links to the logs of deleted pods, or else the reason why there is no
 // output.
 import { plainLine, plainText } from '#core/base/plain-text.ts';
-import { whyNoKeptLog } from '#core/logs/log-words.ts';
+import { logRetentionHint } from '#core/logs/log-words.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath } from '#io/kube/resource.ts';
-import { isSet, type Call } from '../call.ts';
+import { isSet, type Invocation } from '../call.ts';
 import { dataResources } from '../runs/read-run.ts';
-import { keptLogsOf, printKeptLog, troubleText, type FoundLogs, type PrintedTasks } from './kept-logs.ts';
-import { addressHint, logAddresses } from './log-address.ts';
-import type { LogChoice, LoggedTask } from './log-choice.ts';
+import { storedLogsOf, printStoredLog, formatStoredLogsError, type StoredLogs, type PrintedTasks } from './kept-logs.ts';
+import { logUrlHint, createLogUrlResolver } from './log-address.ts';
+import type { LogSelection, LoggedTask } from './log-choice.ts';
 
 const maxTracebacks = 3;
 
-export interface SeenLogs {
+export interface PrintedLogs {
   readonly workflow: Workflow;
-  readonly choice: LogChoice;
+  readonly choice: LogSelection;
   /** The pods that still exist. */
   readonly pods: readonly string[];
   readonly heard: PrintedTasks;
 }
 
-export async function printMissingLogs(call: Call, seen: SeenLogs): Promise<void> {
+export async function printMissingLogs(call: Invocation, seen: PrintedLogs): Promise<void> {
   const { terminal } = call;
   const { workflow, choice, heard } = seen;
-  const kept = await keptLogsOf(call, workflow.metadata.namespace, choice);
-  for (const log of kept.logs.filter((each) => heard.lacks(each))) printKeptLog(call, log, choice.pathOf(log.taskId));
+  const stored = await storedLogsOf(call, workflow.metadata.namespace, choice);
+  for (const log of stored.logs.filter((each) => heard.lacks(each))) printStoredLog(call, log, choice.pathOf(log.taskId));
   const failed = choice.tasks.filter(({ hasFailed, taskId }) => hasFailed && taskId !== undefined);
   for (const task of failed.slice(0, maxTracebacks)) await printTraceback(call, workflow, task);
   const more = failed.length - maxTracebacks;
   if (more > 0) terminal.err(`${more} more failed; name a step to see its own: logs ${workflow.metadata.name} STEP\n`);
-  const hasGone = await printDeletedPods(call, seen, kept);
-  if (kept.trouble !== undefined && (hasGone || heard.isEmpty)) terminal.err(`${troubleText(kept.trouble)}\n`);
-  else if (heard.isEmpty && failed.length + kept.logs.length === 0 && !hasGone)
-    terminal.err(`${whyNothing(call, workflow, choice)}\n`);
+  const hasDeletedPods = await printDeletedPods(call, seen, stored);
+  if (stored.trouble !== undefined && (hasDeletedPods || heard.isEmpty)) terminal.err(`${formatStoredLogsError(stored.trouble)}\n`);
+  else if (heard.isEmpty && failed.length + stored.logs.length === 0 && !hasDeletedPods)
+    terminal.err(`${explainEmptyLog(call, workflow, choice)}\n`);
 }
 
 /** Lists the pods that no longer exist, each with the URL of its log. Resolves to whether there are any. */
-async function printDeletedPods(call: Call, { workflow, choice, pods }: SeenLogs, kept: FoundLogs): Promise<boolean> {
+async function printDeletedPods(call: Invocation, { workflow, choice, pods }: PrintedLogs, stored: StoredLogs): Promise<boolean> {
   const { terminal } = call;
   const { metadata, status: { startedAt: from, finishedAt: to } = {} } = workflow;
   const { namespace, name } = metadata;
-  const ran = [...kept.logs, ...choice.tasks.map((task) => ({ ...task, pod: task.worker }))];
-  const gone = ran.flatMap(({ pod, pool, taskId }) =>
+  const ran = [...stored.logs, ...choice.tasks.map((task) => ({ ...task, pod: task.worker }))];
+  const deleted = ran.flatMap(({ pod, pool, taskId }) =>
     pod === undefined || pods.includes(pod) ? [] : [{ namespace, workflow: name, pod, pool, taskId, from, to }],
   );
-  if (gone.length === 0) return false;
-  const addressOf = await logAddresses(call, namespace);
-  const urls = new Map(gone.map((location) => [location.pod, addressOf(location)]));
+  if (deleted.length === 0) return false;
+  const addressOf = await createLogUrlResolver(call, namespace);
+  const urls = new Map(deleted.map((location) => [location.pod, addressOf(location)]));
   for (const [pod, url] of urls) {
     const location = pod.includes('@') ? `${pod} is no worker of a pool` : `pod ${pod} is gone`;
     terminal.err(`${plainLine(location)}${url === undefined ? '' : `; its log: ${plainLine(url)}`}\n`);
   }
-  const lacking = gone.filter(({ taskId }) => !kept.logs.some((log) => log.taskId === taskId));
-  if (lacking.length > 0 && kept.trouble === undefined)
+  const lacking = deleted.filter(({ taskId }) => !stored.logs.some((log) => log.taskId === taskId));
+  if (lacking.length > 0 && stored.trouble === undefined)
     terminal.err(
-      `no log is kept of ${lacking.length === 1 ? 'one task' : `${lacking.length} tasks`}. ${whyNoKeptLog}\n`,
+      `no log is kept of ${lacking.length === 1 ? 'one task' : `${lacking.length} tasks`}. ${logRetentionHint}\n`,
     );
-  if (lacking.some(({ pod }) => urls.get(pod) === undefined)) terminal.err(`${addressHint}\n`);
+  if (lacking.some(({ pod }) => urls.get(pod) === undefined)) terminal.err(`${logUrlHint}\n`);
   return true;
 }
 
-function whyNothing(call: Call, { metadata: { name, namespace } }: Workflow, { tasks }: LogChoice): string {
+function explainEmptyLog(call: Invocation, { metadata: { name, namespace } }: Workflow, { tasks }: LogSelection): string {
   const [, whose = name] = call.words;
   if (isSet(call, 'failed') && tasks.length === 0) return `no task of ${whose} has failed`;
   return `no line of ${whose} is in the pods that exist, and none is kept; --all also shows lines that name no task (-n ${namespace})`;
 }
 
 /** The traceback stays in the result store for a day, even if the worker's pod is deleted. */
-async function printTraceback({ cluster, terminal }: Call, { metadata }: Workflow, task: LoggedTask): Promise<void> {
+async function printTraceback({ cluster, terminal }: Invocation, { metadata }: Workflow, task: LoggedTask): Promise<void> {
   const path = objectPath(dataResources.taskResults, { namespace: metadata.namespace, name: task.taskId ?? '' });
   try {
     const { traceback } = JSON.parse(await cluster.client.call({ method: 'GET', path })) as TaskResultFields;

@@ -1,6 +1,6 @@
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { Cluster } from '../cluster.ts';
-import { podLines, workerPods, type LogScope } from './pod-logs.ts';
+import { podLines, listWorkerPods, type LogScope } from './pod-logs.ts';
 import type { TaskLogLine } from './task-lines.ts';
 
 /**
@@ -27,7 +27,7 @@ export class PodFollower {
    */
   async poll(): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure as Error;
-    const pods = await workerPods(this.#cluster, this.#scope.namespace).catch((error: unknown) => {
+    const pods = await listWorkerPods(this.#cluster, this.#scope.namespace).catch((error: unknown) => {
       // The next poll lists the pods again.
       if (isKubeError(error) && error.retryable) return [];
       throw error;

@@ -8,7 +8,7 @@ export class LogBuffer {
   readonly #show: (line: TaskLogLine) => void;
   readonly #maxLines: number;
   readonly #released = new Set<string>();
-  #held: TaskLogLine[] = [];
+  #buffered: TaskLogLine[] = [];
   #hasDropped = false;
 
   /** A run may last for days, so only the last `most` lines are guaranteed to be kept. */
@@ -23,15 +23,15 @@ export class LogBuffer {
 
   add(line: TaskLogLine): void {
     if (line.taskId === undefined || this.#released.has(line.taskId)) this.#show(line);
-    else this.#held.push(line);
-    if (this.#held.length < 2 * this.#maxLines) return;
-    this.#held = this.#held.slice(this.#maxLines);
+    else this.#buffered.push(line);
+    if (this.#buffered.length < 2 * this.#maxLines) return;
+    this.#buffered = this.#buffered.slice(this.#maxLines);
     this.#hasDropped = true;
   }
 
   /** Prints the buffered lines of these tasks, and their future lines as they arrive. */
   release(taskIds: Iterable<string>): void {
     for (const id of taskIds) this.#released.add(id);
-    for (const line of this.#held.splice(0)) this.add(line);
+    for (const line of this.#buffered.splice(0)) this.add(line);
   }
 }

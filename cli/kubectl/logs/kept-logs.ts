@@ -3,18 +3,18 @@
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { stepSelector } from '#core/logs/id-ranges.ts';
-import { addsToPodLog, keptLogHeading } from '#core/logs/log-words.ts';
+import { addsToPodLog, storedLogHeading } from '#core/logs/log-words.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { collectionPath } from '#io/kube/resource.ts';
 import { formatLogLine } from '../../show/log-line.ts';
-import type { Call } from '../call.ts';
-import { failureText } from '../failure-text.ts';
+import type { Invocation } from '../call.ts';
+import { formatCommandError } from '../failure-text.ts';
 import { dataResources } from '../runs/read-run.ts';
-import type { LogChoice } from './log-choice.ts';
-import { stepOf, type TaskLogLine } from './task-lines.ts';
+import type { LogSelection } from './log-choice.ts';
+import { stepOfTaskId, type TaskLogLine } from './task-lines.ts';
 
-export interface FoundLogs {
+export interface StoredLogs {
   /** Oldest first. */
   readonly logs: readonly TaskLogFields[];
   /** The error, if the logs could not be read. */
@@ -42,11 +42,11 @@ export class PrintedTasks {
 }
 
 /** Fetches the stored logs that match any of the field selectors. */
-export async function readKeptLogs(
-  { cluster, signal }: Call,
+export async function readStoredLogs(
+  { cluster, signal }: Invocation,
   namespace: string,
   selectors: readonly string[],
-): Promise<FoundLogs> {
+): Promise<StoredLogs> {
   const path = collectionPath(dataResources.taskLogs, namespace);
   const read = async (fieldSelector: string): Promise<readonly TaskLogFields[]> => {
     const text = await cluster.client.call({ method: 'GET', path, query: { fieldSelector }, signal });
@@ -63,32 +63,32 @@ export async function readKeptLogs(
 }
 
 /** Fetches the stored logs of the selected tasks of a run, including those of earlier attempts. */
-export async function keptLogsOf(call: Call, namespace: string, { wanted, tasks }: LogChoice): Promise<FoundLogs> {
+export async function storedLogsOf(call: Invocation, namespace: string, { wanted, tasks }: LogSelection): Promise<StoredLogs> {
   const { run, steps, ids: failed, given = new Map<string, number>() } = wanted;
-  const isAsked = (id: string): boolean => steps?.has(stepOf(id, wanted) ?? -1) ?? true;
+  const isSelected = (id: string): boolean => steps?.has(stepOfTaskId(id, wanted) ?? -1) ?? true;
   // A wide run has more logs than fit into one response, so the most important tasks are also requested by id.
   const first = tasks.filter(({ hasFailed }) => hasFailed || steps !== undefined).flatMap(({ taskId }) => taskId ?? []);
-  const others = failed === undefined ? [...given.keys()].filter(isAsked) : [];
+  const others = failed === undefined ? [...given.keys()].filter(isSelected) : [];
   const ids = [...new Set([...first, ...others])];
   const selectors = [
     ...(ids.length === 0 ? [] : [stepSelector(ids.slice(0, maxIdsPerRequest))]),
     ...(failed === undefined ? [`run=${run}`] : []),
   ];
-  const left = ids.slice(maxIdsPerRequest).filter((id) => failed !== undefined || decodeTaskId(id) === undefined).length;
-  if (left > 0)
-    call.terminal.err(`warning: the kept logs of ${left} more tasks are left out; tasks show ID has each\n`);
-  const found = await readKeptLogs(call, namespace, selectors);
-  return { ...found, logs: found.logs.filter(({ taskId }) => isAsked(taskId)) };
+  const omitted = ids.slice(maxIdsPerRequest).filter((id) => failed !== undefined || decodeTaskId(id) === undefined).length;
+  if (omitted > 0)
+    call.terminal.err(`warning: the kept logs of ${omitted} more tasks are left out; tasks show ID has each\n`);
+  const found = await readStoredLogs(call, namespace, selectors);
+  return { ...found, logs: found.logs.filter(({ taskId }) => isSelected(taskId)) };
 }
 
-export function printKeptLog({ terminal }: Call, log: TaskLogFields, path?: string): void {
-  terminal.out(`${terminal.style('bold', `${plainLine(keptLogHeading(log))}:`)}\n`);
+export function printStoredLog({ terminal }: Invocation, log: TaskLogFields, path?: string): void {
+  terminal.out(`${terminal.style('bold', `${plainLine(storedLogHeading(log))}:`)}\n`);
   const origin = { task: log.task, ...(path === undefined ? {} : { path }) };
   for (const message of log.text.trimEnd().split('\n'))
     terminal.out(`${formatLogLine({ level: 'info', message, fields: {}, ...origin }, terminal)}\n`);
 }
 
-export function troubleText(trouble: KubeError): string {
-  const why = trouble.code === 'NotFound' ? 'the data API is not installed, or is too old' : failureText(trouble);
+export function formatStoredLogsError(trouble: KubeError): string {
+  const why = trouble.code === 'NotFound' ? 'the data API is not installed, or is too old' : formatCommandError(trouble);
   return `kept logs cannot be read: ${why ?? ''}`;
 }

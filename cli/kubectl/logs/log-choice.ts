@@ -3,11 +3,11 @@
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { isSet, type Call } from '../call.ts';
+import { isSet, type Invocation } from '../call.ts';
 import { taskPages, type WorkflowTask } from '../runs/read-run.ts';
-import { isCalled, noSuchStep, stepTasks } from '../runs/step-tasks.ts';
+import { matchesStep, noSuchStep, stepTasks } from '../runs/step-tasks.ts';
 import { stepsByClientId } from './given-steps.ts';
-import { stepOf, type WantedTasks } from './task-lines.ts';
+import { stepOfTaskId, type TaskLogFilter } from './task-lines.ts';
 
 /** The fields of a run's task that `logs` needs. */
 export interface LoggedTask {
@@ -22,8 +22,8 @@ export interface LoggedTask {
 }
 
 /** The tasks whose lines are shown, and the paths that label their lines. */
-export interface LogChoice {
-  readonly wanted: WantedTasks;
+export interface LogSelection {
+  readonly wanted: TaskLogFilter;
   readonly tasks: readonly LoggedTask[];
   readonly pathOf: (taskId: string) => string | undefined;
   /** Some selected tasks may be missing: the data API did not list them all, and neither does the status. */
@@ -31,7 +31,7 @@ export interface LogChoice {
 }
 
 /** Throws `Unusable` if the run has no such step. */
-export async function choiceOf(call: Call, workflow: Workflow, step: string | undefined): Promise<LogChoice> {
+export async function selectLogs(call: Invocation, workflow: Workflow, step: string | undefined): Promise<LogSelection> {
   const onlyFailed = isSet(call, 'failed');
   const { listed, isWhole } = await listedTasks(call, workflow, step);
   const known = withStatus(listed, workflow, step);
@@ -39,14 +39,14 @@ export async function choiceOf(call: Call, workflow: Workflow, step: string | un
   const tasks = known.filter(({ hasFailed }) => !onlyFailed || hasFailed);
   const paths = new Map(known.map((task) => [task.step, task.path]));
   const ids = tasks.flatMap(({ taskId }) => (taskId === undefined ? [] : [taskId]));
-  const wanted: WantedTasks = {
+  const wanted: TaskLogFilter = {
     given: clientIdStepsOf(workflow, known),
     run: workflow.status?.run ?? run48Of(workflow.metadata.uid),
     ...(step === undefined ? {} : { steps: new Set(paths.keys()) }),
     ...(onlyFailed ? { ids: new Set(ids) } : {}),
     ...(isSet(call, 'all') ? { isAll: true } : {}),
   };
-  const pathOf = (taskId: string): string | undefined => paths.get(stepOf(taskId, wanted) ?? -1);
+  const pathOf = (taskId: string): string | undefined => paths.get(stepOfTaskId(taskId, wanted) ?? -1);
   return { wanted, tasks, pathOf, isPartial: !isWhole && !isStatusComplete(workflow, step, onlyFailed) };
 }
 
@@ -54,25 +54,25 @@ export async function choiceOf(call: Call, workflow: Workflow, step: string | un
  * Maps client ids to steps. Tasks that have started report their client id themselves, which also works if the canvas
  * is too large to be in its Workflow.
  */
-function clientIdStepsOf(workflow: Workflow, tasks: readonly LoggedTask[]): WantedTasks['given'] {
+function clientIdStepsOf(workflow: Workflow, tasks: readonly LoggedTask[]): TaskLogFilter['given'] {
   const given = stepsByClientId(workflow);
   for (const { taskId, step } of tasks)
     if (taskId !== undefined && decodeTaskId(taskId) === undefined) given.set(taskId, step);
   return given.size === 0 ? undefined : given;
 }
 
-const bad: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
+const failedStates: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
 
 /** Lists tasks from the data API. After an API error, returns those that were read so far. */
 async function listedTasks(
-  call: Call,
+  call: Invocation,
   workflow: Workflow,
   step: string | undefined,
 ): Promise<{ readonly listed: readonly LoggedTask[]; readonly isWhole: boolean }> {
   const listed: LoggedTask[] = [];
   try {
     for await (const task of step === undefined ? runTasks(call, workflow) : stepTasks(call, workflow, step))
-      listed.push({ ...task, hasFailed: bad.has(task.state) });
+      listed.push({ ...task, hasFailed: failedStates.has(task.state) });
     return { listed, isWhole: listed.length > 0 };
   } catch (error) {
     if (!isKubeError(error)) throw error;
@@ -84,10 +84,10 @@ async function listedTasks(
  * Yields the failed tasks first. The others are needed only for the paths that label lines, so listing stops when a
  * page ends within a map: its members share their paths, and there may be 100,000 of them.
  */
-async function* runTasks(call: Call, workflow: Workflow): AsyncGenerator<WorkflowTask> {
+async function* runTasks(call: Invocation, workflow: Workflow): AsyncGenerator<WorkflowTask> {
   for await (const page of taskPages(call, workflow, { order: 'FailedFirst' })) {
     yield* page;
-    const isPastFailed = page.some(({ state }) => !bad.has(state));
+    const isPastFailed = page.some(({ state }) => !failedStates.has(state));
     if (isPastFailed && (isSet(call, 'failed') || page.at(-1)?.member !== undefined)) return;
   }
 }
@@ -97,9 +97,9 @@ async function* runTasks(call: Call, workflow: Workflow): AsyncGenerator<Workflo
  */
 function withStatus(listed: readonly LoggedTask[], { status }: Workflow, step: string | undefined): LoggedTask[] {
   const { steps = [], failures = [] } = status ?? {};
-  const isAsked = (task: LoggedTask): boolean => step === undefined || isCalled(task, step);
-  const failed = failures.map((failure) => ({ ...failure, hasFailed: true })).filter(isAsked);
-  const rows = steps.map(({ id, state, ...row }) => ({ ...row, step: id, hasFailed: bad.has(state) })).filter(isAsked);
+  const isSelected = (task: LoggedTask): boolean => step === undefined || matchesStep(task, step);
+  const failed = failures.map((failure) => ({ ...failure, hasFailed: true })).filter(isSelected);
+  const rows = steps.map(({ id, state, ...row }) => ({ ...row, step: id, hasFailed: failedStates.has(state) })).filter(isSelected);
   const same = Map.groupBy<string, LoggedTask>([...failed, ...listed, ...rows], ({ taskId, path }) => taskId ?? path);
   return [...same.values()].flatMap((tasks) => tasks.slice(0, 1));
 }

@@ -6,7 +6,7 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import type { Cluster } from '../cluster.ts';
-import { TaskLogParser, type TaskLogLine, type WantedTasks } from './task-lines.ts';
+import { TaskLogParser, type TaskLogLine, type TaskLogFilter } from './task-lines.ts';
 
 /** Every pod of a WorkerPool has this label. */
 const poolLabel = 'arpeggio.dev/pool';
@@ -15,7 +15,7 @@ export interface LogScope {
   readonly namespace: string;
   /** Lines before this time are not read. */
   readonly since: string;
-  readonly wanted: WantedTasks;
+  readonly wanted: TaskLogFilter;
   readonly isFollowing: boolean;
   /** Reads the log of the container from before its last restart. */
   readonly isPrevious?: boolean;
@@ -36,7 +36,7 @@ export interface WorkerPod {
 }
 
 /** Lists the current pods of all pools in the namespace. */
-export async function workerPods({ client }: Cluster, namespace: string): Promise<readonly WorkerPod[]> {
+export async function listWorkerPods({ client }: Cluster, namespace: string): Promise<readonly WorkerPod[]> {
   const { objects } = await listObjects<Pod>(client, {
     resource: resources.pods,
     namespace,
@@ -56,12 +56,12 @@ const readConcurrency = 16;
  * a task that kills its worker has its last lines there.
  */
 export async function readLogs(cluster: Cluster, pods: readonly WorkerPod[], scope: LogScope): Promise<TaskLogLine[]> {
-  const left = pods.flatMap(({ name, hasRestarted }) =>
+  const pending = pods.flatMap(({ name, hasRestarted }) =>
     (hasRestarted ? [true, false] : [false]).map((isPrevious) => ({ name, isPrevious })),
   );
   const lines: TaskLogLine[] = [];
   const read = async (): Promise<void> => {
-    for (let next = left.shift(); next !== undefined; next = left.shift())
+    for (let next = pending.shift(); next !== undefined; next = pending.shift())
       for await (const line of podLines(cluster, next.name, { ...scope, isPrevious: next.isPrevious }))
         lines.push(line);
   };

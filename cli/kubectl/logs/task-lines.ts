@@ -1,11 +1,11 @@
 // Parses the log of a worker pod for `kubectl arpeggio logs`: attributes each line to a task by the task id in it, and
 // keeps the lines of the selected tasks.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { beginsMessage } from '#core/celery/log-messages.ts';
+import { startsLogRecord } from '#core/celery/log-messages.ts';
 import type { LogEntry } from '../../show/log-line.ts';
 
 /** Selects the tasks whose lines are shown. */
-export interface WantedTasks {
+export interface TaskLogFilter {
   /** The twelve hex digits of `status.run`, with which every task id of the run begins. */
   readonly run: string;
   /** Maps the task ids that a Celery client chose to their steps. */
@@ -27,7 +27,7 @@ export interface TaskLogLine {
   readonly entry: LogEntry;
 }
 
-export function stepOf(taskId: string, { given }: WantedTasks): number | undefined {
+export function stepOfTaskId(taskId: string, { given }: TaskLogFilter): number | undefined {
   return given?.get(taskId) ?? decodeTaskId(taskId)?.step;
 }
 
@@ -45,16 +45,16 @@ const levels = ['debug', 'info', 'warn', 'error'] as const;
  */
 export class TaskLogParser {
   readonly #pod: string;
-  readonly #wanted: WantedTasks;
-  readonly #anyId: RegExp;
+  readonly #filter: TaskLogFilter;
+  readonly #runTaskIdPattern: RegExp;
   /** The task whose message the next line may continue. */
-  #open: string | undefined;
+  #currentTaskId: string | undefined;
 
-  constructor(pod: string, wanted: WantedTasks) {
+  constructor(pod: string, wanted: TaskLogFilter) {
     this.#pod = pod;
-    this.#wanted = wanted;
+    this.#filter = wanted;
     const { run } = wanted;
-    this.#anyId = new RegExp(`${run.slice(0, 8)}-${run.slice(8)}-8[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}`);
+    this.#runTaskIdPattern = new RegExp(`${run.slice(0, 8)}-${run.slice(8)}-8[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}`);
   }
 
   /**
@@ -63,25 +63,25 @@ export class TaskLogParser {
   read(line: string): TaskLogLine | undefined {
     const space = line.indexOf(' ');
     const [at, text] = space === -1 ? ['', line] : [line.slice(0, space), line.slice(space + 1)];
-    const continues = !beginsMessage(text);
-    const taskId = this.#clientIdIn(text) ?? this.#anyId.exec(text)?.[0] ?? (continues ? this.#open : undefined);
+    const continues = !startsLogRecord(text);
+    const taskId = this.#clientIdIn(text) ?? this.#runTaskIdPattern.exec(text)?.[0] ?? (continues ? this.#currentTaskId : undefined);
     // A JSON line is a complete message. Plain text after it, as from `console.log`, may belong to any task.
-    this.#open = text.startsWith('{') ? undefined : taskId;
-    if (!this.#wants(taskId)) return undefined;
+    this.#currentTaskId = text.startsWith('{') ? undefined : taskId;
+    if (!this.#isSelected(taskId)) return undefined;
     return { at, pod: this.#pod, ...(taskId === undefined ? {} : { taskId }), entry: entryOf(text, this.#pod) };
   }
 
   #clientIdIn(text: string): string | undefined {
-    const { given } = this.#wanted;
+    const { given } = this.#filter;
     if (given === undefined) return undefined;
     const candidates = [...text.matchAll(clientIdPattern)].map(([whole, inBrackets, inJson]) => inBrackets ?? inJson ?? whole);
     return candidates.find((id) => given.has(id));
   }
 
-  #wants(taskId: string | undefined): boolean {
-    const { steps, ids, isAll = false } = this.#wanted;
+  #isSelected(taskId: string | undefined): boolean {
+    const { steps, ids, isAll = false } = this.#filter;
     if (taskId === undefined) return isAll;
-    const step = stepOf(taskId, this.#wanted);
+    const step = stepOfTaskId(taskId, this.#filter);
     return (ids?.has(taskId) ?? true) && (steps === undefined || (step !== undefined && steps.has(step)));
   }
 }

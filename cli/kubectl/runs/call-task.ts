@@ -10,34 +10,34 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import { textOption, type Call } from '../call.ts';
+import { textOption, type Invocation } from '../call.ts';
 import { findWorkflow } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
-import { formatOf } from '../print-objects.ts';
-import { inTypedContext } from '../typed-context.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { outputFormatOf } from '../print-objects.ts';
+import { withClusterFlags } from '../typed-context.ts';
 import { showResult } from './result.ts';
-import { stayWithRun } from './stay-with-run.ts';
+import { waitAsRequested } from './stay-with-run.ts';
 
-const forms = {
+const jsonOptions = {
   args: { opens: '[', wanted: "a list in JSON, such as '[2, 3]'" },
   kwargs: { opens: '{', wanted: `an object in JSON, such as '{"to": "ada"}'` },
 } as const;
 
 /** The result goes to stdout, and everything else to stderr. */
-export async function callTask(call: Call): Promise<number> {
+export async function callTask(call: Invocation): Promise<number> {
   const { client, namespace } = call.cluster;
   const draft = { apiVersion, kind: 'Workflow', metadata: { generateName: 'call-', namespace }, spec: specOf(call) };
   const object = draft as unknown as KubeObject;
   // Rejects an invalid `-o` before the Workflow is created.
-  formatOf(call);
-  await assertSomeQueue(call);
+  outputFormatOf(call);
+  await assertHasQueue(call);
   const workflow = await createObject<Workflow & KubeObject>(client, resources.workflows, object, 'Strict');
   const { name } = workflow.metadata;
   const onStderr = { ...call.terminal, out: (text: string) => call.terminal.err(text) };
-  const code = await stayWithRun({ ...call, terminal: onStderr }, workflow);
-  if (code === outcomes.Succeeded) return showResult({ ...call, words: [name] });
+  const code = await waitAsRequested({ ...call, terminal: onStderr }, workflow);
+  if (code === pluginExitCodes.Succeeded) return showResult({ ...call, words: [name] });
   if (call.signal.aborted) return code;
-  const { command } = inTypedContext(call, whyWorkflow(await findWorkflow(call, name)));
+  const { command } = withClusterFlags(call, whyWorkflow(await findWorkflow(call, name)));
   if (command !== undefined) call.terminal.err(`Try: ${plainLine(command)}\n`);
   return code;
 }
@@ -45,7 +45,7 @@ export async function callTask(call: Call): Promise<number> {
 /**
  * Fails if the namespace has no TaskQueue. The usual cause is a forgotten `-n`, and the Workflow would wait forever.
  */
-async function assertSomeQueue({ cluster: { client, namespace } }: Call): Promise<void> {
+async function assertHasQueue({ cluster: { client, namespace } }: Invocation): Promise<void> {
   const listed = await listObjects(client, { resource: resources.taskQueues, namespace }).catch((error: unknown) => {
     if (!isKubeError(error, 'Forbidden')) throw error;
   });
@@ -56,21 +56,21 @@ async function assertSomeQueue({ cluster: { client, namespace } }: Call): Promis
 }
 
 /** Throws `Unusable`. */
-function specOf(call: Call): object {
+function specOf(call: Invocation): object {
   const [task, ...others] = call.words;
   if (task === undefined || others.length > 0)
     throw new Unusable("give one task, and its arguments as JSON: kubectl arpeggio call tasks.add --args '[2, 3]'");
   return { task, args: jsonOption(call, 'args'), kwargs: jsonOption(call, 'kwargs') };
 }
 
-function jsonOption(call: Call, name: keyof typeof forms): unknown {
+function jsonOption(call: Invocation, name: keyof typeof jsonOptions): unknown {
   const text = textOption(call, name);
   if (text === undefined) return undefined;
-  const refusal = new Unusable(`--${name} ${text} is not ${forms[name].wanted}`);
-  if (!text.trimStart().startsWith(forms[name].opens)) throw refusal;
+  const invalidOption = new Unusable(`--${name} ${text} is not ${jsonOptions[name].wanted}`);
+  if (!text.trimStart().startsWith(jsonOptions[name].opens)) throw invalidOption;
   try {
     return parseJson(text);
   } catch {
-    throw refusal;
+    throw invalidOption;
   }
 }

@@ -8,8 +8,8 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, resources, type Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import type { Call } from '../call.ts';
-import { failureText } from '../failure-text.ts';
+import type { Invocation } from '../call.ts';
+import { formatCommandError } from '../failure-text.ts';
 
 /** A Workflow, or a CanvasRun, which has the same fields. */
 export type Run = Workflow & KubeObject;
@@ -21,17 +21,17 @@ export const canvasRuns: Resource = {
 
 /** Reads a CanvasRun, or its Workflow if it has been promoted. Returns undefined if there is no such run. */
 export async function readCanvasRun(
-  call: Pick<Call, 'cluster'>,
+  call: Pick<Invocation, 'cluster'>,
   name: string,
   namespace: string,
 ): Promise<Run | undefined> {
   const { client } = call.cluster;
   // The CanvasRun is read first, because it disappears from the data API only after its Workflow exists.
-  const inRedis = await readObject<Run>(client, canvasRuns, { namespace, name });
-  return inRedis ?? readObject<Run>(client, resources.workflows, { namespace, name });
+  const canvasRun = await readObject<Run>(client, canvasRuns, { namespace, name });
+  return canvasRun ?? readObject<Run>(client, resources.workflows, { namespace, name });
 }
 
-export interface RunChoice {
+export interface RunQuery {
   /** Undefined for all namespaces. */
   readonly namespace: string | undefined;
   readonly most: number;
@@ -39,7 +39,7 @@ export interface RunChoice {
   readonly fieldSelector?: string;
 }
 
-export interface FoundRuns {
+export interface RunList {
   readonly runs: readonly Run[];
   readonly hasMore: boolean;
 }
@@ -47,7 +47,7 @@ export interface FoundRuns {
 const pageSize = 500;
 
 /** Lists the newest CanvasRuns. If the data API fails, returns those read so far and may print a warning. */
-export async function listCanvasRuns(call: Call, { namespace, most, fieldSelector }: RunChoice): Promise<FoundRuns> {
+export async function listCanvasRuns(call: Invocation, { namespace, most, fieldSelector }: RunQuery): Promise<RunList> {
   const runs: Run[] = [];
   const path = collectionPath(canvasRuns, namespace);
   let after: string | undefined;
@@ -60,19 +60,19 @@ export async function listCanvasRuns(call: Call, { namespace, most, fieldSelecto
       after = page.metadata?.continue === '' ? undefined : page.metadata?.continue;
     } while (after !== undefined && runs.length < most);
   } catch (error) {
-    await warnOfUnread(call, error, namespace);
+    await warnCanvasRunsUnavailable(call, error, namespace);
   }
   return { runs, hasMore: after !== undefined };
 }
 
 /** The invocations that have printed the warning, since one command may make several requests. */
-const warned = new WeakSet<Call>();
+const warned = new WeakSet<Invocation>();
 
 /**
  * Warns once that CanvasRuns cannot be read, but only if some TaskQueue could have any. Rethrows errors other than
  * `KubeError`.
  */
-export async function warnOfUnread(call: Call, error: unknown, namespace: string | undefined): Promise<void> {
+export async function warnCanvasRunsUnavailable(call: Invocation, error: unknown, namespace: string | undefined): Promise<void> {
   if (!isKubeError(error)) throw error;
   if (warned.has(call)) return;
   warned.add(call);
@@ -84,6 +84,6 @@ export async function warnOfUnread(call: Call, error: unknown, namespace: string
   const mayHaveSome = ({ spec }: TaskQueue): boolean =>
     (isMissing ? spec.canvases?.workflowAfter : spec.canvases) !== undefined;
   if (listed?.objects.some(mayHaveSome) !== true) return;
-  const why = isMissing ? 'the data API is not installed' : failureText(error);
+  const why = isMissing ? 'the data API is not installed' : formatCommandError(error);
   call.terminal.err(`warning: runs without a Workflow are not shown: ${why ?? ''}\n`);
 }

@@ -8,49 +8,49 @@ import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
-import type { Call } from '../call.ts';
+import type { Invocation } from '../call.ts';
 import { canvasRuns } from './canvas-runs.ts';
-import { hasEnded, readAgain } from './follow-run.ts';
+import { hasEnded, refreshRun } from './follow-run.ts';
 
-const [pauseMs, patienceMs] = [200, 30_000];
+const [pollIntervalMs, timeoutMs] = [200, 30_000];
 
 /** The spec fields that can change in a CanvasRun. */
-const changesInRedis: ReadonlySet<string> = new Set(['cancel', 'retryFailed']);
+const canvasRunMutableFields: ReadonlySet<string> = new Set(['cancel', 'retryFailed']);
 
 /**
  * For a CanvasRun that is not promoted, the change is a request to the operator, and this resolves once the run
  * reflects it.
  */
-export async function changeRun(call: Call, run: Workflow, spec: object): Promise<void> {
-  const isForRedis = isCanvasRun(run) && Object.keys(spec).every((key) => changesInRedis.has(key));
-  const isDone = (seen: Workflow): boolean => shows(seen, spec);
-  const now = isForRedis ? await ask(call, run, spec, isDone) : await promoted(call, run);
+export async function changeRun(call: Invocation, run: Workflow, spec: object): Promise<void> {
+  const isForRedis = isCanvasRun(run) && Object.keys(spec).every((key) => canvasRunMutableFields.has(key));
+  const isDone = (seen: Workflow): boolean => reflectsChange(seen, spec);
+  const now = isForRedis ? await requestChange(call, run, spec, isDone) : await ensurePromoted(call, run);
   if (!isForRedis || !isDone(now)) await patchSpec(call.cluster.client, resources.workflows, now, spec);
 }
 
 /** Returns the Workflow of a run. Asks the operator to create it if there is none. */
-export async function promoted(call: Call, run: Workflow): Promise<Workflow> {
-  return isCanvasRun(run) ? ask(call, run, { promote: true }, () => false) : run;
+export async function ensurePromoted(call: Invocation, run: Workflow): Promise<Workflow> {
+  return isCanvasRun(run) ? requestChange(call, run, { promote: true }, () => false) : run;
 }
 
 /** Whether the run reflects the change. A run that has already ended needs no cancel. */
-function shows(run: Workflow, spec: object): boolean {
-  const [asked, has] = [fieldsOf(spec), fieldsOf(run.spec)];
-  if (asked['retryFailed'] !== undefined) return Number(has['retryFailed'] ?? 0) >= Number(asked['retryFailed']);
+function reflectsChange(run: Workflow, spec: object): boolean {
+  const [requested, has] = [fieldsOf(spec), fieldsOf(run.spec)];
+  if (requested['retryFailed'] !== undefined) return Number(has['retryFailed'] ?? 0) >= Number(requested['retryFailed']);
   return has['cancel'] === true || hasEnded(run);
 }
 
 /** Patches a CanvasRun, and polls until the operator has applied the change or the run has a Workflow. */
-async function ask(call: Call, run: Workflow, spec: object, isDone: (seen: Workflow) => boolean): Promise<Workflow> {
+async function requestChange(call: Invocation, run: Workflow, spec: object, isDone: (seen: Workflow) => boolean): Promise<Workflow> {
   await patchSpec(call.cluster.client, canvasRuns, run, spec).catch((error: unknown) => {
     // The run was promoted after it was read.
     if (!isKubeError(error, 'NotFound')) throw error;
   });
-  const untilMs = performance.now() + patienceMs;
-  while (performance.now() < untilMs && !call.signal.aborted) {
-    const seen = await readAgain(call, run);
+  const deadlineMs = performance.now() + timeoutMs;
+  while (performance.now() < deadlineMs && !call.signal.aborted) {
+    const seen = await refreshRun(call, run);
     if (!isCanvasRun(seen) || isDone(seen)) return seen;
-    await pause(pauseMs, undefined, { signal: call.signal }).catch(() => undefined);
+    await pause(pollIntervalMs, undefined, { signal: call.signal }).catch(() => undefined);
   }
   const what = 'promote' in spec ? 'its Workflow' : 'the change';
   throw new Unusable(

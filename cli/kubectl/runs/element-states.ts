@@ -5,16 +5,16 @@ import type { StepFailure, StepStatus, WorkflowStatus } from '#core/resources/wo
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 
 /** The observed state of one element of a canvas. */
-export interface SeenElement extends Partial<Omit<StepStatus, 'id' | 'path' | 'name' | 'task' | 'state'>> {
+export interface ObservedElement extends Partial<Omit<StepStatus, 'id' | 'path' | 'name' | 'task' | 'state'>> {
   readonly state: string;
   /** The error type and message, if the task failed. */
   readonly error?: string;
   /** The time from the start of the element's first task to the end of its last one, or until now. */
   readonly spentMs?: number;
 }
-export type SeenElements = ReadonlyMap<string, SeenElement>;
+export type ObservedElements = ReadonlyMap<string, ObservedElement>;
 
-export interface RunSeen {
+export interface ObservedRun {
   readonly graph: GraphElement;
   readonly status: WorkflowStatus;
   /** From the data API. Empty if it is not installed or denies access. */
@@ -26,34 +26,34 @@ export interface RunSeen {
  * Returns the state of each element, by its path. The status lists up to a hundred tasks. The state of a composite
  * element is derived from its children.
  */
-export function elementStates({ graph, status, tasks, nowMs }: RunSeen): SeenElements {
-  const seen = new Map<string, SeenElement>();
-  for (const [path, members] of Map.groupBy(tasks, ({ path }) => path)) seen.set(path, joined(members, nowMs));
+export function elementStates({ graph, status, tasks, nowMs }: ObservedRun): ObservedElements {
+  const byPath = new Map<string, ObservedElement>();
+  for (const [path, members] of Map.groupBy(tasks, ({ path }) => path)) byPath.set(path, mergeMembers(members, nowMs));
   const { steps = [], handlers = [], failures = [] } = status;
-  for (const row of [...steps, ...handlers]) seen.set(row.path, { ...seen.get(row.path), ...row });
-  for (const failure of failures) recordFailure(seen, failure);
-  for (const { type, ...handler } of handlers) if (type !== undefined) recordFailure(seen, { ...handler, type });
-  derive(graph, seen, status.state === 'Succeeded' ? 'Succeeded' : undefined);
-  return seen;
+  for (const row of [...steps, ...handlers]) byPath.set(row.path, { ...byPath.get(row.path), ...row });
+  for (const failure of failures) recordFailure(byPath, failure);
+  for (const { type, ...handler } of handlers) if (type !== undefined) recordFailure(byPath, { ...handler, type });
+  derive(graph, byPath, status.state === 'Succeeded' ? 'Succeeded' : undefined);
+  return byPath;
 }
 
 function recordFailure(
-  seen: Map<string, SeenElement>,
+  byPath: Map<string, ObservedElement>,
   { path, type, message }: Pick<StepFailure, 'path' | 'type' | 'message'>,
 ): void {
-  const known = seen.get(path) ?? { state: 'Failed' };
+  const known = byPath.get(path) ?? { state: 'Failed' };
   if (known.error !== undefined) return;
-  seen.set(path, { ...known, error: message === undefined ? type : `${type}: ${message}` });
+  byPath.set(path, { ...known, error: message === undefined ? type : `${type}: ${message}` });
 }
 
 /** Merges the members of a map, which share a path, into one state. */
-function joined(members: readonly WorkflowTaskFields[], nowMs: number): SeenElement {
+function mergeMembers(members: readonly WorkflowTaskFields[], nowMs: number): ObservedElement {
   const begun = members.flatMap(({ startedAt }) => (startedAt === undefined ? [] : [Date.parse(startedAt)]));
   const ended = members.map(({ finishedAt }) => (finishedAt === undefined ? nowMs : Date.parse(finishedAt)));
   const [first] = members;
   const [taskId, worker] = members.length === 1 ? [first?.taskId, first?.worker] : [];
   return {
-    state: combined(members.map(({ state }) => state)),
+    state: combineStates(members.map(({ state }) => state)),
     ...(begun.length === 0 ? {} : { spentMs: Math.max(...ended) - Math.min(...begun) }),
     ...(taskId === undefined ? {} : { taskId }),
     ...(worker === undefined ? {} : { worker }),
@@ -63,28 +63,28 @@ function joined(members: readonly WorkflowTaskFields[], nowMs: number): SeenElem
 export const handlerRoles: ReadonlySet<string> = new Set(['link', 'linkError', 'finally']);
 
 /** Gives each element that has no status row the combined state of its children. */
-function derive(element: GraphElement, seen: Map<string, SeenElement>, usual: string | undefined): string | undefined {
+function derive(element: GraphElement, byPath: Map<string, ObservedElement>, defaultState: string | undefined): string | undefined {
   const below = element.children.map((child) => {
     const isHandler = handlerRoles.has(child.role);
-    const state = derive(child, seen, isHandler ? undefined : usualWithin(seen.get(element.path), usual));
+    const state = derive(child, byPath, isHandler ? undefined : defaultStateWithin(byPath.get(element.path), defaultState));
     return isHandler ? undefined : countedAs(state, element, child);
   });
-  const known = seen.get(element.path)?.state;
+  const known = byPath.get(element.path)?.state;
   if (known !== undefined) return known;
   const states = below.filter((state) => state !== undefined);
-  const state = states.length === 0 ? usual : combined(states);
-  if (state !== undefined) seen.set(element.path, { state });
+  const state = states.length === 0 ? defaultState : combineStates(states);
+  if (state !== undefined) byPath.set(element.path, { state });
   return state;
 }
 
 /** Returns the default state for children that have no status row. */
-function usualWithin(around: SeenElement | undefined, usual: string | undefined): string | undefined {
-  if (around === undefined) return usual;
-  return around.state === 'Skipped' || around.state === 'PassedOver' || hadNoMembers(around) ? 'Skipped' : usual;
+function defaultStateWithin(parent: ObservedElement | undefined, defaultState: string | undefined): string | undefined {
+  if (parent === undefined) return defaultState;
+  return parent.state === 'Skipped' || parent.state === 'PassedOver' || hadNoMembers(parent) ? 'Skipped' : defaultState;
 }
 
 /** Whether this is a map that succeeded with no items. */
-export function hadNoMembers({ state, progress }: SeenElement): boolean {
+export function hadNoMembers({ state, progress }: ObservedElement): boolean {
   return state === 'Succeeded' && progress === '0/0';
 }
 
@@ -103,13 +103,13 @@ function countedAs(
 }
 
 /** In order of precedence: if any member has one of these states, the first match is the combined state. */
-const deciding = ['Failed', 'Lost', 'Cancelled', 'Running', 'Retrying', 'Queued', 'Scheduled', 'Held'];
-const good: ReadonlySet<string> = new Set(['Succeeded', 'Continued', 'PassedOver']);
+const statePrecedence = ['Failed', 'Lost', 'Cancelled', 'Running', 'Retrying', 'Queued', 'Scheduled', 'Held'];
+const successStates: ReadonlySet<string> = new Set(['Succeeded', 'Continued', 'PassedOver']);
 
-export function combined(states: readonly string[]): string {
-  const found = deciding.find((state) => states.includes(state));
+export function combineStates(states: readonly string[]): string {
+  const found = statePrecedence.find((state) => states.includes(state));
   if (found !== undefined) return found;
   if (states.every((state) => state === states[0])) return states[0] ?? 'Waiting';
-  if (states.every((state) => good.has(state))) return 'Succeeded';
-  return states.some((state) => good.has(state)) && states.includes('Waiting') ? 'Running' : 'Waiting';
+  if (states.every((state) => successStates.has(state))) return 'Succeeded';
+  return states.some((state) => successStates.has(state)) && states.includes('Waiting') ? 'Running' : 'Waiting';
 }

@@ -8,26 +8,26 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Call } from '../call.ts';
+import type { Invocation } from '../call.ts';
 import { readCanvasRun } from './canvas-runs.ts';
 
 export { hasEnded };
 
 /** The operator writes a status at most once a second. */
-const pauseMs = 1_000;
+const pollIntervalMs = 1_000;
 
 /**
  * Yields the run after each poll, until it has ended or the signal is aborted. Transient API errors are ignored. Throws
  * `Unusable` if the Workflow is deleted.
  */
-export async function* followRun(call: Call, workflow: Workflow): AsyncGenerator<Workflow> {
+export async function* followRun(call: Invocation, workflow: Workflow): AsyncGenerator<Workflow> {
   const { signal } = call;
   yield workflow;
   for (let last = workflow; !hasEnded(last);) {
-    await pause(pauseMs, undefined, { signal }).catch(() => undefined);
+    await pause(pollIntervalMs, undefined, { signal }).catch(() => undefined);
     if (signal.aborted) return;
     try {
-      last = await readAgain(call, last);
+      last = await refreshRun(call, last);
     } catch (error) {
       if (!isKubeError(error) || !error.retryable) throw error;
       continue;
@@ -37,7 +37,7 @@ export async function* followRun(call: Call, workflow: Workflow): AsyncGenerator
 }
 
 /** Reads the current state of a run. A CanvasRun may be promoted at any time, and its Workflow has a different UID. */
-export async function readAgain(call: Call, run: Workflow): Promise<Workflow> {
+export async function refreshRun(call: Invocation, run: Workflow): Promise<Workflow> {
   const { name, namespace, uid } = run.metadata;
   if (isCanvasRun(run)) {
     const found = await readCanvasRun(call, name, namespace);

@@ -1,45 +1,45 @@
 import type { Workflow } from '#core/resources/workflow.ts';
-import { wholeSentence } from '#core/why/together.ts';
+import { formatWhyOnOneLine } from '#core/why/together.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
-import type { Surroundings } from '#core/why/why.ts';
+import type { WhyContext } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
-import type { Call } from '../call.ts';
+import type { Invocation } from '../call.ts';
 import { ageOf } from '../fleet/queues.ts';
-import { printFleet } from '../fleet/show-fleet.ts';
+import { printObjectList } from '../fleet/show-fleet.ts';
 import { findWorkflow, listRuns } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
-import { formatOf, printObjects } from '../print-objects.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { outputFormatOf, printObjects } from '../print-objects.ts';
 import type { Column } from '../table.ts';
-import { factsOf } from './read-run.ts';
-import { runView, tookText } from './run-view.ts';
+import { readRunDetails } from './read-run.ts';
+import { renderRunView, formatRunDuration } from './run-view.ts';
 
 /**
  * The `kubectl arpeggio get` command: shows each named run as a tree, or a table of all runs with what they wait for.
  */
-export async function getRuns(call: Call): Promise<number> {
+export async function getRuns(call: Invocation): Promise<number> {
   if (call.words.length === 0) return showRuns(call);
   const workflows: Workflow[] = [];
   for (const name of call.words) workflows.push(await findWorkflow(call, name));
   const objects = workflows as readonly (Workflow & KubeObject)[];
-  if (printObjects(call, resources.workflows, { objects, isOne: objects.length === 1 })) return outcomes.Succeeded;
+  if (printObjects(call, resources.workflows, { objects, isOne: objects.length === 1 })) return pluginExitCodes.Succeeded;
   const { style, isLive } = call.terminal;
-  const maxLines = isLive && formatOf(call) !== 'wide' ? call.terminal.size().rows - 2 : Number.POSITIVE_INFINITY;
+  const maxLines = isLive && outputFormatOf(call) !== 'wide' ? call.terminal.size().rows - 2 : Number.POSITIVE_INFINITY;
   for (const [at, workflow] of workflows.entries()) {
-    const lines = runView(await factsOf(call, workflow), { style, maxLines, nowMs: Date.now() });
+    const lines = renderRunView(await readRunDetails(call, workflow), { style, maxLines, nowMs: Date.now() });
     call.terminal.out(`${at === 0 ? '' : '\n'}${lines.join('\n')}\n`);
   }
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
 /** Maximum number of CanvasRuns in the table. There may be thousands per minute. */
 const maxCanvasRunsInTable = 500;
 
 /** The newest run comes last, next to the prompt. */
-async function showRuns(call: Call): Promise<number> {
-  const isTable = (formatOf(call) ?? 'wide') === 'wide';
+async function showRuns(call: Invocation): Promise<number> {
+  const isTable = (outputFormatOf(call) ?? 'wide') === 'wide';
   const { runs, hasMore } = await listRuns(call, { most: isTable ? maxCanvasRunsInTable : Infinity });
-  const code = await printFleet<Workflow & KubeObject>(call, resources.workflows, runs, runColumns);
+  const code = await printObjectList<Workflow & KubeObject>(call, resources.workflows, runs, runColumns);
   if (hasMore)
     call.terminal.err(
       `these are only ${maxCanvasRunsInTable} of the runs without a Workflow; kubectl get canvasruns lists all\n`,
@@ -47,14 +47,14 @@ async function showRuns(call: Call): Promise<number> {
   return code;
 }
 
-export function runColumns(aroundIn: (namespace: string) => Surroundings, nowMs: number): readonly Column<Workflow>[] {
+export function runColumns(contextIn: (namespace: string) => WhyContext, nowMs: number): readonly Column<Workflow>[] {
   return [
     { title: 'NAME', of: ({ metadata }) => metadata.name },
     { title: 'STATE', of: ({ status }) => status?.state ?? 'Pending' },
     { title: 'DONE', of: ({ status }) => status?.detailedProgress ?? status?.progress },
     { title: 'FAILED', of: ({ status }) => status?.failed },
-    { title: 'TOOK', of: ({ status }) => (status === undefined ? undefined : tookText(status, nowMs)) },
+    { title: 'TOOK', of: ({ status }) => (status === undefined ? undefined : formatRunDuration(status, nowMs)) },
     { title: 'AGE', of: ({ metadata }) => ageOf(metadata.creationTimestamp, nowMs) },
-    { title: 'WHY', of: (workflow) => wholeSentence(whyWorkflow(workflow, aroundIn(workflow.metadata.namespace))) },
+    { title: 'WHY', of: (workflow) => formatWhyOnOneLine(whyWorkflow(workflow, contextIn(workflow.metadata.namespace))) },
   ];
 }

@@ -5,20 +5,20 @@ import { stringifyJson } from '#core/base/json-text.ts';
 import { urlKey } from '#core/celery/large-value.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { mutableSpecKeys, type Workflow } from '#core/resources/workflow.ts';
-import { counted } from '#core/why/why.ts';
+import { pluralize } from '#core/why/why.ts';
 import { Unusable } from '../../exit-code.ts';
-import { pulledText, type PulledResult } from '../../local/pulled-run.ts';
+import { serializePulledRun, type PulledResult } from '../../local/pulled-run.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
-import { textOption, type Call } from '../call.ts';
+import { textOption, type Invocation } from '../call.ts';
 import { findWorkflow } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
+import { pluginExitCodes } from '../outcome.ts';
 import { taskPages, type WorkflowTask } from './read-run.ts';
 import { readResult } from './stored-result.ts';
 
 /** Each result takes one request, so more would take minutes. */
 const maxResults = 5_000;
 
-export async function pullRun(call: Call): Promise<number> {
+export async function pullRun(call: Invocation): Promise<number> {
   const workflow = await findWorkflow(call, call.words[0] ?? '@latest');
   const { name, labels } = workflow.metadata;
   const spec = Object.fromEntries(
@@ -26,27 +26,27 @@ export async function pullRun(call: Call): Promise<number> {
   );
   const results: PulledResult[] = [];
   let absent = 0;
-  let isCut = false;
+  let isTruncated = false;
   for await (const tasks of taskPages(call, workflow, { state: 'Succeeded' })) {
     const found = await Promise.all(tasks.map((task) => pulledResult(call, workflow, task)));
     results.push(...found.filter((result) => result !== undefined));
     absent += found.filter((result) => result === undefined).length;
-    isCut = results.length >= maxResults;
-    if (isCut) break;
+    isTruncated = results.length >= maxResults;
+    if (isTruncated) break;
   }
   const metadata = { name, ...(labels === undefined ? {} : { labels }) };
-  const text = pulledText({ workflow: { apiVersion, kind: 'Workflow', metadata, spec }, results });
+  const text = serializePulledRun({ workflow: { apiVersion, kind: 'Workflow', metadata, spec }, results });
   const path = textOption(call, 'filename') ?? `${name}.run.json`;
   write(call, path, text);
   const again = absent === 0 ? '' : `; ${absent} more run again, because their results are gone or too large`;
-  call.terminal.err(`${path} has the spec of ${name}, and ${counted(results.length, 'result')}${again}\n`);
-  if (isCut) call.terminal.err(`these are the first ones; tasks behind them run again, whatever they returned\n`);
+  call.terminal.err(`${path} has the spec of ${name}, and ${pluralize(results.length, 'result')}${again}\n`);
+  if (isTruncated) call.terminal.err(`these are the first ones; tasks behind them run again, whatever they returned\n`);
   call.terminal.err(`arpeggio run --from ${path} --tasks MODULE goes on from there\n`);
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
 /** Writes the file so that only its owner can read it, because results may be confidential. */
-function write({ terminal }: Call, path: string, text: string): void {
+function write({ terminal }: Invocation, path: string, text: string): void {
   if (path === '-') {
     terminal.out(text);
     return;
@@ -63,7 +63,7 @@ function write({ terminal }: Call, path: string, text: string): void {
 }
 
 async function pulledResult(
-  { cluster }: Call,
+  { cluster }: Invocation,
   { metadata }: Workflow,
   { step, member = 0, path, task, taskId }: WorkflowTask,
 ): Promise<PulledResult | undefined> {

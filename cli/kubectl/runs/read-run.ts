@@ -6,9 +6,9 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, type Resource } from '#io/kube/resource.ts';
-import type { Call } from '../call.ts';
-import { surroundingsOf } from '../objects.ts';
-import type { RunFacts } from './run-view.ts';
+import type { Invocation } from '../call.ts';
+import { readWhyContext } from '../objects.ts';
+import type { RunDetails } from './run-view.ts';
 import { stoppingPodsOf } from './stopping-pods.ts';
 
 /** The resources that the data API serves from Redis. */
@@ -24,10 +24,10 @@ export const dataResources = {
 const taskPageSize = 500;
 
 /** Reads the tasks of a Workflow, and the queues, pools and pods that explain why it waits. */
-export async function factsOf(call: Call, workflow: Workflow): Promise<RunFacts> {
+export async function readRunDetails(call: Invocation, workflow: Workflow): Promise<RunDetails> {
   const [tasks, around, stoppingPods] = await Promise.all([
-    tasksOf(call, workflow),
-    surroundingsOf(call, workflow.metadata.namespace),
+    readFirstTasks(call, workflow),
+    readWhyContext(call, workflow.metadata.namespace),
     stoppingPodsOf(call, workflow),
   ]);
   return { workflow, tasks, around: { ...around, stoppingPods }, destination: call };
@@ -36,9 +36,9 @@ export async function factsOf(call: Call, workflow: Workflow): Promise<RunFacts>
 export type WorkflowTask = WorkflowTaskFields & KubeObject;
 
 /** The fields by which the data API selects and orders tasks. */
-export type TaskFields = Readonly<Partial<Record<'state' | 'path' | 'name' | 'task' | 'order', string>>>;
+export type TaskSelector = Readonly<Partial<Record<'state' | 'path' | 'name' | 'task' | 'order', string>>>;
 
-function taskQuery({ metadata }: Workflow, fields: TaskFields): string {
+function taskQuery({ metadata }: Workflow, fields: TaskSelector): string {
   return Object.entries({ workflow: metadata.name, ...fields })
     .map((pair) => pair.join('='))
     .join(',');
@@ -46,9 +46,9 @@ function taskQuery({ metadata }: Workflow, fields: TaskFields): string {
 
 /** Yields the tasks of a run that match the selector, page by page, by default in the order of the spec. */
 export async function* taskPages(
-  { cluster, signal }: Call,
+  { cluster, signal }: Invocation,
   workflow: Workflow,
-  fields: TaskFields,
+  fields: TaskSelector,
 ): AsyncGenerator<readonly WorkflowTask[]> {
   const path = collectionPath(dataResources.workflowTasks, workflow.metadata.namespace);
   let after: string | undefined;
@@ -67,7 +67,7 @@ export async function* taskPages(
  * Returns the first page of a run's tasks, failed ones first. Empty if the data API is not installed, does not respond
  * or denies access. The Workflow's status then still has most of the information.
  */
-export async function tasksOf(call: Call, workflow: Workflow): Promise<readonly WorkflowTask[]> {
+export async function readFirstTasks(call: Invocation, workflow: Workflow): Promise<readonly WorkflowTask[]> {
   try {
     for await (const first of taskPages(call, workflow, { order: 'FailedFirst' })) return first;
     return [];

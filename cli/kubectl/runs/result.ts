@@ -2,30 +2,30 @@
 import { plainJson } from '#core/base/plain-text.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Call } from '../call.ts';
+import type { Invocation } from '../call.ts';
 import { findWorkflow } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
-import { formatOf, printValue } from '../print-objects.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { outputFormatOf, printValue } from '../print-objects.ts';
 import { hasEnded } from './follow-run.ts';
 import type { WorkflowTask } from './read-run.ts';
-import { isCalled, isOfRow, noSuchStep, stepTasks } from './step-tasks.ts';
+import { matchesStep, belongsToRow, noSuchStep, stepTasks } from './step-tasks.ts';
 import { readResult } from './stored-result.ts';
 
 /** Limited because each result takes one request. */
 const maxResults = 5_000;
 
-export async function showResult(call: Call): Promise<number> {
+export async function showResult(call: Invocation): Promise<number> {
   // Rejects an invalid `-o` even if the result is a scalar, which ignores the format.
-  formatOf(call);
+  outputFormatOf(call);
   const [name = '@latest', step] = call.words;
   const workflow = await findWorkflow(call, name);
   const value = step === undefined ? await resultOfRun(call, workflow) : await resultOfStep(call, workflow, step);
   if (typeof value !== 'object' || value === null || !printValue(call, value))
     call.terminal.out(`${plainJson(JSON.stringify(value, undefined, 2))}\n`);
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
-async function resultOfRun(call: Call, workflow: Workflow): Promise<unknown> {
+async function resultOfRun(call: Invocation, workflow: Workflow): Promise<unknown> {
   const { metadata, status = {} } = workflow;
   const { name, namespace } = metadata;
   if (!hasEnded(workflow))
@@ -43,15 +43,15 @@ async function resultOfRun(call: Call, workflow: Workflow): Promise<unknown> {
 }
 
 /** Returns all results of a step or fails, because a partial list would be mistaken for the complete one. */
-async function resultOfStep(call: Call, workflow: Workflow, step: string): Promise<unknown> {
+async function resultOfStep(call: Invocation, workflow: Workflow, step: string): Promise<unknown> {
   const tasks = await tasksInOrder(call, workflow, step);
-  const rows = (workflow.status?.steps ?? []).filter((row) => isCalled(row, step));
+  const rows = (workflow.status?.steps ?? []).filter((row) => matchesStep(row, step));
   if (tasks.length + rows.length === 0) throw await noSuchStep(call, workflow, step);
   if (rows.some(({ task }) => task === undefined))
     throw new Unusable(`${step} is a map with several steps for each item; name one of them`);
   // A map has no tasks before it starts, or if it has no items.
-  const absent = rows.find((row) => row.progress !== '0/0' && !tasks.some((task) => isOfRow(task, row)));
-  if (absent !== undefined) throw noResult(absent);
+  const absent = rows.find((row) => row.progress !== '0/0' && !tasks.some((task) => belongsToRow(task, row)));
+  if (absent !== undefined) throw noResultError(absent);
   // The result of a map is a list, even with one member.
   const isList = tasks.length !== 1 || tasks.some(({ member }) => member !== undefined);
   const ids = tasks.map((task) => (isList && task.state === 'PassedOver' ? null : resultIdOf(task)));
@@ -60,7 +60,7 @@ async function resultOfStep(call: Call, workflow: Workflow, step: string): Promi
   return isList ? values : values[0];
 }
 
-async function tasksInOrder(call: Call, workflow: Workflow, step: string): Promise<readonly WorkflowTask[]> {
+async function tasksInOrder(call: Invocation, workflow: Workflow, step: string): Promise<readonly WorkflowTask[]> {
   const tasks: WorkflowTask[] = [];
   for await (const task of stepTasks(call, workflow, step)) {
     tasks.push(task);
@@ -77,25 +77,25 @@ function byItems(one: WorkflowTask, other: WorkflowTask): number {
   return differences?.find((each) => each !== 0) ?? (one.member ?? 0) - (other.member ?? 0);
 }
 
-const underWay: ReadonlySet<string> = new Set(['Waiting', 'Scheduled', 'Held', 'Queued', 'Running', 'Retrying']);
+const unfinishedStates: ReadonlySet<string> = new Set(['Waiting', 'Scheduled', 'Held', 'Queued', 'Running', 'Retrying']);
 
 function resultIdOf(task: WorkflowTask): string {
-  if (task.state !== 'Succeeded' || task.taskId === undefined) throw noResult(task);
+  if (task.state !== 'Succeeded' || task.taskId === undefined) throw noResultError(task);
   return task.taskId;
 }
 
-function noResult(
+function noResultError(
   task: Pick<WorkflowTask, 'path' | 'state' | 'member' | 'itemPath' | 'errorType' | 'errorMessage'>,
 ): Unusable {
   const { path, state, member, itemPath, errorType, errorMessage } = task;
   const who = member === undefined ? path : `member ${itemPath?.join('.') ?? member} of ${path}`;
-  if (underWay.has(state)) return new Unusable(`${who} has no result yet: it is ${state}`);
+  if (unfinishedStates.has(state)) return new Unusable(`${who} has no result yet: it is ${state}`);
   if (state === 'Succeeded') return new Unusable(`${who} has succeeded, but the data API does not list its tasks`);
   if (errorType === undefined) return new Unusable(`${who} has no result: it is ${state}`);
   return new Unusable(`${who} failed: ${[errorType, errorMessage].filter(Boolean).join(': ')}`);
 }
 
-async function storedResult({ cluster }: Call, namespace: string, taskId: string): Promise<unknown> {
+async function storedResult({ cluster }: Invocation, namespace: string, taskId: string): Promise<unknown> {
   const found = await readResult(cluster, namespace, taskId);
   switch (found.state) {
     case 'Found':

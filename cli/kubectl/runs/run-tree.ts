@@ -1,13 +1,13 @@
 // Renders the canvas of a run as a text tree with the state, progress and error of each element, for `kubectl arpeggio
 // get` and `watch`.
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { rowText, type GraphElement } from '#core/canvas/graph-element.ts';
-import { cacheWords } from '#core/cache/cache-words.ts';
+import { formatElementRow, type GraphElement } from '#core/canvas/graph-element.ts';
+import { describeCacheUse } from '#core/cache/cache-words.ts';
 import { fittingRows, type TreeRow } from '../../graph/tree-rows.ts';
 import { markOf } from '../../show/shown-state.ts';
 import type { Terminal } from '../../show/terminal.ts';
-import type { SeenElement, SeenElements } from './element-states.ts';
+import type { ObservedElement, ObservedElements } from './element-states.ts';
 import { skipCauses } from './skip-causes.ts';
 
 export interface RunTreeOptions {
@@ -16,19 +16,19 @@ export interface RunTreeOptions {
   readonly maxLines: number;
 }
 
-const widestLabel = 56;
+const maxLabelWidth = 56;
 const urgency: Readonly<Record<string, number>> = { Failed: 4, Lost: 4, Running: 3, Retrying: 3, Queued: 2, Held: 1 };
 
 /** Returns the lines of the tree. */
-export function runTree(graph: GraphElement, seen: SeenElements, { style, maxLines }: RunTreeOptions): readonly string[] {
+export function renderRunTree(graph: GraphElement, seen: ObservedElements, { style, maxLines }: RunTreeOptions): readonly string[] {
   const rows = fittingRows(graph, maxLines, ({ path }) => urgency[seen.get(path)?.state ?? ''] ?? 0);
   const labels = rows.map(labelOf);
-  const width = Math.min(widestLabel, Math.max(...labels.map(({ length }) => length)));
+  const width = Math.min(maxLabelWidth, Math.max(...labels.map(({ length }) => length)));
   const [slow, causes] = [slowest(graph, seen), skipCauses(graph, seen)];
   return rows.map((row, at) => {
     const { lead, element } = row;
     const label = labels[at] ?? '';
-    if (element === undefined) return style('dim', `${label}  ${countedStates(row.others ?? [], seen)}`);
+    if (element === undefined) return style('dim', `${label}  ${formatStateCounts(row.others ?? [], seen)}`);
     const shown = seen.get(element.path);
     const { mark, colour } = markOf(shown?.state ?? '');
     const text = `${style('dim', lead)}${style(colour, shown === undefined ? ' ' : mark)} ${label.slice(lead.length + 2)}`;
@@ -40,19 +40,19 @@ export function runTree(graph: GraphElement, seen: SeenElements, { style, maxLin
 }
 
 function labelOf({ lead, element, hidden = 0 }: TreeRow): string {
-  return element === undefined ? `${lead}… ${hidden} more` : `${lead}  ${rowText({ ...element, details: [] })}`;
+  return element === undefined ? `${lead}… ${hidden} more` : `${lead}  ${formatElementRow({ ...element, details: [] })}`;
 }
 
 /** Returns the details that are printed after the name of the state. */
-function detailsOf(shown: SeenElement, skipCause: string | undefined): readonly string[] {
+function detailsOf(shown: ObservedElement, skipCause: string | undefined): readonly string[] {
   const { progress, attempt = 0, spentMs, error, lastError } = shown;
   const texts = [
     progress,
-    ...badEndsOf(shown),
+    ...unsuccessfulCountsOf(shown),
     attempt === 0 ? undefined : `attempt ${attempt + 1}`,
-    spentMs === undefined ? undefined : durationText(spentMs),
-    cacheWords(shown),
-    shown.waitsFor === undefined ? meanings[shown.state]?.(shown) : undefined,
+    spentMs === undefined ? undefined : formatDuration(spentMs),
+    describeCacheUse(shown),
+    shown.waitsFor === undefined ? stateExplanations[shown.state]?.(shown) : undefined,
     shown.state === 'Skipped' ? skipCause : undefined,
     error ?? (lastError === undefined ? undefined : `after ${lastError}`),
   ];
@@ -60,16 +60,16 @@ function detailsOf(shown: SeenElement, skipCause: string | undefined): readonly 
 }
 
 /** The counts of failed and cancelled members, which the progress of a map includes. */
-function badEndsOf({ failed, cancelled }: SeenElement): readonly string[] {
+function unsuccessfulCountsOf({ failed, cancelled }: ObservedElement): readonly string[] {
   return Object.entries({ failed, cancelled }).flatMap(([word, count]) =>
     count === undefined ? [] : `${count} ${word}`,
   );
 }
 
-const inPod = ({ worker }: SeenElement): string | undefined => (worker === undefined ? undefined : `in pod ${worker}`);
+const inPod = ({ worker }: ObservedElement): string | undefined => (worker === undefined ? undefined : `in pod ${worker}`);
 
 /** Explains each state to a user who sees it for the first time. */
-const meanings: Readonly<Record<string, (shown: SeenElement) => string | undefined>> = {
+const stateExplanations: Readonly<Record<string, (shown: ObservedElement) => string | undefined>> = {
   Queued: ({ queue }) => `waits for a worker${queue === undefined ? '' : ` in queue ${queue}`}`,
   Held: () => 'due, and not sent yet',
   Scheduled: ({ dueAt }) => (dueAt === undefined ? undefined : `due at ${dueAt}`),
@@ -81,7 +81,7 @@ const meanings: Readonly<Record<string, (shown: SeenElement) => string | undefin
 };
 
 /** Summarises the states of collapsed elements, as in `188 Succeeded, 4 Waiting`. */
-function countedStates(elements: readonly GraphElement[], seen: SeenElements): string {
+function formatStateCounts(elements: readonly GraphElement[], seen: ObservedElements): string {
   const states = Map.groupBy(elements, ({ path }) => seen.get(path)?.state ?? '');
   return [...states]
     .filter(([state]) => state !== '')
@@ -90,7 +90,7 @@ function countedStates(elements: readonly GraphElement[], seen: SeenElements): s
 }
 
 /** Returns the path of the task that took longest, if the durations of at least two are known. */
-function slowest(graph: GraphElement, seen: SeenElements): string | undefined {
+function slowest(graph: GraphElement, seen: ObservedElements): string | undefined {
   const leaves = leavesOf(graph).flatMap(({ path }) => {
     const { spentMs } = seen.get(path) ?? {};
     return spentMs === undefined ? [] : [{ path, spentMs }];

@@ -1,27 +1,27 @@
 // Renders one run for `kubectl arpeggio get` and `watch`: a summary line, the tree of its canvas, and an explanation of
 // what it waits for.
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { partsOf } from '#core/why/together.ts';
+import { flattenWhy } from '#core/why/together.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
-import type { Surroundings, Why } from '#core/why/why.ts';
+import type { WhyContext, Why } from '#core/why/why.ts';
 import { graphOf } from '#core/canvas/graph-element.ts';
 import { markOf } from '../../show/shown-state.ts';
 import type { Terminal } from '../../show/terminal.ts';
-import { inTypedContext, type Destination } from '../typed-context.ts';
+import { withClusterFlags, type ClusterTarget } from '../typed-context.ts';
 import { elementStates } from './element-states.ts';
-import { runTree } from './run-tree.ts';
+import { renderRunTree } from './run-tree.ts';
 
 /** Everything that was read from the cluster about one run. */
-export interface RunFacts {
+export interface RunDetails {
   readonly workflow: Workflow;
   readonly tasks: readonly WorkflowTaskFields[];
-  readonly around: Surroundings;
+  readonly around: WhyContext;
   /** The cluster flags that the user typed, so that a suggested command targets the same cluster. */
-  readonly destination?: Destination;
+  readonly destination?: ClusterTarget;
 }
 
 export interface RunViewOptions {
@@ -31,52 +31,52 @@ export interface RunViewOptions {
 }
 
 /** Returns the lines to print. The tree is omitted if the spec is invalid. */
-export function runView(
-  { workflow, tasks, around, destination = { options: {} } }: RunFacts,
+export function renderRunView(
+  { workflow, tasks, around, destination = { options: {} } }: RunDetails,
   { style, maxLines, nowMs }: RunViewOptions,
 ): readonly string[] {
   const { metadata, status = {} } = workflow;
   const state = status.state ?? 'Pending';
   const { colour } = markOf(state);
-  const head = [style('bold', metadata.name), style(colour, state), ...amounts(workflow, nowMs)].join('  ');
-  const why = whyLines(inTypedContext(destination, whyWorkflow(workflow, around)), style);
+  const head = [style('bold', metadata.name), style(colour, state), ...summaryParts(workflow, nowMs)].join('  ');
+  const why = whyLines(withClusterFlags(destination, whyWorkflow(workflow, around)), style);
   const spec = parseWorkflowSpec(workflow.spec);
   if (!spec.ok) return [head, ...why];
   const graph = graphOf(spec.value);
   const seen = elementStates({ graph, status, tasks, nowMs });
-  return [head, ...runTree(graph, seen, { style, maxLines: maxLines - why.length - 1 }), ...why];
+  return [head, ...renderRunTree(graph, seen, { style, maxLines: maxLines - why.length - 1 }), ...why];
 }
 
 /** Formats `Why: …` and `Try: …` on separate lines, so that scripts and users find them easily. */
 export function whyLines(why: Why, style: Terminal['style']): readonly string[] {
-  return partsOf(why).flatMap(({ sentence, command }, at) => [
+  return flattenWhy(why).flatMap(({ sentence, command }, at) => [
     `${style('bold', at === 0 ? 'Why:' : 'Also:')} ${plainLine(sentence)}`,
     ...(command === undefined ? [] : [`${style('bold', 'Try:')} ${plainLine(command)}`]),
   ]);
 }
 
-function amounts({ status = {} }: Workflow, nowMs: number): readonly string[] {
+function summaryParts({ status = {} }: Workflow, nowMs: number): readonly string[] {
   const { progress, detailedProgress, failed = 0, lost, expectedEnd } = status;
-  const took = tookText(status, nowMs);
+  const took = formatRunDuration(status, nowMs);
   return [
     ...(progress === undefined ? [] : [`${detailedProgress ?? progress} tasks`]),
     ...(failed === 0 ? [] : [`${failed} failed`]),
     ...(lost === undefined ? [] : ['Redis lost data of it']),
     ...(took === undefined ? [] : [took]),
-    ...(expectedEnd === undefined || status.finishedAt !== undefined ? [] : [leftText(expectedEnd, nowMs)]),
+    ...(expectedEnd === undefined || status.finishedAt !== undefined ? [] : [formatTimeRemaining(expectedEnd, nowMs)]),
   ];
 }
 
 /** Formats the remaining time, which is estimated from earlier runs with the same steps. */
-function leftText(expectedEnd: string, nowMs: number): string {
-  const leftMs = Date.parse(expectedEnd) - nowMs;
-  return leftMs <= 0 ? 'takes longer than usual' : `ends in about ${durationText(leftMs)}`;
+function formatTimeRemaining(expectedEnd: string, nowMs: number): string {
+  const remainingMs = Date.parse(expectedEnd) - nowMs;
+  return remainingMs <= 0 ? 'takes longer than usual' : `ends in about ${formatDuration(remainingMs)}`;
 }
 
 /** Formats how long the run took, or has taken so far. */
-export function tookText(status: NonNullable<Workflow['status']>, nowMs: number): string | undefined {
+export function formatRunDuration(status: NonNullable<Workflow['status']>, nowMs: number): string | undefined {
   const { startedAt, finishedAt, duration } = status;
   if (startedAt === undefined) return undefined;
-  if (finishedAt !== undefined) return duration ?? durationText(Date.parse(finishedAt) - Date.parse(startedAt));
-  return durationText(nowMs - Date.parse(startedAt));
+  if (finishedAt !== undefined) return duration ?? formatDuration(Date.parse(finishedAt) - Date.parse(startedAt));
+  return formatDuration(nowMs - Date.parse(startedAt));
 }

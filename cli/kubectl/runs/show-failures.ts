@@ -1,14 +1,14 @@
 // The `kubectl arpeggio failures` command: prints a table of what failed in a run, with one row for each task or map
 // item.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { Unusable } from '../../exit-code.ts';
 import { failureRows, type FailureRow } from '../../show/failure-rows.ts';
-import type { Call } from '../call.ts';
+import type { Invocation } from '../call.ts';
 import { findWorkflow } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
-import { formatOf, printValue } from '../print-objects.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { outputFormatOf, printValue } from '../print-objects.ts';
 import { printTable, type Column } from '../table.ts';
 import { taskPages } from './read-run.ts';
 
@@ -23,18 +23,18 @@ const columns: readonly Column<FailureRow>[] = [
   { title: 'ERROR', of: ({ errorType, errorMessage }) => [errorType, errorMessage].filter(Boolean).join(': ') },
 ];
 
-export async function showFailures(call: Call): Promise<number> {
-  const isWide = formatOf(call) === 'wide';
+export async function showFailures(call: Invocation): Promise<number> {
+  const isWide = outputFormatOf(call) === 'wide';
   const workflow = await findWorkflow(call, call.words[0] ?? '@latest');
-  const ofTasks = await rowsOfTasks(call, workflow);
-  const rows = [...rowsOfElements(workflow), ...ofTasks];
-  if (printValue(call, rows)) return outcomes.Succeeded;
+  const taskRows = await rowsOfTasks(call, workflow);
+  const rows = [...rowsOfElements(workflow), ...taskRows];
+  if (printValue(call, rows)) return pluginExitCodes.Succeeded;
   if (rows.length === 0) call.terminal.err(`nothing has failed in ${workflow.metadata.name}\n`);
   else printTable(isWide ? rows : rows.map(withShortValue), columns, { terminal: call.terminal, isWide });
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
-async function rowsOfTasks(call: Call, workflow: Workflow): Promise<readonly FailureRow[]> {
+async function rowsOfTasks(call: Invocation, workflow: Workflow): Promise<readonly FailureRow[]> {
   const pages: FailureRow[][] = [];
   let isListed = false;
   for await (const tasks of taskPages(call, workflow, { order: 'FailedFirst' })) {
@@ -68,5 +68,5 @@ const maxValueLength = 40;
 /** Truncates the item's value, to leave space for the error column. */
 function withShortValue(row: FailureRow): FailureRow {
   const { value = '' } = row;
-  return value.length <= maxValueLength ? row : { ...row, value: `${cutText(value, maxValueLength)}…` };
+  return value.length <= maxValueLength ? row : { ...row, value: `${truncateText(value, maxValueLength)}…` };
 }

@@ -1,10 +1,10 @@
 // Explains why elements of a run are `Skipped`, for the tree that `kubectl arpeggio get` prints: a dependency failed, a
 // condition was false, a map had no items, and so on.
 import type { GraphElement } from '#core/canvas/graph-element.ts';
-import { handlerRoles, hadNoMembers, type SeenElements } from './element-states.ts';
+import { handlerRoles, hadNoMembers, type ObservedElements } from './element-states.ts';
 
 /** Maps the path of each element to the explanation that is shown if its state is `Skipped`. */
-export function skipCauses(graph: GraphElement, seen: SeenElements): ReadonlyMap<string, string> {
+export function skipCauses(graph: GraphElement, seen: ObservedElements): ReadonlyMap<string, string> {
   const causes = new Map<string, string>();
   const visit = (element: GraphElement, cause: string): void => {
     causes.set(element.path, cause);
@@ -20,7 +20,7 @@ const passedOver = 'an element around it was passed over';
  * The default explanation. The status has no row for a chain, group or chord that was passed over, so that is the only
  * possible cause if nothing failed.
  */
-function causeInRun(seen: SeenElements): string {
+function causeInRun(seen: ObservedElements): string {
   const states = new Set([...seen.values()].map(({ state }) => state));
   if (states.has('Cancelled')) return 'something that it needs failed or was cancelled';
   return ['Failed', 'Lost', 'Continued'].some((state) => states.has(state))
@@ -34,12 +34,12 @@ const abortExplanations = [
 ] as const;
 
 /** Returns undefined if the child inherits the explanation of its parent. */
-function causeWithin({ path }: GraphElement, { role }: GraphElement, seen: SeenElements): string | undefined {
-  const around = seen.get(path);
+function causeWithin({ path }: GraphElement, { role }: GraphElement, seen: ObservedElements): string | undefined {
+  const parent = seen.get(path);
   if (handlerRoles.has(role)) return 'it was not called';
-  if (around === undefined || around.state === 'Skipped') return undefined;
-  if (around.state === 'PassedOver') return passedOver;
-  const abort = abortExplanations.find(([type]) => around.error?.startsWith(type) === true);
+  if (parent === undefined || parent.state === 'Skipped') return undefined;
+  if (parent.state === 'PassedOver') return passedOver;
+  const abort = abortExplanations.find(([type]) => parent.error?.startsWith(type) === true);
   if (abort !== undefined) return abort[1];
-  return role === 'each' && hadNoMembers(around) ? 'the map around it had no items' : undefined;
+  return role === 'each' && hadNoMembers(parent) ? 'the map around it had no items' : undefined;
 }

@@ -4,16 +4,16 @@
 /** Whether one of these flags is set. */
 
 import type { Workflow } from '#core/resources/workflow.ts';
-import { isSet, type Call } from '../call.ts';
+import { isSet, type Invocation } from '../call.ts';
 import { followLogs } from '../logs/logs.ts';
 import { waitForRun, watchWorkflow } from './watch-run.ts';
 
-export function isStaying(call: Call): boolean {
+export function hasWaitFlag(call: Invocation): boolean {
   return ['watch', 'logs', 'wait'].some((flag) => isSet(call, flag));
 }
 
 /** Follows the run to its end, in the way that the flags select. Resolves to the exit code for its outcome. */
-export function stayWithRun(call: Call, workflow: Workflow): Promise<number> {
+export function waitAsRequested(call: Invocation, workflow: Workflow): Promise<number> {
   if (isSet(call, 'watch')) return watchWorkflow(call, workflow);
   return isSet(call, 'logs') ? followLogs(call, workflow) : waitForRun(call, workflow);
 }

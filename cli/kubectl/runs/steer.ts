@@ -2,55 +2,55 @@
 // all named objects first, and then patches their specs.
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { nextRound } from '#core/why/next-round.ts';
+import { retryPatchOf } from '#core/why/next-round.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
-import { isSet, textOption, type Call } from '../call.ts';
+import { isSet, textOption, type Invocation } from '../call.ts';
 import { findObject, findWorkflow, kinds, type Kind } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
-import { formatOf, printObjects } from '../print-objects.ts';
-import { changeRun, promoted } from './change-run.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { outputFormatOf, printObjects } from '../print-objects.ts';
+import { changeRun, ensurePromoted } from './change-run.ts';
 import { hasEnded } from './follow-run.ts';
-import { isStaying, stayWithRun } from './stay-with-run.ts';
+import { hasWaitFlag, waitAsRequested } from './stay-with-run.ts';
 
-const nothingToRetry: ReadonlySet<string | undefined> = new Set(['Succeeded', 'Invalid', 'SpecChanged', 'DataLost']);
+const nonRetryableStates: ReadonlySet<string | undefined> = new Set(['Succeeded', 'Invalid', 'SpecChanged', 'DataLost']);
 
 /** `retry`: reruns the tasks that failed, were lost or were cancelled. */
-export async function retryRuns(call: Call): Promise<number> {
+export async function retryRuns(call: Invocation): Promise<number> {
   const given = textOption(call, 'deadline');
-  const asked = given === undefined ? {} : { deadline: given === 'none' ? null : given };
+  const deadlinePatch = given === undefined ? {} : { deadline: given === 'none' ? null : given };
   const withItems = isSet(call, 'items');
-  return steerRuns(call, (workflow) => {
+  return changeRuns(call, (workflow) => {
     const { name } = workflow.metadata;
-    refuseRetry(workflow, withItems);
-    const next = nextRound({ ...workflow, spec: { ...fieldsOf(workflow.spec), ...asked } }, Date.now(), withItems);
+    assertRetryable(workflow, withItems);
+    const next = retryPatchOf({ ...workflow, spec: { ...fieldsOf(workflow.spec), ...deadlinePatch } }, Date.now(), withItems);
     if (next.deadline === null)
       throw new Unusable(
         `the deadline of ${name} counts from its beginning and has passed, so it would end at once; --deadline none removes it, and a longer one replaces it`,
       );
     const said = withItems ? 'runs its failed items again, and the steps after them' : 'runs again what failed';
-    return { said, spec: { ...next, ...asked } };
+    return { said, spec: { ...next, ...deadlinePatch } };
   });
 }
 
-function refuseRetry(workflow: Workflow, withItems: boolean): void {
+function assertRetryable(workflow: Workflow, withItems: boolean): void {
   const { name, namespace } = workflow.metadata;
   const { state = '', failed = 0 } = workflow.status ?? {};
   const hasAllowedFailures = state === 'Succeeded' && failed > 0;
   if (hasAllowedFailures && !withItems)
     throw new Unusable(`${name} is Succeeded, with failures that were allowed; --items runs those within maps again`);
   const again = `kubectl arpeggio resubmit ${name} -n ${namespace} runs all of it again`;
-  if (nothingToRetry.has(state) && !hasAllowedFailures)
+  if (nonRetryableStates.has(state) && !hasAllowedFailures)
     throw new Unusable(`${name} is ${state}: nothing of it can run again; ${again}`);
   if (!hasEnded(workflow)) throw new Unusable(`${name} has not ended; retry it when it has, or cancel it first`);
 }
 
-export async function cancelRuns(call: Call): Promise<number> {
-  return steerRuns(call, (workflow) => {
-    refuseEnded(workflow);
+export async function cancelRuns(call: Invocation): Promise<number> {
+  return changeRuns(call, (workflow) => {
+    assertNotEnded(workflow);
     return { said: 'is cancelled: what runs is asked to stop, and finally still runs', spec: { cancel: true } };
   });
 }
@@ -61,13 +61,13 @@ interface Change {
 }
 
 /** Applies a change to each named run. Changes nothing if any of them fails validation. */
-async function steerRuns(call: Call, changeOf: (workflow: Workflow) => Change): Promise<number> {
+async function changeRuns(call: Invocation, changeOf: (workflow: Workflow) => Change): Promise<number> {
   const changes: (Change & { readonly workflow: Workflow })[] = [];
   for (const name of requireNames(call)) {
     const workflow = await findWorkflow(call, name);
     changes.push({ workflow, ...changeOf(workflow) });
   }
-  const isPrinted = ['json', 'yaml', 'name'].includes(formatOf(call) ?? '');
+  const isPrinted = ['json', 'yaml', 'name'].includes(outputFormatOf(call) ?? '');
   for (const { workflow, said, spec } of changes) {
     await changeRun(call, workflow, spec);
     if (!isPrinted) call.terminal.out(`${workflow.metadata.name} ${said}\n`);
@@ -77,69 +77,69 @@ async function steerRuns(call: Call, changeOf: (workflow: Workflow) => Change): 
     const objects = await Promise.all(names.map((name) => findWorkflow(call, name)));
     printObjects(call, resources.workflows, { objects, isOne: objects.length === 1 });
   }
-  return stayWithEach(call, names);
+  return waitForEach(call, names);
 }
 
 /**
  * Waits for the runs one after another, if a flag asks for it. The exit code is that of the first run that did not
  * succeed.
  */
-async function stayWithEach(call: Call, names: readonly string[]): Promise<number> {
+async function waitForEach(call: Invocation, names: readonly string[]): Promise<number> {
   const codes: number[] = [];
-  for (const name of isStaying(call) ? names : []) {
-    const code = await stayWithRun(call, await findWorkflow(call, name));
-    if (code === outcomes.Cancelled) return code;
+  for (const name of hasWaitFlag(call) ? names : []) {
+    const code = await waitAsRequested(call, await findWorkflow(call, name));
+    if (code === pluginExitCodes.Cancelled) return code;
     codes.push(code);
   }
-  return codes.find((code) => code !== outcomes.Succeeded) ?? outcomes.Succeeded;
+  return codes.find((code) => code !== pluginExitCodes.Succeeded) ?? pluginExitCodes.Succeeded;
 }
 
 /** `suspend`: stops sending the tasks of a run. `queue/NAME` and `pool/NAME` are paused. */
-export async function suspendObjects(call: Call): Promise<number> {
-  return hold(call, true);
+export async function suspendObjects(call: Invocation): Promise<number> {
+  return setSuspended(call, true);
 }
 
-export async function resumeObjects(call: Call): Promise<number> {
-  const other = call.words.find((word) => namedObject(word).kind !== 'workflow');
-  if (other !== undefined && isStaying(call))
+export async function resumeObjects(call: Invocation): Promise<number> {
+  const other = call.words.find((word) => parseObjectReference(word).kind !== 'workflow');
+  if (other !== undefined && hasWaitFlag(call))
     throw new Unusable(`${other} has no end to wait for; --watch, --wait and --logs go only with runs`);
-  await hold(call, false);
-  return stayWithEach(
+  await setSuspended(call, false);
+  return waitForEach(
     call,
-    call.words.map((word) => namedObject(word).name),
+    call.words.map((word) => parseObjectReference(word).name),
   );
 }
 
-async function hold(call: Call, isHeld: boolean): Promise<number> {
+async function setSuspended(call: Invocation, isSuspended: boolean): Promise<number> {
   const found: { readonly kind: Kind; readonly object: KubeObject }[] = [];
   for (const word of requireNames(call)) {
-    const { kind, name } = namedObject(word);
+    const { kind, name } = parseObjectReference(word);
     if (kind === 'template') throw new Unusable(`${word}: a template does not run; name a run or a schedule of it`);
     const object = await findObject<KubeObject>(call, kind, name);
-    if (kind === 'workflow') refuseEnded(object as Workflow & KubeObject);
+    if (kind === 'workflow') assertNotEnded(object as Workflow & KubeObject);
     found.push({ kind, object });
   }
   for (const { kind, object } of found) {
     const [field, done] = ['queue', 'pool'].includes(kind) ? ['paused', 'paused'] : ['suspend', 'suspended'];
-    if (kind === 'workflow') await holdRun(call, object as Workflow & KubeObject, isHeld);
-    else await patchSpec(call.cluster.client, kinds[kind], object, { [field]: isHeld ? true : null });
-    const said = isHeld ? `is ${done}: what runs already goes on` : 'goes on';
+    if (kind === 'workflow') await setRunSuspended(call, object as Workflow & KubeObject, isSuspended);
+    else await patchSpec(call.cluster.client, kinds[kind], object, { [field]: isSuspended ? true : null });
+    const said = isSuspended ? `is ${done}: what runs already goes on` : 'goes on';
     call.terminal.out(`${kind === 'workflow' ? '' : `${kind} `}${object.metadata.name} ${said}\n`);
   }
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
 /** A CanvasRun is never suspended, so resuming one does nothing. */
-async function holdRun(call: Call, run: Workflow, isHeld: boolean): Promise<void> {
-  if (isHeld || !isCanvasRun(run)) await changeRun(call, run, { suspend: isHeld });
+async function setRunSuspended(call: Invocation, run: Workflow, isSuspended: boolean): Promise<void> {
+  if (isSuspended || !isCanvasRun(run)) await changeRun(call, run, { suspend: isSuspended });
 }
 
 /** `promote`: asks the operator to create the Workflows of CanvasRuns, and waits until they exist. */
-export async function promoteRuns(call: Call): Promise<number> {
+export async function promoteRuns(call: Invocation): Promise<number> {
   const runs: Workflow[] = [];
   for (const name of requireNames(call)) runs.push(await findWorkflow(call, name));
-  for (const run of runs) call.terminal.out(`${(await promoted(call, run)).metadata.name} has a Workflow\n`);
-  return outcomes.Succeeded;
+  for (const run of runs) call.terminal.out(`${(await ensurePromoted(call, run)).metadata.name} has a Workflow\n`);
+  return pluginExitCodes.Succeeded;
 }
 
 const prefixes: ReadonlyMap<string, Kind> = new Map([
@@ -161,7 +161,7 @@ const prefixes: ReadonlyMap<string, Kind> = new Map([
 ]);
 
 /** Parses `KIND/NAME`, such as `queue/mail` or `pool/gpu`. A bare name refers to a Workflow. */
-export function namedObject(word: string): { readonly kind: Kind; readonly name: string } {
+export function parseObjectReference(word: string): { readonly kind: Kind; readonly name: string } {
   const slash = word.indexOf('/');
   if (slash === -1) return { kind: 'workflow', name: word };
   const kind = prefixes.get(word.slice(0, slash).split('.')[0]?.replace(/s$/, '').toLowerCase() ?? '');
@@ -172,12 +172,12 @@ export function namedObject(word: string): { readonly kind: Kind; readonly name:
   return { kind, name: word.slice(slash + 1) };
 }
 
-function requireNames({ words }: Call): readonly string[] {
+function requireNames({ words }: Invocation): readonly string[] {
   if (words.length === 0) throw new Unusable('give at least one name; kubectl arpeggio get lists them');
   return words;
 }
 
-function refuseEnded(workflow: Workflow): void {
+function assertNotEnded(workflow: Workflow): void {
   const { name } = workflow.metadata;
   if (hasEnded(workflow)) throw new Unusable(`${name} has ended already: ${workflow.status?.state ?? ''}`);
 }

@@ -1,8 +1,8 @@
 // Resolves the STEP argument of `kubectl arpeggio logs` and `result` to the tasks of that step, through the data API.
 import type { Workflow } from '#core/resources/workflow.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Call } from '../call.ts';
-import { taskPages, tasksOf, type TaskFields, type WorkflowTask } from './read-run.ts';
+import type { Invocation } from '../call.ts';
+import { taskPages, readFirstTasks, type TaskSelector, type WorkflowTask } from './read-run.ts';
 
 interface StepIdentity {
   readonly path: string;
@@ -11,20 +11,20 @@ interface StepIdentity {
 }
 
 /** A user may refer to a step by its name, its task or its path in the spec. */
-export function isCalled({ name, task, path }: StepIdentity, step: string): boolean {
+export function matchesStep({ name, task, path }: StepIdentity, step: string): boolean {
   return name === step || task === step || path === step || path === `spec.${step}`;
 }
 
 /** Whether a task belongs to a status row: it is that row's task, or a member of its map. */
-export function isOfRow({ path }: StepIdentity, row: StepIdentity): boolean {
+export function belongsToRow({ path }: StepIdentity, row: StepIdentity): boolean {
   return path === row.path || path.startsWith(`${row.path}.map`);
 }
 
 /** Yields each task of a step once, in no particular order, however wide the run is. */
-export async function* stepTasks(call: Call, workflow: Workflow, step: string): AsyncGenerator<WorkflowTask> {
+export async function* stepTasks(call: Invocation, workflow: Workflow, step: string): AsyncGenerator<WorkflowTask> {
   const seen = new Set<string>();
   const paths = new Set<string>();
-  async function* select(fields: TaskFields, fits: (task: StepIdentity) => boolean): AsyncGenerator<WorkflowTask> {
+  async function* select(fields: TaskSelector, fits: (task: StepIdentity) => boolean): AsyncGenerator<WorkflowTask> {
     for await (const page of taskPages(call, workflow, fields))
       for (const task of page.filter(fits)) {
         const key = `${task.step}/${task.member ?? 0}`;
@@ -36,11 +36,11 @@ export async function* stepTasks(call: Call, workflow: Workflow, step: string): 
   const selections = isSelectable(step)
     ? [{ name: step }, { task: step }, { path: step }, { path: `spec.${step}` }]
     : [{}];
-  for (const fields of selections) yield* select(fields, (task) => isCalled(task, step));
+  for (const fields of selections) yield* select(fields, (task) => matchesStep(task, step));
   // A map has a different name and path from its tasks, so the selectors above miss them.
   const { steps = [] } = workflow.status ?? {};
-  const maps = steps.filter((row) => isCalled(row, step) && row.task !== step && !paths.has(row.path));
-  if (maps.length > 0) yield* select({}, (task) => maps.some((row) => isOfRow(task, row)));
+  const maps = steps.filter((row) => matchesStep(row, step) && row.task !== step && !paths.has(row.path));
+  if (maps.length > 0) yield* select({}, (task) => maps.some((row) => belongsToRow(task, row)));
 }
 
 /** Other characters have a special meaning in a field selector. */
@@ -49,9 +49,9 @@ function isSelectable(step: string): boolean {
 }
 
 /** Builds the error for an unknown step, which lists some steps that exist. */
-export async function noSuchStep(call: Call, workflow: Workflow, step: string): Promise<Unusable> {
+export async function noSuchStep(call: Invocation, workflow: Workflow, step: string): Promise<Unusable> {
   const { steps = [], failures = [] } = workflow.status ?? {};
-  const known: readonly StepIdentity[] = [...failures, ...(await tasksOf(call, workflow)), ...steps];
+  const known: readonly StepIdentity[] = [...failures, ...(await readFirstTasks(call, workflow)), ...steps];
   const names = [...new Set(known.map(({ name, task, path }) => name ?? task ?? path))];
   const others = names.length === 0 ? 'none has begun' : `there are ${names.slice(0, 10).join(', ')}`;
   return new Unusable(`${workflow.metadata.name} has no step ${step}; ${others}`);

@@ -1,6 +1,6 @@
 // The `submit` and `resubmit` subcommands of `kubectl arpeggio`: create a Workflow from a file, a WorkflowTemplate or
 // an earlier Workflow.
-import { errorsExplained, hasErrors, inOrder } from '../../manifest/finding.ts';
+import { errorsWithRelatedWarnings, hasErrors, sortFindings } from '../../manifest/finding.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
 import { parseManifests } from '../../manifest/parse-manifests.ts';
 import { readSource } from '../../manifest/read-source.ts';
@@ -9,20 +9,20 @@ import { showFindings } from '../../check/show-findings.ts';
 import { chooseManifest, chooseWorkflow } from '../../local/choose-workflow.ts';
 import { copyOfRun } from '#core/resources/copy-of-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { counted } from '#core/why/why.ts';
+import { pluralize } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Call } from '../call.ts';
-import { findWorkflow, onlyWord } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
-import { formatOf, printObjects } from '../print-objects.ts';
-import { isStaying, stayWithRun } from './stay-with-run.ts';
-import { parameterArguments, specWithValues, templateNamedBy } from './template-runs.ts';
+import { isSet, textOption, type Invocation } from '../call.ts';
+import { findWorkflow, singleArgument } from '../objects.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { outputFormatOf, printObjects } from '../print-objects.ts';
+import { hasWaitFlag, waitAsRequested } from './stay-with-run.ts';
+import { parameterArguments, specWithParameters, parseTemplateName } from './template-runs.ts';
 
-interface Draft {
+interface WorkflowDraft {
   readonly metadata: Readonly<Record<string, unknown>> & { readonly name?: string };
   readonly spec: unknown;
 }
@@ -31,27 +31,27 @@ interface Draft {
  * Runs `submit`: validates a file or the parameters of a template, and creates the Workflow. Follows the run with
  * `--watch`, `--wait` or `--logs`.
  */
-export async function submitRun(call: Call): Promise<number> {
+export async function submitRun(call: Invocation): Promise<number> {
   const file = onlyFile(call);
-  const name = call.words.length === 0 ? undefined : templateNamedBy(file);
+  const name = call.words.length === 0 ? undefined : parseTemplateName(file);
   const draft = await (name === undefined ? draftOfFile(call, file) : draftOfTemplate(call, name));
-  return draft === undefined ? outcomes.Unusable : begin(call, draft);
+  return draft === undefined ? pluginExitCodes.Unusable : submitDraft(call, draft);
 }
 
-async function draftOfTemplate(call: Call, name: string): Promise<Draft> {
+async function draftOfTemplate(call: Invocation, name: string): Promise<WorkflowDraft> {
   const { namespace } = call.cluster;
-  const spec = await specWithValues(call, { spec: { template: { name } }, namespace, title: name });
+  const spec = await specWithParameters(call, { spec: { template: { name } }, namespace, title: name });
   const given = textOption(call, 'name');
   return { metadata: { ...(given === undefined ? { generateName: `${name}-` } : { name: given }), namespace }, spec };
 }
 
 /** Reads the Workflow to submit from a file. If the file has errors, prints them and returns undefined. */
-async function draftOfFile(call: Call, file: string): Promise<Draft | undefined> {
+async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraft | undefined> {
   const { manifests, findings } = parseManifests(await readSource(file));
   const checked = checkManifests(manifests);
-  const said = inOrder([...findings, ...checked.findings]);
-  if (hasErrors(said)) {
-    showFindings(errorsExplained(said), call.terminal);
+  const allFindings = sortFindings([...findings, ...checked.findings]);
+  if (hasErrors(allFindings)) {
+    showFindings(errorsWithRelatedWarnings(allFindings), call.terminal);
     return undefined;
   }
   const choice = { file, name: textOption(call, 'name'), option: '--name ', parameters: parameterArguments(call) };
@@ -59,28 +59,28 @@ async function draftOfFile(call: Call, file: string): Promise<Draft | undefined>
   const others = manifests.length - checked.workflows.length - checked.calls.length;
   if (others > 0)
     call.terminal.err(
-      `only the Workflow is submitted; kubectl apply -f ${file} also makes ${counted(others, 'other object')}\n`,
+      `only the Workflow is submitted; kubectl apply -f ${file} also makes ${pluralize(others, 'other object')}\n`,
     );
   const { metadata, spec } = fieldsOf(manifest.value);
   const { namespace } = manifest;
   if (namespace !== '' && textOption(call, 'namespace') !== undefined && namespace !== call.cluster.namespace)
     throw new Unusable(`${file} is for namespace ${namespace}, and -n says ${call.cluster.namespace}; leave one out`);
-  const there = namespace === '' ? call.cluster.namespace : namespace;
+  const targetNamespace = namespace === '' ? call.cluster.namespace : namespace;
   // A template that is defined in the file takes precedence over one with the same name in the cluster.
-  const isOwn =
+  const usesTemplateInFile =
     manifest.kind !== 'Workflow' ||
     checked.workflows.some((each) => each.manifest === manifest && each.template !== undefined);
   const title = `Workflow ${manifest.name}`;
   return {
     metadata: {
       ...(manifest.kind === 'Workflow' ? fieldsOf(metadata) : { generateName: `${manifest.name}-` }),
-      namespace: there,
+      namespace: targetNamespace,
     },
-    spec: isOwn ? chooseWorkflow(checked, choice).spec : await specWithValues(call, { spec, namespace: there, title }),
+    spec: usesTemplateInFile ? chooseWorkflow(checked, choice).spec : await specWithParameters(call, { spec, namespace: targetNamespace, title }),
   };
 }
 
-function onlyFile(call: Call): string {
+function onlyFile(call: Invocation): string {
   const [file, ...others] = call.words.concat(textOption(call, 'filename') ?? []);
   if (file === undefined || others.length > 0) throw new Unusable('give one file or template, or - for stdin');
   return file;
@@ -90,29 +90,29 @@ function onlyFile(call: Call): string {
  * Runs `resubmit`: creates a new Workflow that repeats an earlier one from the start. If it uses a template, the
  * template is read again.
  */
-export async function resubmitRun(call: Call): Promise<number> {
-  const workflow = await findWorkflow(call, onlyWord(call, 'the name of a Workflow'));
+export async function resubmitRun(call: Invocation): Promise<number> {
+  const workflow = await findWorkflow(call, singleArgument(call, 'the name of a Workflow'));
   const { metadata, spec } = copyOfRun(workflow, textOption(call, 'name'));
   const again = { spec, namespace: metadata.namespace, title: `Workflow ${workflow.metadata.name}` };
-  return begin(call, { metadata, spec: await specWithValues(call, again) });
+  return submitDraft(call, { metadata, spec: await specWithParameters(call, again) });
 }
 
-async function begin(call: Call, given: Draft): Promise<number> {
+async function submitDraft(call: Invocation, given: WorkflowDraft): Promise<number> {
   // Commander parses --no-cache as the option `cache` with the value false.
   const draft =
     call.options['cache'] === false ? { ...given, spec: { ...fieldsOf(given.spec), noCache: true } } : given;
   // Validates -o first, so that an invalid format creates no Workflow.
-  formatOf(call);
-  const workflow = await create(call, isSet(call, 'generateName') ? renamed(draft) : draft);
+  outputFormatOf(call);
+  const workflow = await create(call, isSet(call, 'generateName') ? withGeneratedName(draft) : draft);
   if (!printObjects(call, resources.workflows, { objects: [workflow], isOne: true }))
     call.terminal.out(`${workflow.metadata.name} is submitted\n`);
-  if (isStaying(call)) return stayWithRun(call, workflow);
+  if (hasWaitFlag(call)) return waitAsRequested(call, workflow);
   const { name, namespace } = workflow.metadata;
   call.terminal.err(`kubectl arpeggio watch ${name} -n ${namespace} shows it\n`);
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
-async function create(call: Call, draft: Draft): Promise<Workflow & KubeObject> {
+async function create(call: Invocation, draft: WorkflowDraft): Promise<Workflow & KubeObject> {
   const object = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', ...draft } as unknown as KubeObject;
   try {
     return await createObject<Workflow & KubeObject>(call.cluster.client, resources.workflows, object, 'Strict');
@@ -126,6 +126,6 @@ async function create(call: Call, draft: Draft): Promise<Workflow & KubeObject> 
 }
 
 /** Replaces `name` with `generateName`, so that the API server appends a random suffix. */
-function renamed({ metadata: { name, ...others }, spec }: Draft): Draft {
+function withGeneratedName({ metadata: { name, ...others }, spec }: WorkflowDraft): WorkflowDraft {
   return name === undefined ? { metadata: others, spec } : { metadata: { ...others, generateName: `${name}-` }, spec };
 }

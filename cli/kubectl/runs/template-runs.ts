@@ -8,8 +8,8 @@ import { listObjects } from '#io/kube/list.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import { refuseValues, withValues } from '../../local/given-values.ts';
-import type { Call } from '../call.ts';
+import { assertNoParameters, applyParameters } from '../../local/given-values.ts';
+import type { Invocation } from '../call.ts';
 
 const prefix = /^(template|workflowtemplate|awft)\//;
 
@@ -17,14 +17,14 @@ const prefix = /^(template|workflowtemplate|awft)\//;
  * Returns the name of the template that a command-line argument refers to. Returns undefined if the argument refers to
  * a file: the file exists, or the argument looks like a file name instead of an object name.
  */
-export function templateNamedBy(word: string): string | undefined {
-  if (statSync(word, { throwIfNoEntry: false })?.isDirectory() === false) return undefined;
-  const name = word.replace(prefix, '');
+export function parseTemplateName(argument: string): string | undefined {
+  if (statSync(argument, { throwIfNoEntry: false })?.isDirectory() === false) return undefined;
+  const name = argument.replace(prefix, '');
   return /^[a-z0-9][-a-z0-9.]*$/.test(name) && !/\.(ya?ml|json)$/.test(name) ? name : undefined;
 }
 
 /** Returns the `NAME=VALUE` text of each `-p` option. */
-export function parameterArguments({ options }: Call): readonly string[] {
+export function parameterArguments({ options }: Invocation): readonly string[] {
   return (options['parameter'] ?? []) as readonly string[];
 }
 
@@ -33,24 +33,24 @@ export function parameterArguments({ options }: Call): readonly string[] {
  * mistake creates no Workflow. The spec still only refers to the template, which the operator copies into it later.
  * Throws `Unusable`.
  */
-export async function specWithValues(
-  call: Call,
+export async function specWithParameters(
+  call: Invocation,
   { spec, namespace, title }: { readonly spec: unknown; readonly namespace: string; readonly title: string },
 ): Promise<unknown> {
   const reference = unresolvedTemplateOf(spec);
   if (reference === undefined) {
-    refuseValues(parameterArguments(call), title);
+    assertNoParameters(parameterArguments(call), title);
     return spec;
   }
   const { client } = call.cluster;
   const { name } = reference;
   const template = await readObject<WorkflowTemplate>(client, resources.workflowTemplates, { namespace, name });
-  if (template === undefined) throw new Unusable(await missing(call, { namespace, name }));
-  return withValues(template, spec as TemplateCall, parameterArguments(call)).call;
+  if (template === undefined) throw new Unusable(await describeMissingTemplate(call, { namespace, name }));
+  return applyParameters(template, spec as TemplateCall, parameterArguments(call)).call;
 }
 
-async function missing(
-  { cluster, signal }: Call,
+async function describeMissingTemplate(
+  { cluster, signal }: Invocation,
   { namespace, name }: { readonly namespace: string; readonly name: string },
 ): Promise<string> {
   const listed = listObjects(cluster.client, { resource: resources.workflowTemplates, namespace }, signal);

@@ -4,19 +4,19 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { LiveArea } from '../../show/live-area.ts';
-import type { Call } from '../call.ts';
-import { findWorkflow, onlyWord } from '../objects.ts';
-import { outcomeOf, outcomes } from '../outcome.ts';
+import type { Invocation } from '../call.ts';
+import { findWorkflow, singleArgument } from '../objects.ts';
+import { exitCodeOfState, pluginExitCodes } from '../outcome.ts';
 import { followRun, hasEnded } from './follow-run.ts';
-import { factsOf } from './read-run.ts';
-import { runView, type RunFacts } from './run-view.ts';
+import { readRunDetails } from './read-run.ts';
+import { renderRunView, type RunDetails } from './run-view.ts';
 
 /** Runs `watch`. The exit code reflects the outcome of the run. */
-export async function watchRun(call: Call): Promise<number> {
-  return watchWorkflow(call, await findWorkflow(call, onlyWord(call, 'the name of a Workflow')));
+export async function watchRun(call: Invocation): Promise<number> {
+  return watchWorkflow(call, await findWorkflow(call, singleArgument(call, 'the name of a Workflow')));
 }
 
-export async function watchWorkflow(call: Call, workflow: Workflow): Promise<number> {
+export async function watchWorkflow(call: Invocation, workflow: Workflow): Promise<number> {
   return call.terminal.isLive ? watchLive(call, workflow) : waitForRun(call, workflow);
 }
 
@@ -24,54 +24,54 @@ export async function watchWorkflow(call: Call, workflow: Workflow): Promise<num
  * How often the tasks, queues and pools of a run are read again while its Workflow is unchanged. Reading hundreds of
  * tasks is expensive for Redis.
  */
-const aroundMs = 5_000;
+const refreshIntervalMs = 5_000;
 
-async function watchLive(call: Call, workflow: Workflow): Promise<number> {
+async function watchLive(call: Invocation, workflow: Workflow): Promise<number> {
   const { terminal } = call;
   const area = new LiveArea({ write: (text) => terminal.out(text), columns: () => terminal.size().columns });
   let last = workflow;
-  let facts: RunFacts | undefined;
+  let facts: RunDetails | undefined;
   let readAtMs = 0;
   try {
     for await (const seen of followRun(call, workflow)) {
       last = seen;
       const isNew = seen.metadata.resourceVersion !== facts?.workflow.metadata.resourceVersion;
-      if (facts === undefined || isNew || Date.now() - readAtMs > aroundMs) {
-        facts = await factsOf(call, seen);
+      if (facts === undefined || isNew || Date.now() - readAtMs > refreshIntervalMs) {
+        facts = await readRunDetails(call, seen);
         readAtMs = Date.now();
       }
       const viewOptions = { style: terminal.style, maxLines: terminal.size().rows - 1, nowMs: Date.now() };
-      area.draw(runView(facts, viewOptions));
+      area.draw(renderRunView(facts, viewOptions));
     }
   } finally {
     area.end();
   }
-  return endOf(call, last);
+  return finishWatching(call, last);
 }
 
 /** Waits until the run ends and prints a line for each change, which suits pipes and logs. */
-export async function waitForRun(call: Call, workflow: Workflow): Promise<number> {
+export async function waitForRun(call: Invocation, workflow: Workflow): Promise<number> {
   let last = workflow;
-  let said = '';
+  let lastLine = '';
   for await (const seen of followRun(call, workflow)) {
     last = seen;
     const { state = 'Pending', progress } = seen.status ?? {};
     const line = plainLine(
       [seen.metadata.name, state, progress, whyWorkflow(seen).sentence].filter(Boolean).join('  '),
     );
-    if (line !== said) call.terminal.err(`${line}\n`);
-    said = line;
+    if (line !== lastLine) call.terminal.err(`${line}\n`);
+    lastLine = line;
   }
-  return endOf(call, last);
+  return finishWatching(call, last);
 }
 
 /**
  * Returns the exit code after watching a run. If the run has not ended, tells the user that it continues: Ctrl-C only
  * stops the watching.
  */
-export function endOf({ terminal }: Call, workflow: Workflow): number {
-  if (hasEnded(workflow)) return outcomeOf(workflow.status?.state ?? '');
+export function finishWatching({ terminal }: Invocation, workflow: Workflow): number {
+  if (hasEnded(workflow)) return exitCodeOfState(workflow.status?.state ?? '');
   const { name, namespace } = workflow.metadata;
   terminal.err(`\n${name} goes on. kubectl arpeggio watch ${name} -n ${namespace} shows it again, cancel ends it.\n`);
-  return outcomes.Cancelled;
+  return pluginExitCodes.Cancelled;
 }

@@ -4,75 +4,75 @@ import type { WorkflowTemplate } from '#core/resources/templates/workflow-templa
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { canvasBound } from '#core/why/canvas-bound.ts';
-import { runSeenOf } from '#core/why/run-troubles.ts';
-import { partsOf, together } from '#core/why/together.ts';
+import { canvasLimitCause } from '#core/why/canvas-bound.ts';
+import { observedRunOf } from '#core/why/run-troubles.ts';
+import { flattenWhy, combineWhys } from '#core/why/together.ts';
 import { whySchedule } from '#core/why/why-schedule.ts';
 import { whyTemplate } from '#core/why/why-template.ts';
 import { whyPool } from '#core/why/why-pool.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
-import type { Surroundings, Why } from '#core/why/why.ts';
+import type { WhyContext, Why } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import type { Call } from '../call.ts';
-import { findObject, kinds, surroundingsOf, type Kind } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
+import type { Invocation } from '../call.ts';
+import { findObject, kinds, readWhyContext, type Kind } from '../objects.ts';
+import { pluginExitCodes } from '../outcome.ts';
 import { printValue } from '../print-objects.ts';
-import { whyIfTask, whyTask, whyWithStep, withKeys, withWaitingNames } from '../tasks/why-waiting.ts';
-import { inTypedContext } from '../typed-context.ts';
+import { whyIfTask, whyTask, whyWithStep, withKeyDetails, withWaitingNames } from '../tasks/why-waiting.ts';
+import { withClusterFlags } from '../typed-context.ts';
 import { Unusable } from '../../exit-code.ts';
-import { namedObject } from './steer.ts';
+import { parseObjectReference } from './steer.ts';
 import { stoppingPodsOf } from './stopping-pods.ts';
 
 /** Runs `why`: prints every cause, each with a suggested command. */
-export async function showWhy(call: Call): Promise<number> {
+export async function showWhy(call: Invocation): Promise<number> {
   const words = call.words.length === 0 ? ['@latest'] : call.words;
-  const around = await surroundingsOf(call, call.cluster.namespace);
+  const context = await readWhyContext(call, call.cluster.namespace);
   for (const word of words) {
-    const why = inTypedContext(call, await whyOf(call, word, around));
+    const why = withClusterFlags(call, await whyOf(call, word, context));
     if (printValue(call, why)) continue;
     const lead = words.length === 1 ? '' : `${word}: `;
-    for (const [at, { sentence, command }] of partsOf(why).entries()) {
+    for (const [at, { sentence, command }] of flattenWhy(why).entries()) {
       call.terminal.out(`${at === 0 ? lead : 'Also: '}${plainLine(sentence)}\n`);
       if (command !== undefined) call.terminal.out(`Try: ${plainLine(command)}\n`);
     }
   }
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
-type Answer = (object: KubeObject, around: Surroundings, call: Call) => Why | Promise<Why>;
+type Explainer = (object: KubeObject, context: WhyContext, call: Invocation) => Why | Promise<Why>;
 
-const answers: Readonly<Record<Kind, Answer>> = {
-  workflow: async (object, around, call) => {
+const explainers: Readonly<Record<Kind, Explainer>> = {
+  workflow: async (object, context, call) => {
     const workflow = object as Workflow & KubeObject;
-    return whyWithStep(call, workflow, { ...around, stoppingPods: await stoppingPodsOf(call, workflow) });
+    return whyWithStep(call, workflow, { ...context, stoppingPods: await stoppingPodsOf(call, workflow) });
   },
-  schedule: async (object, around, call) => {
+  schedule: async (object, context, call) => {
     const schedule = object as CronWorkflow & KubeObject;
     const { behind, failing, active } = schedule.status ?? {};
     const names = [behind, failing, active?.[0]].flatMap((run) => run?.workflow ?? []);
     const found = await Promise.all(names.map((name) => readIfAllowed<Workflow & KubeObject>(call, 'workflow', name)));
-    return whySchedule(schedule, { ...around, runs: found.flatMap((run) => (run ? [runSeenOf(run, around)] : [])) });
+    return whySchedule(schedule, { ...context, runs: found.flatMap((run) => (run ? [observedRunOf(run, context)] : [])) });
   },
   template: (object) => whyTemplate(object as WorkflowTemplate & KubeObject),
-  queue: async (object, around, call) => {
+  queue: async (object, context, call) => {
     const queue = object as TaskQueue & KubeObject;
-    return withKeys(call, queue, await withWaitingNames(call, queue.metadata.name, whyQueue(queue, around)));
+    return withKeyDetails(call, queue, await withWaitingNames(call, queue.metadata.name, whyQueue(queue, context)));
   },
-  pool: (object, around) => whyPool(object as WorkerPool & KubeObject, around),
+  pool: (object, context) => whyPool(object as WorkerPool & KubeObject, context),
 };
 
-async function whyOf(call: Call, word: string, around: Surroundings): Promise<Why> {
-  if (word.startsWith('task/')) return whyTask(call, word.slice('task/'.length), around);
-  const { kind, name } = namedObject(word);
+async function whyOf(call: Invocation, word: string, context: WhyContext): Promise<Why> {
+  if (word.startsWith('task/')) return whyTask(call, word.slice('task/'.length), context);
+  const { kind, name } = parseObjectReference(word);
   try {
-    return await answers[kind](await findObject<KubeObject>(call, kind, name), around, call);
+    return await explainers[kind](await findObject<KubeObject>(call, kind, name), context, call);
   } catch (error) {
     if (kind !== 'workflow') throw error;
-    const other = error instanceof Unusable && word === name ? await whyOfNamesake(call, name, around) : undefined;
-    if (other === undefined) throw withBounds(error, around);
+    const other = error instanceof Unusable && word === name ? await whyOfOtherKinds(call, name, context) : undefined;
+    if (other === undefined) throw withCanvasLimitHint(error, context);
     return other;
   }
 }
@@ -81,17 +81,17 @@ async function whyOf(call: Call, word: string, around: Surroundings): Promise<Wh
  * Explains a name without a kind that matches no run, by trying the other kinds and then task ids. If several objects
  * have the name, all are explained.
  */
-async function whyOfNamesake(call: Call, name: string, around: Surroundings): Promise<Why | undefined> {
+async function whyOfOtherKinds(call: Invocation, name: string, context: WhyContext): Promise<Why | undefined> {
   const whys: Why[] = [];
   for (const kind of ['schedule', 'template', 'queue', 'pool'] as const) {
     const object = await readIfAllowed(call, kind, name);
-    if (object !== undefined) whys.push(await answers[kind](object, around, call));
+    if (object !== undefined) whys.push(await explainers[kind](object, context, call));
   }
-  return together(whys) ?? whyIfTask(call, name, around);
+  return combineWhys(whys) ?? whyIfTask(call, name, context);
 }
 
 async function readIfAllowed<T extends KubeObject>(
-  { cluster }: Call,
+  { cluster }: Invocation,
   kind: Kind,
   name: string,
 ): Promise<T | undefined> {
@@ -105,8 +105,8 @@ async function readIfAllowed<T extends KubeObject>(
  * Adds the canvas limits that queues have reached to a "not found" error, because a canvas that a limit holds in its
  * queue has no run yet.
  */
-function withBounds(error: unknown, { queues = [] }: Surroundings): unknown {
-  const bounds = queues.flatMap((queue) => canvasBound(queue)?.sentence ?? []);
-  if (!(error instanceof Unusable) || bounds.length === 0) return error;
-  return new Unusable(`${error.message}; a canvas may still wait in its queue: ${plainLine(bounds.join('; '))}`);
+function withCanvasLimitHint(error: unknown, { queues = [] }: WhyContext): unknown {
+  const limitMessages = queues.flatMap((queue) => canvasLimitCause(queue)?.sentence ?? []);
+  if (!(error instanceof Unusable) || limitMessages.length === 0) return error;
+  return new Unusable(`${error.message}; a canvas may still wait in its queue: ${plainLine(limitMessages.join('; '))}`);
 }

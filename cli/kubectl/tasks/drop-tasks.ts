@@ -1,30 +1,30 @@
 // The `kubectl arpeggio tasks drop` subcommand: removes waiting tasks from their queues through the data API, which
 // ends them as REVOKED. With `--dry-run` it only counts them.
-import { selectorValue } from '#core/attempts/show/selector-value.ts';
+import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import { namesText, numberText } from '#core/queue-contents/waiting/waiting-words.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Call } from '../call.ts';
+import { isSet, textOption, type Invocation } from '../call.ts';
 import { findObject } from '../objects.ts';
-import { outcomes } from '../outcome.ts';
-import { waitingPages } from './find-waiting.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { waitingTaskPages } from './find-waiting.ts';
 
-const TASKS_A_CALL = 2_000;
+const PAGE_SIZE = 2_000;
 const PROGRESS_INTERVAL_MS = 2_000;
 
 const dropping = { method: 'DELETE', soFar: 'dropped so far', done: 'dropped, and ended as REVOKED' } as const;
 const counting = { method: 'GET', soFar: 'found so far', done: 'would be dropped' } as const;
 
 /** Runs `tasks drop ID…` or `tasks drop --task NAME`. The exit code reports failure if one of the ids was not found. */
-export async function dropTasks(call: Call, ids: readonly string[]): Promise<number> {
+export async function dropTasks(call: Invocation, ids: readonly string[]): Promise<number> {
   const { terminal } = call;
   const { method, soFar, done } = isSet(call, 'dryRun') ? counting : dropping;
-  const query = { method, fieldSelector: await selectorOf(call, ids), limit: TASKS_A_CALL };
+  const query = { method, fieldSelector: await selectorOf(call, ids), limit: PAGE_SIZE };
   const [names, missing] = [new NameCounts(), new Set(ids)];
   let [count, reportedAtMs] = [0, performance.now()];
   try {
-    for await (const page of waitingPages(call, query)) {
+    for await (const page of waitingTaskPages(call, query)) {
       // A dry run is a search, so it also finds tasks in stray queues, which a real drop does not touch.
       const tasks = page.filter(({ stray }) => stray === undefined);
       count += tasks.length;
@@ -38,15 +38,15 @@ export async function dropTasks(call: Call, ids: readonly string[]): Promise<num
     }
   } finally {
     // Prints the total after Ctrl-C or an error too, because the tasks dropped until then stay dropped.
-    if (count > 0) terminal.out(`${plainLine(namesText(names.fewOf(), count))}: ${done}\n`);
+    if (count > 0) terminal.out(`${plainLine(namesText(names.topNames(), count))}: ${done}\n`);
   }
   for (const id of missing)
     terminal.err(`${plainLine(id)} was not dropped: it was not found in a TaskQueue; tasks show says more\n`);
   if (count === 0 && ids.length === 0) terminal.err('no such task waits in a TaskQueue\n');
-  return missing.size === 0 ? outcomes.Succeeded : outcomes.Failed;
+  return missing.size === 0 ? pluginExitCodes.Succeeded : pluginExitCodes.Failed;
 }
 
-async function selectorOf(call: Call, ids: readonly string[]): Promise<string> {
+async function selectorOf(call: Invocation, ids: readonly string[]): Promise<string> {
   const [task, queue] = [textOption(call, 'task'), textOption(call, 'queue')];
   if (isSet(call, 'allNamespaces')) throw new Unusable('-A is not for tasks drop; name one namespace with -n');
   if (textOption(call, 'output') !== undefined) throw new Unusable('-o is not for tasks drop');
@@ -54,7 +54,7 @@ async function selectorOf(call: Call, ids: readonly string[]): Promise<string> {
     throw new Unusable('give the ids of tasks, or --task NAME; kubectl arpeggio tasks waiting shows them');
   if (queue !== undefined) await findObject(call, 'queue', queue);
   const parts = Object.entries({ task, queue }).flatMap(([key, value]) =>
-    value === undefined ? [] : [`${key}=${selectorValue(value)}`],
+    value === undefined ? [] : [`${key}=${escapeSelectorValue(value)}`],
   );
-  return [...parts, ...(ids.length === 0 ? [] : [`taskId in (${ids.map(selectorValue).join(',')})`])].join(',');
+  return [...parts, ...(ids.length === 0 ? [] : [`taskId in (${ids.map(escapeSelectorValue).join(',')})`])].join(',');
 }

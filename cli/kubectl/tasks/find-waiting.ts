@@ -1,12 +1,12 @@
 // Searches the queues for waiting tasks through the data API, for the `tasks` and `why` subcommands of `kubectl
 // arpeggio`.
-import { selectorValue } from '#core/attempts/show/selector-value.ts';
+import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
 import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath } from '#io/kube/resource.ts';
-import type { Call } from '../call.ts';
-import { failureText } from '../failure-text.ts';
+import type { Invocation } from '../call.ts';
+import { formatCommandError } from '../failure-text.ts';
 import { taskViews } from './task-views.ts';
 
 export type WaitingTask = QueuedTask & KubeObject;
@@ -21,8 +21,8 @@ export interface WaitingQuery {
  * Yields the pages of a search (GET) or a drop (DELETE) in the namespace. A page may be empty, because the server
  * spends at most two seconds on each.
  */
-export async function* waitingPages(
-  { cluster, signal }: Call,
+export async function* waitingTaskPages(
+  { cluster, signal }: Invocation,
   { method, ...query }: WaitingQuery,
 ): AsyncGenerator<readonly WaitingTask[]> {
   const path = collectionPath(taskViews.waiting.resource, cluster.namespace);
@@ -38,22 +38,22 @@ export async function* waitingPages(
  * Returns the waiting task with this id, or undefined if there is none. If the search fails, returns a message that
  * says why.
  */
-export async function findWaiting(call: Call, id: string, queue?: string): Promise<WaitingTask | string | undefined> {
-  const fieldSelector = `taskId=${selectorValue(id)}${queue === undefined ? '' : `,queue=${queue}`}`;
+export async function findWaitingTask(call: Invocation, id: string, queue?: string): Promise<WaitingTask | string | undefined> {
+  const fieldSelector = `taskId=${escapeSelectorValue(id)}${queue === undefined ? '' : `,queue=${queue}`}`;
   try {
-    for await (const [task] of waitingPages(call, { method: 'GET', fieldSelector, limit: 1 }))
+    for await (const [task] of waitingTaskPages(call, { method: 'GET', fieldSelector, limit: 1 }))
       if (task !== undefined) return task;
     return undefined;
   } catch (error) {
-    return unseenText(error);
+    return describeSearchFailure(error);
   }
 }
 
-const unknown = 'it is not known whether such a task waits';
+const searchFailedMessage = 'it is not known whether such a task waits';
 
 /** Returns the message for a failed search. Rethrows any error that is not an error response of the API server. */
-export function unseenText(error: unknown): string {
-  const said = isKubeError(error) && error.status !== undefined ? failureText(error) : undefined;
-  if (said === undefined) throw error;
-  return said.startsWith(unknown) ? said : `${unknown}: ${said}`;
+export function describeSearchFailure(error: unknown): string {
+  const reason = isKubeError(error) && error.status !== undefined ? formatCommandError(error) : undefined;
+  if (reason === undefined) throw error;
+  return reason.startsWith(searchFailedMessage) ? reason : `${searchFailedMessage}: ${reason}`;
 }

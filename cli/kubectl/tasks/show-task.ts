@@ -6,36 +6,36 @@ import { adviceFor } from '#core/why/attempt-advice.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, type Call } from '../call.ts';
-import { outcomes } from '../outcome.ts';
+import { isSet, type Invocation } from '../call.ts';
+import { pluginExitCodes } from '../outcome.ts';
 import { printObjects } from '../print-objects.ts';
-import { asAway, printNextAttempt, showUnbegun } from './show-unbegun.ts';
+import { catchUnavailable, printNextAttempt, showTaskWithoutAttempt } from './show-unbegun.ts';
 import { printTaskLog } from './task-log.ts';
 import { taskViews } from './task-views.ts';
 
 /** Runs `tasks show ID`. If no attempt is recorded, falls back to the waiting task or its stored result. */
-export async function showTask(call: Call, name: string | undefined): Promise<number> {
+export async function showTask(call: Invocation, name: string | undefined): Promise<number> {
   const { cluster, terminal } = call;
   const { namespace } = cluster;
   const { resource } = taskViews.list;
   if (name === undefined) throw new Unusable('give the id of a task; tasks list and tasks failures show them');
   if (isSet(call, 'allNamespaces')) throw new Unusable('-A is not for tasks show; name one namespace with -n');
   const attempt = await readObject<TaskAttempt & KubeObject>(cluster.client, resource, { namespace, name }).catch(
-    asAway,
+    catchUnavailable,
   );
-  if (attempt === undefined || attempt instanceof Error) return showUnbegun(call, name, attempt);
-  if (printObjects(call, resource, { objects: [attempt], isOne: true })) return outcomes.Succeeded;
-  for (const [title, value] of Object.entries(factsOf(attempt)))
+  if (attempt === undefined || attempt instanceof Error) return showTaskWithoutAttempt(call, name, attempt);
+  if (printObjects(call, resource, { objects: [attempt], isOne: true })) return pluginExitCodes.Succeeded;
+  for (const [title, value] of Object.entries(attemptDetails(attempt)))
     if (value !== undefined) terminal.out(`${`${title}:`.padEnd(10)}${plainLine(String(value))}\n`);
   await printNextAttempt(call, attempt);
   const { traceback, tracebackOf } = attempt;
   const whose = tracebackOf === undefined ? '' : ` of task ${plainLine(tracebackOf)}, which had the same kind of error`;
   if (traceback !== undefined) terminal.out(`\nTraceback${whose}:\n${plainText(traceback).trimEnd()}\n`);
   await printTaskLog(call, attempt);
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
-function factsOf(attempt: TaskAttempt): Readonly<Record<string, string | number | undefined>> {
+function attemptDetails(attempt: TaskAttempt): Readonly<Record<string, string | number | undefined>> {
   const { task, taskId, state, error, workflow, queue, pod, image, retries, startTime, endTime, dueTime } = attempt;
   const waited = secondsText(attempt.waitSeconds);
   return {

@@ -1,82 +1,82 @@
 // The `kubectl arpeggio tasks` subcommand: lists the tasks of any client in tables, and dispatches `tasks show` and
 // `tasks drop`. The data API supplies the data, from the queues and from the attempts that workers record.
-import { selectorValue } from '#core/attempts/show/selector-value.ts';
+import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
 import type { ApiObject } from '#core/queue-contents/api-object.ts';
 import { attemptStates } from '#core/resources/queue-contents/task-attempt.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath } from '#io/kube/resource.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Call } from '../call.ts';
-import { withNamespace } from '../fleet/show-fleet.ts';
-import { outcomes } from '../outcome.ts';
-import { formatOf, printObjects } from '../print-objects.ts';
+import { isSet, textOption, type Invocation } from '../call.ts';
+import { withNamespaceColumn } from '../fleet/show-fleet.ts';
+import { pluginExitCodes } from '../outcome.ts';
+import { outputFormatOf, printObjects } from '../print-objects.ts';
 import { printTable } from '../table.ts';
 import { dropTasks } from './drop-tasks.ts';
-import { unseenText } from './find-waiting.ts';
+import { describeSearchFailure } from './find-waiting.ts';
 import { showTask } from './show-task.ts';
-import { selectingOptions, taskViews, type TaskView } from './task-views.ts';
+import { filterOptions, taskViews, type TaskView } from './task-views.ts';
 
 type Item = ApiObject & KubeObject;
 
-interface Listed {
+interface ItemList {
   readonly items: readonly Item[];
   readonly hasMore: boolean;
 }
 
-const usualLimit = 50;
+const defaultLimit = 50;
 
 /** Runs `tasks list|waiting|failures|summary|workers|show|drop`. */
-export async function showTasks(call: Call): Promise<number> {
+export async function showTasks(call: Invocation): Promise<number> {
   const [name = 'list', ...ids] = call.words;
   if (name === 'drop') {
-    refuseOptions(call, name, ['task', 'queue']);
+    rejectUnsupportedOptions(call, name, ['task', 'queue']);
     return dropTasks(call, ids);
   }
   if (isSet(call, 'dryRun')) throw new Unusable('--dry-run is only for tasks drop');
   if (name !== 'show') return showView(call, name, ids[0]);
-  refuseOptions(call, name, []);
+  rejectUnsupportedOptions(call, name, []);
   if (ids.length > 1) throw new Unusable(`give one id; these are ${ids.length}: ${ids.join(', ')}`);
   return showTask(call, ids[0]);
 }
 
-async function showView(call: Call, name: string, id: string | undefined): Promise<number> {
+async function showView(call: Invocation, name: string, id: string | undefined): Promise<number> {
   const view = new Map<string, TaskView>(Object.entries(taskViews)).get(name);
   if (view === undefined)
     throw new Unusable(
       `tasks ${name} is nothing; there are tasks list, waiting, failures, summary, workers, show ID and drop`,
     );
   if (id !== undefined) throw new Unusable(`tasks ${name} takes no ${id}; choose with --${view.options.join(', --')}`);
-  refuseOptions(call, name, view.options);
+  rejectUnsupportedOptions(call, name, view.options);
   const { items, hasMore } = await readItems(call, view);
   const sorted = items.toSorted((one, other) => view.compare?.(one, other) ?? 0);
-  const isAlsoWaiting = name === 'list' && asksForWaiting(call, items.length);
+  const isAlsoWaiting = name === 'list' && shouldSearchQueues(call, items.length);
   const waiting = isAlsoWaiting ? await readWaiting(call) : undefined;
-  const isTable = formatOf(call) === undefined || formatOf(call) === 'wide';
+  const isTable = outputFormatOf(call) === undefined || outputFormatOf(call) === 'wide';
   if (items.length > 0 || waiting === undefined || !isTable) printItems(call, view, { items: sorted, hasMore });
   if (waiting !== undefined) printWaiting(call, waiting, { isTable, isAlone: items.length === 0 });
-  return outcomes.Succeeded;
+  return pluginExitCodes.Succeeded;
 }
 
 /**
  * Whether `tasks list` should search the queues too. A user who searches for a task by name or id does not know whether
  * it has started.
  */
-function asksForWaiting(call: Call, recorded: number): boolean {
+function shouldSearchQueues(call: Invocation, recorded: number): boolean {
   const has = (option: string): boolean => textOption(call, option) !== undefined;
   return !['state', 'pod', 'pool', 'until'].some(has) && (has('search') || (has('task') && recorded === 0));
 }
 
 /** Lists the waiting tasks that match. Returns undefined if there are none, and a message if the search fails. */
-async function readWaiting(call: Call): Promise<Listed | string | undefined> {
+async function readWaiting(call: Invocation): Promise<ItemList | string | undefined> {
   try {
     const listed = await readItems({ ...call, options: { ...call.options, since: undefined } }, taskViews.waiting);
     return listed.items.length === 0 ? undefined : listed;
   } catch (error) {
-    return unseenText(error);
+    return describeSearchFailure(error);
   }
 }
 
-function printWaiting(call: Call, waiting: Listed | string, { isTable, isAlone }: Record<string, boolean>): void {
+function printWaiting(call: Invocation, waiting: ItemList | string, { isTable, isAlone }: Record<string, boolean>): void {
   const { terminal } = call;
   if (typeof waiting === 'string')
     terminal.err(`${isAlone === true ? 'no such tasks are recorded; ' : ''}${waiting}\n`);
@@ -87,15 +87,15 @@ function printWaiting(call: Call, waiting: Listed | string, { isTable, isAlone }
   }
 }
 
-function refuseOptions(call: Call, name: string, allowed: readonly string[]): void {
-  const refused = [...Object.keys(selectingOptions), 'limit'].find(
+function rejectUnsupportedOptions(call: Invocation, name: string, allowed: readonly string[]): void {
+  const unsupported = [...Object.keys(filterOptions), 'limit'].find(
     (option) => textOption(call, option) !== undefined && !allowed.includes(option),
   );
   const known = allowed.length === 0 ? '' : `; it has --${allowed.join(', --')}`;
-  if (refused !== undefined) throw new Unusable(`tasks ${name} has no --${refused}${known}`);
+  if (unsupported !== undefined) throw new Unusable(`tasks ${name} has no --${unsupported}${known}`);
 }
 
-async function readItems(call: Call, view: TaskView): Promise<Listed> {
+async function readItems(call: Invocation, view: TaskView): Promise<ItemList> {
   const { cluster, signal } = call;
   const maxItems = limitOf(call);
   const path = collectionPath(view.resource, isSet(call, 'allNamespaces') ? undefined : cluster.namespace);
@@ -112,19 +112,19 @@ async function readItems(call: Call, view: TaskView): Promise<Listed> {
   return { items, hasMore: next !== '' };
 }
 
-function limitOf(call: Call): number {
-  const text = textOption(call, 'limit') ?? String(usualLimit);
+function limitOf(call: Invocation): number {
+  const text = textOption(call, 'limit') ?? String(defaultLimit);
   if (/^[1-9]\d{0,5}$/.test(text)) return Number(text);
   throw new Unusable(`--limit is ${text}; give a whole number, 1 to 999999`);
 }
 
-function selectorOf(call: Call): string {
-  const parts = Object.entries(selectingOptions).flatMap(([option, field]) => {
+function selectorOf(call: Invocation): string {
+  const parts = Object.entries(filterOptions).flatMap(([option, field]) => {
     const value = textOption(call, option);
     if (value === undefined) return [];
     return option === 'state'
       ? `state in (${value.split(',').map(stateOf).join(',')})`
-      : `${field}=${selectorValue(value)}`;
+      : `${field}=${escapeSelectorValue(value)}`;
   });
   return parts.join(',');
 }
@@ -135,17 +135,17 @@ function stateOf(word: string): string {
   throw new Unusable(`--state is ${word}; give one or more of ${attemptStates.join(', ').toLowerCase()}`);
 }
 
-function printItems(call: Call, view: TaskView, { items, hasMore }: Listed): void {
+function printItems(call: Invocation, view: TaskView, { items, hasMore }: ItemList): void {
   printAll(call, view, items);
   if (hasMore) call.terminal.err(`these are the first ${items.length}; --limit shows more\n`);
 }
 
-function printAll(call: Call, { resource, columns, what, none }: TaskView, items: readonly Item[]): void {
+function printAll(call: Invocation, { resource, columns, itemsNoun: what, none }: TaskView, items: readonly Item[]): void {
   const { terminal, cluster } = call;
   if (printObjects(call, resource, { objects: items })) return;
-  const [isEverywhere, nowMs] = [isSet(call, 'allNamespaces'), Date.now()];
+  const [isAllNamespaces, nowMs] = [isSet(call, 'allNamespaces'), Date.now()];
   if (items.length === 0) {
-    const scope = isEverywhere ? 'in this cluster' : `in namespace ${cluster.namespace}`;
+    const scope = isAllNamespaces ? 'in this cluster' : `in namespace ${cluster.namespace}`;
     terminal.err(`${none ?? `no such ${what} are recorded ${scope}; only workers of WorkerPools record theirs`}\n`);
     return;
   }
@@ -154,5 +154,5 @@ function printAll(call: Call, { resource, columns, what, none }: TaskView, items
     of: (item: Item) => column.cell(item, nowMs),
     isWide: column.priority === 1,
   }));
-  printTable(items, withNamespace(shown, isEverywhere), { terminal, isWide: formatOf(call) === 'wide' });
+  printTable(items, withNamespaceColumn(shown, isAllNamespaces), { terminal, isWide: outputFormatOf(call) === 'wide' });
 }

@@ -3,58 +3,58 @@
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { stepSelector } from '#core/logs/id-ranges.ts';
-import { lackOfLog } from '#core/logs/log-words.ts';
+import { describeMissingLog } from '#core/logs/log-words.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { formatLogLine } from '../../show/log-line.ts';
-import type { Call } from '../call.ts';
-import { failureText } from '../failure-text.ts';
-import { PrintedTasks, printKeptLog, readKeptLogs, troubleText } from '../logs/kept-logs.ts';
-import { logAddresses } from '../logs/log-address.ts';
-import { readLogs, workerPods } from '../logs/pod-logs.ts';
+import type { Invocation } from '../call.ts';
+import { formatCommandError } from '../failure-text.ts';
+import { PrintedTasks, printStoredLog, readStoredLogs, formatStoredLogsError } from '../logs/kept-logs.ts';
+import { createLogUrlResolver } from '../logs/log-address.ts';
+import { readLogs, listWorkerPods } from '../logs/pod-logs.ts';
 import type { TaskLogLine } from '../logs/task-lines.ts';
 
 interface PodLog {
   readonly lines: readonly TaskLogLine[];
   /** The reason to print if there are no lines. */
-  readonly lack: string;
+  readonly emptyReason: string;
 }
 
 /** Prints the retained logs of a task's attempts, and this attempt's lines from the log of its pod. */
-export async function printTaskLog(call: Call, attempt: TaskAttempt): Promise<void> {
+export async function printTaskLog(call: Invocation, attempt: TaskAttempt): Promise<void> {
   const { terminal } = call;
   const { pod, pool, workflow, startTime: from, endTime: to, taskId, metadata } = attempt;
   const { namespace } = metadata;
-  const [{ lines, lack }, { logs, trouble }, addressOf] = await Promise.all([
+  const [{ lines, emptyReason: lack }, { logs, trouble }, addressOf] = await Promise.all([
     readPodLog(call, attempt),
-    readKeptLogs(call, namespace, [stepSelector([taskId])]),
-    logAddresses(call, namespace),
+    readStoredLogs(call, namespace, [stepSelector([taskId])]),
+    createLogUrlResolver(call, namespace),
   ]);
   const printed = new PrintedTasks();
   for (const line of lines) printed.record(line);
   for (const log of logs.filter((each) => printed.lacks(each))) {
     terminal.out('\n');
-    printKeptLog(call, log);
+    printStoredLog(call, log);
   }
   if (lines.length > 0) terminal.out(`\nLog:\n${lines.map(({ entry }) => `${formatLogLine(entry, terminal)}\n`).join('')}`);
   else if (pod !== undefined && !logs.some((log) => log.pod === pod))
-    terminal.err(`${lack}; ${trouble ? troubleText(trouble) : lackOfLog(logs.length)}\n`);
+    terminal.err(`${lack}; ${trouble ? formatStoredLogsError(trouble) : describeMissingLog(logs.length)}\n`);
   const address = addressOf({ namespace, workflow, pool, pod, taskId, from, to });
   if (address !== undefined) terminal.out(`\nLog store: ${plainLine(address)}\n`);
 }
 
-async function readPodLog({ cluster, signal }: Call, attempt: TaskAttempt): Promise<PodLog> {
+async function readPodLog({ cluster, signal }: Invocation, attempt: TaskAttempt): Promise<PodLog> {
   const { pod: name, startTime, taskId, metadata } = attempt;
-  if (name === undefined || startTime === undefined) return { lines: [], lack: 'it has not begun' };
+  if (name === undefined || startTime === undefined) return { lines: [], emptyReason: 'it has not begun' };
   const { namespace } = metadata;
   const [shown, since] = [plainLine(name), startTime.replace(/\.\d+Z$/, 'Z')];
   // Matches lines by the task id alone, by treating it as a client id.
   const wanted = { run: '0'.repeat(12), given: new Map([[taskId, 0]]), ids: new Set([taskId]) };
   try {
-    const pods = (await workerPods(cluster, namespace)).filter((pod) => pod.name === name);
+    const pods = (await listWorkerPods(cluster, namespace)).filter((pod) => pod.name === name);
     const lines = await readLogs(cluster, pods, { namespace, since, wanted, isFollowing: false, signal });
-    return { lines, lack: pods.length === 0 ? `pod ${shown} is gone` : `no line of pod ${shown} names this task` };
+    return { lines, emptyReason: pods.length === 0 ? `pod ${shown} is gone` : `no line of pod ${shown} names this task` };
   } catch (error) {
     if (!isKubeError(error)) throw error;
-    return { lines: [], lack: `the log of pod ${shown} cannot be read: ${failureText(error) ?? ''}` };
+    return { lines: [], emptyReason: `the log of pod ${shown} cannot be read: ${formatCommandError(error) ?? ''}` };
   }
 }

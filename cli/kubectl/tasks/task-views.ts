@@ -11,7 +11,7 @@ import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/dat
 import type { Resource } from '#io/kube/resource.ts';
 
 /** Maps each filter option to its key in the field selector. */
-export const selectingOptions = {
+export const filterOptions = {
   task: 'task',
   state: 'state',
   queue: 'queue',
@@ -25,10 +25,10 @@ export const selectingOptions = {
 /** One table of `kubectl arpeggio tasks`. */
 export interface TaskView<Item = ApiObject> {
   readonly resource: Resource;
-  readonly options: readonly (keyof typeof selectingOptions | 'limit')[];
+  readonly options: readonly (keyof typeof filterOptions | 'limit')[];
   readonly columns: readonly Column<Item>[];
   /** The plural noun for the items, used in the message for an empty list. */
-  readonly what: string;
+  readonly itemsNoun: string;
   /** The message for an empty list. The default says that nothing is recorded. */
   readonly none?: string;
   /** Sorts the rows. By default they keep the order of the data API. */
@@ -46,21 +46,21 @@ const list: TaskView<TaskAttempt> = {
   resource: resourceOf('TaskAttempt', 'taskattempts'),
   options: ['task', 'state', 'queue', 'pod', 'pool', 'search', 'since', 'until', 'limit'],
   columns: [{ name: 'Id', description: '', cell: ({ taskId }) => taskId }, ...taskAttemptColumns],
-  what: 'tasks',
+  itemsNoun: 'tasks',
 };
 
 const failures: TaskView<TaskFailure> = {
   resource: resourceOf('TaskFailure', 'taskfailures'),
   options: ['task', 'search', 'since'],
   columns: taskFailureColumns,
-  what: 'failures',
+  itemsNoun: 'failures',
 };
 
 const summary: TaskView<TaskSummary> = {
   resource: resourceOf('TaskSummary', 'tasksummaries'),
   options: ['task', 'search', 'since'],
   columns: [{ name: 'Task', description: '', cell: ({ task }) => task }, ...taskSummaryColumns],
-  what: 'tasks',
+  itemsNoun: 'tasks',
   // The task that a release has slowed down most comes first.
   compare: (one, other) => (other.sinceRelease?.runRatio ?? 0) - (one.sinceRelease?.runRatio ?? 0),
 };
@@ -69,7 +69,7 @@ const workers: TaskView<TaskWorker> = {
   resource: resourceOf('TaskWorker', 'taskworkers'),
   options: ['pool'],
   columns: [{ name: 'Pod', description: '', cell: ({ metadata }) => metadata.name }, ...taskWorkerColumns],
-  what: 'workers that have begun a task',
+  itemsNoun: 'workers that have begun a task',
 };
 
 const waiting: TaskView<QueuedTask> = {
@@ -80,7 +80,7 @@ const waiting: TaskView<QueuedTask> = {
     { name: 'Queue', description: '', cell: ({ queue }) => queue },
     ...queuedTaskColumns.filter(({ name }) => name !== 'Task-Id'),
   ],
-  what: 'tasks',
+  itemsNoun: 'tasks',
   none: 'no such task was found in a queue; a worker may have fetched it already',
 };
 

@@ -5,63 +5,63 @@ import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { namesText, numberText, parkedText, positionText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { holdOf, wayOutFor } from '#core/why/key-waits.ts';
+import { parkedCauseOf, adviceForParked } from '#core/why/key-waits.ts';
 import { queuesByName } from '#core/why/look-up.ts';
-import { together } from '#core/why/together.ts';
+import { combineWhys } from '#core/why/together.ts';
 import { busiestText, keyRuleWarnings, whyCycle } from '#core/why/why-keys.ts';
-import { whereElse, whyAttempt, whyResult } from '#core/why/why-unqueued-task.ts';
+import { taskNotFoundText, whyAttempt, whyResult } from '#core/why/why-unqueued-task.ts';
 import { whyWaitingTask } from '#core/why/why-waiting-task.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
-import { holdsUp, type QueueSeen, type Surroundings, type Why } from '#core/why/why.ts';
+import { isBlockingCause, type ObservedQueue, type WhyContext, type Why } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Call } from '../call.ts';
-import { failureText } from '../failure-text.ts';
+import type { Invocation } from '../call.ts';
+import { formatCommandError } from '../failure-text.ts';
 import { backlogs, readKeys } from '../fleet/read-keys.ts';
-import { findWaiting, type WaitingTask } from './find-waiting.ts';
-import { readResult } from './show-unbegun.ts';
+import { findWaitingTask, type WaitingTask } from './find-waiting.ts';
+import { readTaskResultObject } from './show-unbegun.ts';
 import { taskViews } from './task-views.ts';
 
 /**
  * Runs `why task/ID`: explains where the task waits, or else what happened to it. Throws `Unusable` if it is not found.
  */
-export async function whyTask(call: Call, id: string, around: Surroundings): Promise<Why> {
-  const why = await lookUpTask(call, id, around);
+export async function whyTask(call: Invocation, id: string, context: WhyContext): Promise<Why> {
+  const why = await lookUpTask(call, id, context);
   if (typeof why === 'object') return why;
   throw new Unusable(`no task ${id} is found in namespace ${call.cluster.namespace}; ${why}`);
 }
 
 /** Like `whyTask`, for an argument that matches no object. Returns undefined if no task has that id either. */
-export async function whyIfTask(call: Call, id: string, around: Surroundings): Promise<Why | undefined> {
-  const why = await lookUpTask(call, id, around);
+export async function whyIfTask(call: Invocation, id: string, context: WhyContext): Promise<Why | undefined> {
+  const why = await lookUpTask(call, id, context);
   return typeof why === 'object' ? why : undefined;
 }
 
 /** Searches the queues, then the attempts, then the results. Returns a message if the task is not found. */
-async function lookUpTask(call: Call, id: string, around: Surroundings): Promise<Why | string> {
-  const waiting = await findWaiting(call, id);
+async function lookUpTask(call: Invocation, id: string, context: WhyContext): Promise<Why | string> {
+  const waiting = await findWaitingTask(call, id);
   const { client, namespace } = call.cluster;
   if (typeof waiting === 'object')
-    return together([whyWaitingTask(waiting, around, namespace), ...(await cyclesOf(call, id, waiting.queue, around))]);
+    return combineWhys([whyWaitingTask(waiting, context, namespace), ...(await deadlocksOf(call, id, waiting.queue, context))]);
   const read = readObject<TaskAttempt & KubeObject>(client, taskViews.list.resource, { namespace, name: id });
   const attempt = await read.catch((error: unknown) => {
     if (!isKubeError(error)) throw error;
-    return `its attempts cannot be read: ${failureText(error) ?? error.message}`;
+    return `its attempts cannot be read: ${formatCommandError(error) ?? error.message}`;
   });
   if (typeof attempt === 'object')
-    return together([whyAttempt(attempt, namespace), ...(await cyclesOf(call, id, attempt.queue, around))]);
+    return combineWhys([whyAttempt(attempt, namespace), ...(await deadlocksOf(call, id, attempt.queue, context))]);
   if (attempt !== undefined) return waiting ?? attempt;
-  const result = await readResult(call, id);
-  return result === undefined ? (waiting ?? whereElse) : whyResult(id, result);
+  const result = await readTaskResultObject(call, id);
+  return result === undefined ? (waiting ?? taskNotFoundText) : whyResult(id, result);
 }
 
 /** Explains the possible deadlocks that involve a task. */
-async function cyclesOf(call: Call, id: string, queueName: string, around: Surroundings): Promise<readonly Why[]> {
-  const [queue] = queuesByName(around.queues ?? [], [queueName]);
+async function deadlocksOf(call: Invocation, id: string, queueName: string, context: WhyContext): Promise<readonly Why[]> {
+  const [queue] = queuesByName(context.queues ?? [], [queueName]);
   if (queue === undefined || !isKeyed(queue)) return [];
-  const { cycles = [] } = (await readKeys(call, queue.metadata).catch(unlessRefused)) ?? {};
+  const { cycles = [] } = (await readKeys(call, queue.metadata).catch(ignoreKubeError)) ?? {};
   return cycles
     .filter(({ running, waiting }) => id === running || id === waiting)
     .map((cycle) => whyCycle(cycle, queue.metadata));
@@ -70,42 +70,42 @@ async function cyclesOf(call: Call, id: string, queueName: string, around: Surro
 /**
  * Explains why a run waits. Adds the position of its first queued step if the user is allowed to list waiting tasks.
  */
-export async function whyWithStep(call: Call, workflow: Workflow, around: Surroundings): Promise<Why> {
-  const why = whyWorkflow(workflow, around);
+export async function whyWithStep(call: Invocation, workflow: Workflow, context: WhyContext): Promise<Why> {
+  const why = whyWorkflow(workflow, context);
   const step = workflow.status?.steps?.find(({ state, taskId }) => state === 'Queued' && taskId !== undefined);
   if (why.cause === undefined || step?.taskId === undefined) return why;
-  const found = await findWaiting(call, step.taskId, step.queue);
+  const found = await findWaitingTask(call, step.taskId, step.queue);
   if (typeof found !== 'object') return why;
-  const heldTask = holdsUp(why) ? undefined : heldTaskOf(found);
-  const held = heldTask && whyWorkflow(workflow, { ...around, heldTask });
-  const placed = { ...why, sentence: `${why.sentence}; ${found.task} ${positionText(found)}` };
-  return together([held ?? placed, wayOutFor(found.parked)]);
+  const heldTask = isBlockingCause(why) ? undefined : heldTaskOf(found);
+  const held = heldTask && whyWorkflow(workflow, { ...context, heldTask });
+  const withPosition = { ...why, sentence: `${why.sentence}; ${found.task} ${positionText(found)}` };
+  return combineWhys([held ?? withPosition, adviceForParked(found.parked)]);
 }
 
-function heldTaskOf({ metadata: { namespace }, queue, taskId, parked }: WaitingTask): Surroundings['heldTask'] {
-  const hold = parked && holdOf(parked, { namespace, name: queue });
+function heldTaskOf({ metadata: { namespace }, queue, taskId, parked }: WaitingTask): WhyContext['heldTask'] {
+  const hold = parked && parkedCauseOf(parked, { namespace, name: queue });
   return parked && hold && { taskId, cause: { ...hold, sentence: `in TaskQueue ${queue} ${parkedText(parked)}` } };
 }
 
 /** Adds the busiest key of a keyed queue, and any problems with its keys, to an explanation. */
-export async function withKeys(call: Call, queue: QueueSeen, why: Why): Promise<Why> {
-  const keys = isKeyed(queue) ? await readKeys(call, queue.metadata).catch(unlessRefused) : undefined;
+export async function withKeyDetails(call: Invocation, queue: ObservedQueue, why: Why): Promise<Why> {
+  const keys = isKeyed(queue) ? await readKeys(call, queue.metadata).catch(ignoreKubeError) : undefined;
   if (keys === undefined) return why;
   const sentence = [why.sentence, busiestText(keys) ?? []].flat().join('; ');
-  return together([{ ...why, sentence }, ...keyRuleWarnings(queue, keys)]);
+  return combineWhys([{ ...why, sentence }, ...keyRuleWarnings(queue, keys)]);
 }
 
 /** Adds the names of the tasks that wait in a queue to an explanation. */
-export async function withWaitingNames({ cluster }: Call, name: string, why: Why): Promise<Why> {
+export async function withWaitingNames({ cluster }: Invocation, name: string, why: Why): Promise<Why> {
   if (why.cause === undefined) return why;
   const read = readObject<BacklogFields & KubeObject>(cluster.client, backlogs, { namespace: cluster.namespace, name });
-  const { tasks = [], counted, waiting = 0 } = (await read.catch(unlessRefused)) ?? {};
+  const { tasks = [], counted, waiting = 0 } = (await read.catch(ignoreKubeError)) ?? {};
   if (counted === undefined) return why;
   const which = counted < waiting ? `the next ${numberText(counted)} are` : 'they are';
   return { ...why, sentence: `${why.sentence}; ${which} ${namesText(tasks, counted)}` };
 }
 
-function unlessRefused(error: unknown): undefined {
+function ignoreKubeError(error: unknown): undefined {
   if (!isKubeError(error)) throw error;
   return undefined;
 }

@@ -1,11 +1,11 @@
 // Builds what `arpeggio run` prints when a Python task fails, is retried or loses its process: the user's part of the
 // traceback, advice, and log lines.
 import type { LogEntry } from '../../show/log-line.ts';
-import { ownPythonFrames } from './python-frames.ts';
+import { userPythonFrames } from './python-frames.ts';
 import type { JobEnd } from './python-job.ts';
 
-const lost = /^WorkerLostError\(.Worker exited prematurely: (.*)\..\)$/;
-const notJson =
+const workerLostPattern = /^WorkerLostError\(.Worker exited prematurely: (.*)\..\)$/;
+const notJsonAdvice =
   "The task's result must fit JSON: return lists, dictionaries, strings and numbers, such as array.tolist().";
 
 /**
@@ -16,13 +16,13 @@ export function lastWordsOf({ error, traceback }: JobEnd): string {
   // If the process exited, its traceback is followed by that of the WorkerLostError, which repeats it. Only the first
   // is kept.
   const [first = ''] = (traceback ?? '').split(/(?<!exception:|occurred:)\n\n(?=Traceback \(most)/);
-  const frames = ownPythonFrames(first);
-  if (frames === '' && error?.startsWith('EncodeError') === true) return notJson;
-  const [, how] = lost.exec(error ?? '') ?? [];
-  return [frames, how === undefined ? '' : wayOut(how, frames)].filter((text) => text !== '').join('\n');
+  const frames = userPythonFrames(first);
+  if (frames === '' && error?.startsWith('EncodeError') === true) return notJsonAdvice;
+  const [, how] = workerLostPattern.exec(error ?? '') ?? [];
+  return [frames, how === undefined ? '' : adviceForExit(how, frames)].filter((text) => text !== '').join('\n');
 }
 
-function wayOut(how: string, frames: string): string {
+function adviceForExit(how: string, frames: string): string {
   if (frames === '' && how.includes('SIGKILL'))
     return 'The system kills a process so when memory runs out: lower --concurrency, or let the task hold less at once.';
   if (how.startsWith('signal'))
@@ -36,7 +36,7 @@ function wayOut(how: string, frames: string): string {
 export function logLineForJobEnd(end: JobEnd): Pick<LogEntry, 'level' | 'message'> | undefined {
   const { state, isOfWorkflow } = end;
   const error = end.error ?? '';
-  const [, how] = lost.exec(error) ?? [];
+  const [, how] = workerLostPattern.exec(error) ?? [];
   if (state === 'Retrying') return { level: 'warn', message: `is retried after ${error}` };
   if (isOfWorkflow && state !== 'Broken')
     return how === undefined ? undefined : { level: 'error', message: `its process has ended: ${how}` };

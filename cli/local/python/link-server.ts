@@ -5,17 +5,17 @@ import { createServer, type Socket } from 'node:net';
 import { errorText } from '#core/base/error-text.ts';
 
 /** The fields that every request has. `ask` names the handler. */
-export interface Question {
+export interface PythonRequest {
   readonly ask: string;
   /** The process that runs the task, even if the request comes from a process that the task has forked. */
   readonly pid: number;
 }
 
 /** The handler for each request name. A handler may take arbitrarily long. A request without a handler gets null. */
-export type Answers = Readonly<Record<string, (question: never) => unknown>>;
+export type RequestHandlers = Readonly<Record<string, (request: never) => unknown>>;
 
 /** Starts the server, and resolves to a function that closes it. */
-export async function openLink(path: string, answers: Answers): Promise<() => void> {
+export async function openLinkServer(path: string, answers: RequestHandlers): Promise<() => void> {
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
     sockets.add(socket);
@@ -38,10 +38,10 @@ export async function openLink(path: string, answers: Answers): Promise<() => vo
   };
 }
 
-async function replyTo(line: string, answers: Answers): Promise<string> {
+async function replyTo(line: string, answers: RequestHandlers): Promise<string> {
   try {
-    const question = JSON.parse(line) as Question;
-    return JSON.stringify({ answer: await answers[question.ask]?.(question as never) });
+    const request = JSON.parse(line) as PythonRequest;
+    return JSON.stringify({ answer: await answers[request.ask]?.(request as never) });
   } catch (error) {
     return JSON.stringify({ error: errorText(error) });
   }

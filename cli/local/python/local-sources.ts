@@ -10,17 +10,17 @@ export type LocalSources = Readonly<Record<string, string>>;
 declare const BUNDLED_LOCAL_SOURCES: string | undefined;
 
 /** The files of this folder are placed at the top level, beside the packages. */
-const commands = 'local_commands/';
+const commandsFolder = 'local_commands/';
 
 /** Returns the Python sources that run with the user's app on this machine. They are not sent to any pod. */
 export function localSources(): LocalSources {
   if (typeof BUNDLED_LOCAL_SOURCES === 'string') return JSON.parse(BUNDLED_LOCAL_SOURCES) as LocalSources;
   const root = join(import.meta.dirname, '../../../python');
-  const paths = ['arpeggio_celery/', 'arpeggio_launcher/', 'arpeggio_local/', commands].flatMap((folder) =>
+  const paths = ['arpeggio_celery/', 'arpeggio_launcher/', 'arpeggio_local/', commandsFolder].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => folder + path),
   );
   const modules = paths.filter((path) => path.endsWith('.py')).toSorted();
   return Object.fromEntries(
-    modules.map((path) => [path.replace(commands, ''), readFileSync(join(root, path), 'utf8')]),
+    modules.map((path) => [path.replace(commandsFolder, ''), readFileSync(join(root, path), 'utf8')]),
   );
 }

@@ -14,28 +14,28 @@ export interface TaskOptions {
 }
 
 /** The Python interpreter to run, and the app and files that it imports. */
-export interface PythonChoice {
+export interface PythonTarget {
   readonly program: string;
   /** The Celery app, in the syntax of `celery -A`. */
   readonly app: string | undefined;
   readonly files: readonly string[];
 }
 
-export interface SplitTasks {
+export interface TaskSources {
   /** The paths in `--tasks` that contain TypeScript or JavaScript. */
   readonly modules: readonly string[];
   /** Undefined if there are no Python tasks. */
-  readonly python: PythonChoice | undefined;
+  readonly python: PythonTarget | undefined;
 }
 
 /** Splits the task options by language. Throws `Unusable`. */
-export function splitTasks({ tasks, app, python }: TaskOptions, env = process.env): SplitTasks {
+export function splitTaskSources({ tasks, app, python }: TaskOptions, env = process.env): TaskSources {
   const files = tasks.flatMap((path) => pythonFileAt(path) ?? []);
   const modules = tasks.filter((path) => pythonFileAt(path) === undefined);
   if (app?.endsWith('.py') === true || app?.includes('/') === true)
     throw new Unusable(`--app is ${app}; give a module as after celery -A, such as shop.celery, or a file by --tasks`);
   if (app !== undefined || files.length > 0)
-    return { modules, python: { program: programOf(python, env), app, files } };
+    return { modules, python: { program: findInterpreter(python, env), app, files } };
   if (python !== undefined)
     throw new Unusable(`--python is ${python}, and no task is in Python; add --app MODULE or --tasks FILE.py`);
   return { modules, python: undefined };
@@ -53,7 +53,7 @@ function pythonFileAt(path: string): string | undefined {
   return existsSync(file) && !hasTaskModules(path) ? file : undefined;
 }
 
-function programOf(given: string | undefined, env: NodeJS.ProcessEnv): string {
+function findInterpreter(given: string | undefined, env: NodeJS.ProcessEnv): string {
   if (process.platform === 'win32') throw new Unusable('Python tasks do not run on Windows; run the command in WSL');
   const onPath = (names: readonly string[]): readonly string[] =>
     (env['PATH'] ?? '').split(delimiter).flatMap((folder) => names.map((name) => join(folder, name)));
@@ -65,7 +65,7 @@ function programOf(given: string | undefined, env: NodeJS.ProcessEnv): string {
   const within = (name: string): readonly string[] => (env[name] === undefined ? [] : [join(env[name], 'bin/python')]);
   const found =
     within('VIRTUAL_ENV').find(isFile) ??
-    withCelery(env['ARPEGGIO_INSTALLED_PYTHON']) ??
+    ifHasCelery(env['ARPEGGIO_INSTALLED_PYTHON']) ??
     [...within('CONDA_PREFIX'), ...onPath(['python3', 'python'])].find(isFile);
   if (found !== undefined) return resolve(found);
   throw new Unusable("there is no python3 on PATH; activate the app's virtualenv, or name its Python with --python");
@@ -75,7 +75,7 @@ function programOf(given: string | undefined, env: NodeJS.ProcessEnv): string {
  * Returns the interpreter only if it has Celery. The Python in which this command is installed may be an isolated one,
  * as with pipx.
  */
-function withCelery(program: string | undefined): string | undefined {
+function ifHasCelery(program: string | undefined): string | undefined {
   const probeScript = 'import importlib.util, sys; sys.exit(not importlib.util.find_spec("celery"))';
   return program !== undefined && spawnSync(program, ['-c', probeScript]).status === 0 ? program : undefined;
 }

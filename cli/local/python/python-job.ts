@@ -24,7 +24,7 @@ export interface JobBegin {
   readonly hardSeconds: number | null;
 }
 
-export type BeginOrder =
+export type BeginDecision =
   | { readonly does: 'Run' | 'Wait' | 'Revoke' }
   /** The task already succeeded on a cluster, and `result` is the JSON that it returned. */
   | { readonly does: 'Replay'; readonly result: string };
@@ -42,7 +42,7 @@ export interface JobEnd {
 }
 
 /** Why the process of a task ended. */
-export type Fate =
+export type ExitCause =
   | { readonly how: 'Terminated'; readonly signal: number }
   | { readonly how: 'TimedOut'; readonly seconds: number }
   | { readonly how: 'Lost' };
@@ -52,13 +52,13 @@ export type Fate =
  */
 export interface JobProcesses {
   /** Sets the number of jobs that are due and have no process. */
-  need(count: number): void;
+  setDemand(count: number): void;
   /** Called when a process requests a job. Returns false if that process is being stopped. */
-  greet(pid: number): boolean;
+  onJobRequest(pid: number): boolean;
   /** Raises `SoftTimeLimitExceeded` in a process. */
   warn(pid: number): void;
   /** Asks a process to exit, and kills it after `graceMs`. */
   stop(pid: number, graceMs: number): void;
   /** Has Python report the end of a job whose own process has died. */
-  announce(job: Job, fate: Fate & { readonly pid: number; readonly status: string }): void;
+  reportDeadJob(job: Job, fate: ExitCause & { readonly pid: number; readonly status: string }): void;
 }

@@ -3,23 +3,23 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { Unusable } from '../../exit-code.ts';
-import { openLink, type Answers } from './link-server.ts';
+import { openLinkServer, type RequestHandlers } from './link-server.ts';
 import { PrivateFolder } from './private-folder.ts';
-import type { PythonChoice } from './python-choice.ts';
-import { ownPythonFrames } from './python-frames.ts';
+import type { PythonTarget } from './python-choice.ts';
+import { userPythonFrames } from './python-frames.ts';
 
 export interface PythonProgramOptions {
-  readonly choice: PythonChoice;
+  readonly choice: PythonTarget;
   /** A module of `python/arpeggio_local/` that has a `main` function. */
   readonly module: string;
-  readonly answers?: Answers;
+  readonly answers?: RequestHandlers;
   /** Extra fields for the JSON that the module receives in `sys.argv[2]`. */
   readonly settings?: object;
   /** The environment variables. Defaults to those of this process. */
   readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
-interface Refusal {
+interface StartupFailure {
   readonly sentence: string;
   readonly traceback: string;
 }
@@ -43,13 +43,13 @@ export class PythonProgram<Ready = unknown> {
 
   private constructor(options: PythonProgramOptions, folder: PrivateFolder, closeLink: () => void) {
     const { choice, module, settings, env: given = process.env } = options;
-    const words = [join(folder.path, 'start_module.py'), module, JSON.stringify({ ...choice, ...settings })];
-    const { PYTHONPATH: own = '' } = given;
-    const PYTHONPATH = own === '' ? folder.path : folder.path + delimiter + own;
+    const args = [join(folder.path, 'start_module.py'), module, JSON.stringify({ ...choice, ...settings })];
+    const { PYTHONPATH: userPath = '' } = given;
+    const PYTHONPATH = userPath === '' ? folder.path : folder.path + delimiter + userPath;
     const env = { ...given, PYTHONPATH, ARPEGGIO_LOCAL_SOCKET: folder.socket };
     // Python's stdout goes to stderr, because the command's stdout is reserved for its result.
-    const python = spawn(choice.program, words, { env, detached: true, stdio: [0, 2, 2] });
-    this.ended = endOf(python);
+    const python = spawn(choice.program, args, { env, detached: true, stdio: [0, 2, 2] });
+    this.ended = waitForExit(python);
     this.#guard =
       python.pid === undefined
         ? undefined
@@ -58,7 +58,7 @@ export class PythonProgram<Ready = unknown> {
             detached: true,
             stdio: ['pipe', 'ignore', 'ignore'],
           });
-    this.#guardEnded = this.#guard === undefined ? Promise.resolve() : endOf(this.#guard);
+    this.#guardEnded = this.#guard === undefined ? Promise.resolve() : waitForExit(this.#guard);
     this.#folder = folder;
     this.#closeLink = closeLink;
   }
@@ -69,9 +69,9 @@ export class PythonProgram<Ready = unknown> {
   static async start<Ready>(options: PythonProgramOptions): Promise<PythonProgram<Ready>> {
     const { promise, resolve, reject } = Promise.withResolvers<Ready>();
     const folder = new PrivateFolder();
-    const refuse = ({ sentence, traceback }: Refusal): void =>
-      reject(new Unusable(`${sentence}\n${ownPythonFrames(traceback)}`.trimEnd()));
-    const closeLink = await openLink(folder.socket, { ...options.answers, ready: resolve, refuse });
+    const refuse = ({ sentence, traceback }: StartupFailure): void =>
+      reject(new Unusable(`${sentence}\n${userPythonFrames(traceback)}`.trimEnd()));
+    const closeLink = await openLinkServer(folder.socket, { ...options.answers, ready: resolve, refuse });
     const program = new PythonProgram<Ready>(options, folder, closeLink);
     const { program: path } = options.choice;
     void program.ended.then((how) =>
@@ -106,7 +106,7 @@ export class PythonProgram<Ready = unknown> {
   }
 }
 
-function endOf(child: ChildProcess): Promise<string> {
+function waitForExit(child: ChildProcess): Promise<string> {
   return new Promise((resolve) => {
     child.on('error', ({ message }) => resolve(`"${message}"`));
     child.on('exit', (code, signal) => resolve(signal ?? `exit code ${String(code)}`));

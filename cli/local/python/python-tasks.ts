@@ -7,20 +7,20 @@ import type { LocalEngine } from '../local-engine.ts';
 import type { LocalQueues } from '../local-queues.ts';
 import type { RunClock } from '../run-clock.ts';
 import { logLineForJobEnd, lastWordsOf } from './job-words.ts';
-import type { Answers, Question } from './link-server.ts';
-import type { PythonChoice } from './python-choice.ts';
+import type { RequestHandlers, PythonRequest } from './link-server.ts';
+import type { PythonTarget } from './python-choice.ts';
 import type { JobBegin, JobEnd } from './python-job.ts';
 import { PythonProgram } from './python-program.ts';
 import { PythonWorker } from './python-worker.ts';
-import { storeAnswers } from './store-answers.ts';
-import { TaskProcesses } from './task-processes.ts';
+import { createStoreHandlers } from './store-answers.ts';
+import { ProcessPool } from './task-processes.ts';
 import { TerminalMutex } from './terminal-turns.ts';
 
 /** The time allowed for the app's `worker_shutdown` receivers and exit handlers. */
 const shutdownGraceMs = 5_000;
 
 export interface PythonTasksOptions {
-  readonly choice: PythonChoice;
+  readonly choice: PythonTarget;
   readonly local: LocalEngine;
   readonly queues: LocalQueues;
   readonly clock: RunClock;
@@ -39,7 +39,7 @@ export interface PythonTasksOptions {
   readonly yieldTerminal: (task: JobBegin | undefined) => Promise<() => void>;
 }
 
-interface LogRequest extends Question {
+interface LogRequest extends PythonRequest {
   readonly level: Exclude<LogEntry['level'], 'debug'>;
   readonly text: string;
 }
@@ -55,23 +55,23 @@ export class PythonTasks {
    */
   readonly #stoppedIds = new Set<string>();
   readonly #options: PythonTasksOptions;
-  readonly #processes: TaskProcesses;
+  readonly #processes: ProcessPool;
   readonly #terminalMutex: TerminalMutex;
-  readonly #broken = Promise.withResolvers<string>();
-  readonly #lastWords = new Map<string, string>();
+  readonly #fatalError = Promise.withResolvers<string>();
+  readonly #failureDetails = new Map<string, string>();
   #program: PythonProgram<{ readonly tasks: readonly string[] }> | undefined;
 
   constructor(options: PythonTasksOptions) {
     this.#options = options;
-    this.#terminalMutex = new TerminalMutex((pid) => options.yieldTerminal(this.worker.runIn(pid)));
-    this.#processes = new TaskProcesses({
+    this.#terminalMutex = new TerminalMutex((pid) => options.yieldTerminal(this.worker.taskRunningIn(pid)));
+    this.#processes = new ProcessPool({
       maxProcesses: options.concurrency,
       onExit: (pid, status) => {
-        this.#terminalMutex.leave(pid);
-        this.worker.lose(pid, status);
+        this.#terminalMutex.release(pid);
+        this.worker.onProcessExit(pid, status);
       },
       onFailure: (status) =>
-        this.#broken.resolve(
+        this.#fatalError.resolve(
           `the processes for Python's tasks end as they start (${status}); look at the app's receivers of worker_process_init`,
         ),
     });
@@ -80,17 +80,17 @@ export class PythonTasks {
   }
 
   /** Resolves to an error message when Python can no longer run tasks. */
-  get broken(): Promise<string> {
-    return this.#broken.promise;
+  get fatalError(): Promise<string> {
+    return this.#fatalError.promise;
   }
 
   /** Imports the app, and resolves to the names of its tasks. Throws `Unusable`. */
   async open(): Promise<readonly string[]> {
     const { choice, env, concurrency, stopsAtExceptions, spawns = process.platform === 'darwin' } = this.#options;
     const settings = { concurrency, stopsAtExceptions, spawns };
-    const answers = this.#answers();
+    const answers = this.#createHandlers();
     this.#program = await PythonProgram.start({ choice, env, module: 'arpeggio_local.worker', settings, answers });
-    void this.#program.ended.then((how) => this.#broken.resolve(`the main process of Python has ended with ${how}`));
+    void this.#program.ended.then((how) => this.#fatalError.resolve(`the main process of Python has ended with ${how}`));
     return this.#program.ready.tasks;
   }
 
@@ -99,7 +99,7 @@ export class PythonTasks {
    * here.
    */
   lastWordsOf(taskId: string): string | undefined {
-    return this.#lastWords.get(taskId);
+    return this.#failureDetails.get(taskId);
   }
 
   /** Revokes the tasks that other tasks have sent so far, and any that the running tasks still send. */
@@ -109,31 +109,31 @@ export class PythonTasks {
   }
 
   async close(): Promise<void> {
-    const isBusy = this.worker.handedOut.all > 0;
+    const isBusy = this.worker.inFlightCounts.all > 0;
     this.worker.close();
     this.#processes.close();
     await this.#program?.close(isBusy ? 0 : shutdownGraceMs);
   }
 
-  #answers(): Answers {
+  #createHandlers(): RequestHandlers {
     const { clock, log } = this.#options;
-    const hasOwnTime = (): boolean => clock.isBehind;
+    const differsFromSystemClock = (): boolean => clock.isBehind;
     return {
-      ...storeAnswers({ ...this.#options, hasOwnTime, onSent: (id, pid) => this.#onTaskSent(id, pid) }),
+      ...createStoreHandlers({ ...this.#options, differsFromSystemClock, onSent: (id, pid) => this.#onTaskSent(id, pid) }),
       ...this.worker.answers,
       ...this.#processes.answers,
       log: ({ pid, level, text }: LogRequest) => {
-        const { task, id, stepId } = this.worker.runIn(pid) ?? {};
+        const { task, id, stepId } = this.worker.taskRunningIn(pid) ?? {};
         for (const line of text.split('\n')) log[level](task === undefined ? {} : { task, taskId: stepId ?? id }, line);
       },
-      takeTerminal: ({ pid }: Question) => this.#terminalMutex.take(pid),
-      leaveTerminal: ({ pid }: Question) => this.#terminalMutex.leave(pid),
+      takeTerminal: ({ pid }: PythonRequest) => this.#terminalMutex.acquire(pid),
+      leaveTerminal: ({ pid }: PythonRequest) => this.#terminalMutex.release(pid),
     };
   }
 
   #onTaskSent(id: string, pid: number): void {
     this.#sentIds.add(id);
-    if (!this.#stoppedIds.has(this.worker.runIn(pid)?.id ?? '')) return;
+    if (!this.#stoppedIds.has(this.worker.taskRunningIn(pid)?.id ?? '')) return;
     this.#stoppedIds.add(id);
     void this.#options.local.broker.revoke(new Set([id]));
   }
@@ -142,7 +142,7 @@ export class PythonTasks {
     const { cost, log } = this.#options;
     const { id: taskId, task, state } = end;
     cost.charge(taskId, task, ranMs);
-    if (state === 'Raised' || state === 'Broken') this.#lastWords.set(taskId, lastWordsOf(end));
+    if (state === 'Raised' || state === 'Broken') this.#failureDetails.set(taskId, lastWordsOf(end));
     const line = logLineForJobEnd(end);
     if (line !== undefined && line.level !== 'debug') log[line.level]({ task, taskId }, line.message);
   }

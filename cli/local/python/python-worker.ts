@@ -6,14 +6,14 @@ import { claimMessages } from '#io/brokers/memory/memory-claim.ts';
 import type { WorkerClock } from '#worker/runtime/worker-clock.ts';
 import type { LocalEngine } from '../local-engine.ts';
 import type { LocalQueues } from '../local-queues.ts';
-import type { Answers, Question } from './link-server.ts';
-import type { BeginOrder, Fate, Job, JobBegin, JobEnd, JobProcesses } from './python-job.ts';
-import { WaitingJobs } from './waiting-jobs.ts';
+import type { RequestHandlers, PythonRequest } from './link-server.ts';
+import type { BeginDecision, ExitCause, Job, JobBegin, JobEnd, JobProcesses } from './python-job.ts';
+import { DelayedPythonJobs } from './waiting-jobs.ts';
 
 /** The time that a revoked task gets before it is killed, the same as for a TypeScript task. */
 const revokedGraceMs = 5_000;
 /** The time that a task gets after its hard time limit before it is killed, as in Celery's pool. */
-const overdueGraceMs = 100;
+const hardTimeLimitGraceMs = 100;
 
 export interface PythonWorkerOptions {
   readonly local: LocalEngine;
@@ -28,32 +28,32 @@ export interface PythonWorkerOptions {
 }
 
 /** A job that has been dispatched to a process. */
-interface Out {
+interface InFlightJob {
   readonly job: Job;
   readonly pid: number;
   begin?: JobBegin;
   beganAtMs?: number;
-  fate?: Fate;
+  fate?: ExitCause;
   isGone?: true;
   readonly timers: (() => void)[];
   /**
    * Messages with the same task id, such as its retry, which wait until this job ends. Otherwise they could overtake
    * it, and it would overwrite their result with RETRY.
    */
-  readonly followers: Job[];
+  readonly deferred: Job[];
 }
 
 /** Dispatches due messages to Python processes. */
 export class PythonWorker {
-  readonly waiting: WaitingJobs;
-  readonly answers: Answers = {
-    next: ({ pid }: Question) => this.#next(pid),
+  readonly waiting: DelayedPythonJobs;
+  readonly answers: RequestHandlers = {
+    next: ({ pid }: PythonRequest) => this.#next(pid),
     begin: (begin: JobBegin) => this.#begin(begin),
     end: (end: JobEnd) => this.#end(end),
   };
   readonly #options: PythonWorkerOptions;
   readonly #due: Job[] = [];
-  readonly #out = new Map<string, Out>();
+  readonly #inFlight = new Map<string, InFlightJob>();
   /**
    * The processes that wait for a job. The last one gets the next job, because it has already loaded what the previous
    * tasks needed.
@@ -66,78 +66,78 @@ export class PythonWorker {
 
   constructor(options: PythonWorkerOptions) {
     this.#options = options;
-    this.waiting = new WaitingJobs(options.clock, (job) => this.#makeDue([job]));
+    this.waiting = new DelayedPythonJobs(options.clock, (job) => this.#makeDue([job]));
   }
 
   /** Whether no message is queued, due or in flight. */
   get isIdle(): boolean {
-    return this.#out.size === 0 && this.#due.length === 0 && !this.#hasQueued();
+    return this.#inFlight.size === 0 && this.#due.length === 0 && !this.#hasQueued();
   }
 
   /** The number of jobs in flight, and how many of them have started. */
-  get handedOut(): { readonly all: number; readonly begun: number } {
-    return { all: this.#out.size, begun: [...this.#out.values()].filter(({ begin }) => begin !== undefined).length };
+  get inFlightCounts(): { readonly all: number; readonly begun: number } {
+    return { all: this.#inFlight.size, begun: [...this.#inFlight.values()].filter(({ begin }) => begin !== undefined).length };
   }
 
   get begunIds(): readonly string[] {
-    return [...this.#out.values()].flatMap(({ begin }) => begin?.id ?? []);
+    return [...this.#inFlight.values()].flatMap(({ begin }) => begin?.id ?? []);
   }
 
   /** Returns the task that a process is running. */
-  runIn(pid: number): JobBegin | undefined {
-    return [...this.#out.values()].findLast((out) => out.pid === pid && out.begin !== undefined)?.begin;
+  taskRunningIn(pid: number): JobBegin | undefined {
+    return [...this.#inFlight.values()].findLast((inFlight) => inFlight.pid === pid && inFlight.begin !== undefined)?.begin;
   }
 
   start(): void {
     const { python } = this.#options.local.broker;
-    const answer = (request: ControlRequest): void => this.#obey(request);
-    this.#stop ??= [python.onRing(() => this.#deal()), python.onControl({ nodename: 'celery@arpeggio', answer })];
-    this.#deal();
+    const answer = (request: ControlRequest): void => this.#onControlRequest(request);
+    this.#stop ??= [python.onWake(() => this.#dispatch()), python.onControl({ nodename: 'celery@arpeggio', answer })];
+    this.#dispatch();
   }
 
   /** Replies to all processes that wait for a job that there is none. */
-  dismiss(): void {
+  releaseIdleProcesses(): void {
     for (const { give } of this.#idle.splice(0)) give(null);
   }
 
   close(): void {
     this.#isClosed = true;
-    for (const stop of [...(this.#stop ?? []), ...[...this.#out.values()].flatMap(({ timers }) => timers)]) stop();
+    for (const stop of [...(this.#stop ?? []), ...[...this.#inFlight.values()].flatMap(({ timers }) => timers)]) stop();
     this.waiting.close();
-    this.dismiss();
+    this.releaseIdleProcesses();
   }
 
   /** Handles the exit of a process, and reports its jobs as ended. `status` says how it exited. */
-  lose(pid: number, status: string): void {
+  onProcessExit(pid: number, status: string): void {
     this.#idle = this.#idle.filter((each) => each.pid !== pid);
-    for (const out of this.#out.values()) {
-      if (out.pid !== pid || out.isGone) continue;
-      out.isGone = true;
-      for (const stop of out.timers) stop();
-      this.#options.processes?.announce(out.job, { ...(out.fate ?? { how: 'Lost' }), pid, status });
+    for (const inFlight of this.#inFlight.values()) {
+      if (inFlight.pid !== pid || inFlight.isGone) continue;
+      inFlight.isGone = true;
+      for (const stop of inFlight.timers) stop();
+      this.#options.processes?.reportDeadJob(inFlight.job, { ...(inFlight.fate ?? { how: 'Lost' }), pid, status });
     }
-    this.#deal();
+    this.#dispatch();
   }
 
   #next(pid: number): Promise<Job | null> | null {
-    if (this.#options.processes?.greet(pid) === false || this.#isClosed) return null;
+    if (this.#options.processes?.onJobRequest(pid) === false || this.#isClosed) return null;
     const { promise, resolve: give } = Promise.withResolvers<Job | null>();
     this.#idle.push({ pid, give });
-    this.#deal();
+    this.#dispatch();
     return promise;
   }
 
-  #deal(): void {
+  #dispatch(): void {
     if (this.#stop === undefined || this.#isClosed) return;
-    const freeSlots = (): number => this.#options.concurrency - this.#out.size;
+    const freeSlots = (): number => this.#options.concurrency - this.#inFlight.size;
     this.#claim(freeSlots() - this.#due.length);
     while (freeSlots() > 0 && this.#due.length > 0 && this.#idle.length > 0) {
       const [[job], [idle]] = [this.#due.splice(0, 1), this.#idle.splice(-1)];
       if (job === undefined || idle === undefined) break;
-      this.#out.set(job.tag, { job, pid: idle.pid, timers: [], followers: [] });
+      this.#inFlight.set(job.tag, { job, pid: idle.pid, timers: [], deferred: [] });
       idle.give(job);
     }
-    this.#options.processes?.need(Math.min(freeSlots(), this.#due.length));
+    this.#options.processes?.setDemand(Math.min(freeSlots(), this.#due.length));
   }
 
   #claim(most: number): void {
@@ -157,66 +157,66 @@ export class PythonWorker {
 
   #makeDue(jobs: readonly Job[]): void {
     this.#due.push(...jobs);
-    this.#deal();
+    this.#dispatch();
   }
 
-  #begin(begin: JobBegin): BeginOrder {
-    const out = this.#outOf(begin);
-    const twin = [...this.#out.values()].find((each) => each.begin?.id === begin.id);
+  #begin(begin: JobBegin): BeginDecision {
+    const inFlight = this.#inFlightJobOf(begin);
+    const sameIdJob = [...this.#inFlight.values()].find((each) => each.begin?.id === begin.id);
     const result = this.#options.replayed?.(begin.id);
     const isRevoked = this.#isRevoked(begin);
-    twin?.followers.push(out.job);
-    if (twin !== undefined || (!isRevoked && result === undefined && this.waiting.keep(out.job, begin))) {
-      this.#out.delete(begin.tag);
+    sameIdJob?.deferred.push(inFlight.job);
+    if (sameIdJob !== undefined || (!isRevoked && result === undefined && this.waiting.holdUntilDue(inFlight.job, begin))) {
+      this.#inFlight.delete(begin.tag);
       return { does: 'Wait' };
     }
-    out.begin = begin;
+    inFlight.begin = begin;
     if (isRevoked) return { does: 'Revoke' };
     if (result !== undefined) return { does: 'Replay', result };
-    this.#watchTime(out, begin);
+    this.#startTimeLimits(inFlight, begin);
     return { does: 'Run' };
   }
 
-  #watchTime(out: Out, { softSeconds, hardSeconds: seconds }: JobBegin): void {
+  #startTimeLimits(inFlight: InFlightJob, { softSeconds, hardSeconds: seconds }: JobBegin): void {
     const { clock, processes } = this.#options;
-    out.beganAtMs = clock.nowMs();
+    inFlight.beganAtMs = clock.nowMs();
     if (processes === undefined) return;
     if (softSeconds !== null && softSeconds > 0)
-      out.timers.push(clock.after(softSeconds * 1_000, () => processes.warn(out.pid)));
+      inFlight.timers.push(clock.after(softSeconds * 1_000, () => processes.warn(inFlight.pid)));
     if (seconds !== null && seconds > 0)
-      out.timers.push(clock.after(seconds * 1_000, () => this.#cut(out, { how: 'TimedOut', seconds }, overdueGraceMs)));
+      inFlight.timers.push(clock.after(seconds * 1_000, () => this.#stopJob(inFlight, { how: 'TimedOut', seconds }, hardTimeLimitGraceMs)));
   }
 
-  #cut(out: Out, fate: Fate, graceMs: number): void {
-    if (out.isGone) return;
-    out.fate ??= fate;
-    this.#options.processes?.stop(out.pid, graceMs);
+  #stopJob(inFlight: InFlightJob, fate: ExitCause, graceMs: number): void {
+    if (inFlight.isGone) return;
+    inFlight.fate ??= fate;
+    this.#options.processes?.stop(inFlight.pid, graceMs);
   }
 
   #end(end: JobEnd): void {
     const { local, clock, onEnd } = this.#options;
-    const { job, pid, timers, followers, beganAtMs = clock.nowMs() } = this.#outOf(end);
+    const { job, pid, timers, deferred: followers, beganAtMs = clock.nowMs() } = this.#inFlightJobOf(end);
     for (const stop of timers) stop();
-    this.#out.delete(end.tag);
+    this.#inFlight.delete(end.tag);
     if (end.requeue === true) followers.push({ ...job, requeues: job.requeues + 1 });
     else local.broker.python.release(end.tag);
     onEnd?.(end, { pid, ranMs: clock.nowMs() - beganAtMs });
     this.#makeDue(followers);
   }
 
-  #obey({ method, arguments: { task_id: ids, terminate } }: ControlRequest): void {
+  #onControlRequest({ method, arguments: { task_id: ids, terminate } }: ControlRequest): void {
     if (method !== 'revoke') return;
-    const meant = new Set(ids as readonly string[]);
-    for (const id of meant) this.#revoked.add(id);
+    const revokedIds = new Set(ids as readonly string[]);
+    for (const id of revokedIds) this.#revoked.add(id);
     this.waiting.release((begin) => this.#isRevoked(begin));
-    if (terminate === true) this.#terminate(meant);
+    if (terminate === true) this.#terminate(revokedIds);
   }
 
-  #terminate(meant: ReadonlySet<string>): void {
-    for (const out of this.#out.values()) {
-      const { id = '', stepId } = out.begin ?? {};
-      if (out.beganAtMs !== undefined && (meant.has(id) || meant.has(stepId ?? id)))
-        this.#cut(out, { how: 'Terminated', signal: constants.signals.SIGTERM }, revokedGraceMs);
+  #terminate(revokedIds: ReadonlySet<string>): void {
+    for (const inFlight of this.#inFlight.values()) {
+      const { id = '', stepId } = inFlight.begin ?? {};
+      if (inFlight.beganAtMs !== undefined && (revokedIds.has(id) || revokedIds.has(stepId ?? id)))
+        this.#stopJob(inFlight, { how: 'Terminated', signal: constants.signals.SIGTERM }, revokedGraceMs);
     }
   }
 
@@ -224,9 +224,9 @@ export class PythonWorker {
     return this.#revoked.has(id) || this.#revoked.has(stepId ?? id);
   }
 
-  #outOf({ tag }: { readonly tag: string }): Out {
-    const out = this.#out.get(tag);
-    if (out === undefined) throw new Error(`no process has the message ${tag}`);
-    return out;
+  #inFlightJobOf({ tag }: { readonly tag: string }): InFlightJob {
+    const inFlight = this.#inFlight.get(tag);
+    if (inFlight === undefined) throw new Error(`no process has the message ${tag}`);
+    return inFlight;
   }
 }

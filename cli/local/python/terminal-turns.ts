@@ -6,7 +6,7 @@ export type YieldTerminal = (pid: number) => Promise<() => void>;
 /** Grants the terminal in the order of requests. The other processes wait at their breakpoints. */
 export class TerminalMutex {
   readonly #yieldTo: YieldTerminal;
-  readonly #leaving = new Map<number, () => void>();
+  readonly #releasers = new Map<number, () => void>();
   #last: Promise<unknown> = Promise.resolve();
 
   constructor(yieldTo: YieldTerminal) {
@@ -14,17 +14,17 @@ export class TerminalMutex {
   }
 
   /** Resolves when this process has the terminal. */
-  take(pid: number): Promise<void> {
+  acquire(pid: number): Promise<void> {
     // The mutex is reentrant, because a process that a task has forked uses the pid of the task.
-    if (this.#leaving.has(pid)) return Promise.resolve();
-    const left = new Promise<void>((resolve) => this.#leaving.set(pid, resolve));
-    const taken = this.#last.then(() => (this.#leaving.has(pid) ? this.#yieldTo(pid) : undefined));
-    this.#last = Promise.all([taken, left]).then(([takeBack]) => takeBack?.());
+    if (this.#releasers.has(pid)) return Promise.resolve();
+    const released = new Promise<void>((resolve) => this.#releasers.set(pid, resolve));
+    const taken = this.#last.then(() => (this.#releasers.has(pid) ? this.#yieldTo(pid) : undefined));
+    this.#last = Promise.all([taken, released]).then(([takeBack]) => takeBack?.());
     return taken.then(() => undefined);
   }
 
-  leave(pid: number): void {
-    this.#leaving.get(pid)?.();
-    this.#leaving.delete(pid);
+  release(pid: number): void {
+    this.#releasers.get(pid)?.();
+    this.#releasers.delete(pid);
   }
 }

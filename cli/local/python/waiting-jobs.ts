@@ -1,7 +1,7 @@
 import type { WorkerClock } from '#worker/runtime/worker-clock.ts';
 import type { Job, JobBegin } from './python-job.ts';
 
-export interface WaitingJob {
+export interface DelayedPythonJob {
   readonly begin: JobBegin;
   readonly dueMs: number;
 }
@@ -10,10 +10,10 @@ export interface WaitingJob {
  * Holds the Python task messages of a local run until their eta has come and their `rate_limit` allows them to start.
  * They occupy no process while they wait.
  */
-export class WaitingJobs {
+export class DelayedPythonJobs {
   readonly #clock: WorkerClock;
   readonly #onDue: (job: Job) => void;
-  readonly #waiting = new Map<Job, WaitingJob & { readonly cancel: () => void }>();
+  readonly #waiting = new Map<Job, DelayedPythonJob & { readonly cancel: () => void }>();
   readonly #nextStartMs = new Map<string, number>();
   readonly #withReservedStart = new WeakSet<Job>();
 
@@ -22,12 +22,12 @@ export class WaitingJobs {
     this.#onDue = onDue;
   }
 
-  get all(): readonly WaitingJob[] {
+  get all(): readonly DelayedPythonJob[] {
     return [...this.#waiting.values()];
   }
 
   /** Holds a job until it is due. Returns false, without holding it, if it is due now. */
-  keep(job: Job, begin: JobBegin): boolean {
+  holdUntilDue(job: Job, begin: JobBegin): boolean {
     const nowMs = this.#clock.nowMs();
     const etaMs = Math.floor(begin.etaMs ?? 0);
     const dueMs = etaMs > nowMs ? etaMs : this.#reserveStart(job, begin, nowMs);
@@ -38,8 +38,8 @@ export class WaitingJobs {
   }
 
   /** Makes the matching jobs due immediately. */
-  release(isMeant: (begin: JobBegin) => boolean): void {
-    for (const [job, { begin }] of this.#waiting) if (isMeant(begin)) this.#wake(job);
+  release(matches: (begin: JobBegin) => boolean): void {
+    for (const [job, { begin }] of this.#waiting) if (matches(begin)) this.#wake(job);
   }
 
   close(): void {

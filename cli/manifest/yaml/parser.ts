@@ -6,7 +6,7 @@ import type { SyntaxNode } from './syntax-node.ts';
 import type { Token, TokenKind } from './token.ts';
 
 /** The maximum nesting depth. It exceeds that of any valid workflow, and cannot overflow the stack. */
-export const deepest = 200;
+export const maxNestingDepth = 200;
 
 /** Parses the root node of a document. Returns undefined for an empty document. Throws `Refused`. */
 export function parseDocument(text: string): SyntaxNode | undefined {
@@ -45,9 +45,9 @@ class Parser {
     if (this.#next() === 'DocumentEnd') this.#scanner.take();
     const { kind, start } = this.#scanner.peek();
     if (kind === 'StreamEnd') return root;
-    const wayOut =
+    const advice =
       kind === 'DocumentStart' ? 'save the file with LF at the end of lines' : 'put a line --- between objects';
-    throw new Refused(start, `stands behind the end of an object, where kubectl reads no further; ${wayOut}`);
+    throw new Refused(start, `stands behind the end of an object, where kubectl reads no further; ${advice}`);
   }
 
   #next(): TokenKind {
@@ -63,13 +63,13 @@ class Parser {
     const first = this.#scanner.peek();
     const properties = this.#properties();
     this.#depth += 1;
-    if (this.#depth > deepest) throw new Refused(first.start, `stands more than ${deepest} levels deep`);
+    if (this.#depth > maxNestingDepth) throw new Refused(first.start, `stands more than ${maxNestingDepth} levels deep`);
     const node = this.#content(context, properties);
     this.#depth -= 1;
     if (node !== undefined) return node;
     if (properties.anchor === undefined && properties.tag === undefined)
       throw new Refused(first.start, 'stands where a value is missing');
-    return this.#named({ kind: 'Scalar', start: first.end, text: '', isPlain: true, ...properties });
+    return this.#registerAnchor({ kind: 'Scalar', start: first.end, text: '', isPlain: true, ...properties });
   }
 
   /** Parses an optional anchor and an optional tag, in either order. */
@@ -85,9 +85,9 @@ class Parser {
     const { kind, start, text = '', isPlain = false } = this.#scanner.peek();
     if (kind === 'Scalar') {
       this.#scanner.take();
-      return this.#named({ kind, start, text, isPlain, anchor, tag });
+      return this.#registerAnchor({ kind, start, text, isPlain, anchor, tag });
     }
-    return mayStand(kind, context) ? this.#collections[kind]?.(start, anchor) : undefined;
+    return isAllowedIn(kind, context) ? this.#collections[kind]?.(start, anchor) : undefined;
   }
 
   readonly #collections: Partial<Record<TokenKind, (start: number, anchor: string | undefined) => SyntaxNode>> = {
@@ -102,7 +102,7 @@ class Parser {
    * Registers the anchor before the node's children are parsed, so that an alias inside the node is detected as
    * recursive.
    */
-  #named<N extends SyntaxNode>(node: N): N {
+  #registerAnchor<N extends SyntaxNode>(node: N): N {
     if (node.anchor !== undefined) this.#anchors.set(node.anchor, node);
     return node;
   }
@@ -115,14 +115,14 @@ class Parser {
 
   #sequence(start: number, anchor: string | undefined, fill: (items: SyntaxNode[]) => void): SyntaxNode {
     const items: SyntaxNode[] = [];
-    const node = this.#named({ kind: 'Sequence', start, items, anchor });
+    const node = this.#registerAnchor({ kind: 'Sequence', start, items, anchor });
     fill(items);
     return node;
   }
 
   #mapping(start: number, anchor: string | undefined, fill: (pairs: Pair[]) => void): SyntaxNode {
     const pairs: Pair[] = [];
-    const node = this.#named({ kind: 'Mapping', start, pairs, anchor });
+    const node = this.#registerAnchor({ kind: 'Mapping', start, pairs, anchor });
     fill(pairs);
     return node;
   }
@@ -216,7 +216,7 @@ class Parser {
   }
 }
 
-function mayStand(kind: TokenKind, context: NodeContext): boolean {
+function isAllowedIn(kind: TokenKind, context: NodeContext): boolean {
   if (kind === 'BlockEntry') return context === 'Value';
   return context !== 'Flow' || (kind !== 'BlockSequenceStart' && kind !== 'BlockMappingStart');
 }

@@ -3,12 +3,12 @@ import type { Cursor } from './cursor.ts';
 import { Refused } from './refused.ts';
 import type { Token } from './token.ts';
 
-const anchorName = /[&*]([\w-]+)(?=[\s\0\x85?:,\]}%@`])/y;
+const anchorPattern = /[&*]([\w-]+)(?=[\s\0\x85?:,\]}%@`])/y;
 
 /** Scans `&name` or `*name`. */
 export function anchorToken(cursor: Cursor, kind: 'Alias' | 'Anchor'): Token {
   const start = cursor.at;
-  const name = cursor.take(anchorName)?.[1];
+  const name = cursor.take(anchorPattern)?.[1];
   if (name === undefined)
     throw new Refused(
       start,
@@ -17,14 +17,14 @@ export function anchorToken(cursor: Cursor, kind: 'Alias' | 'Anchor'): Token {
   return { kind, start, end: cursor.at, text: name };
 }
 
-const tagText =
+const tagPattern =
   /!(?:<([^>\s]+)>|!([\w;/?:@&=+$,.!~*'()[\]%-]+)|((?![\w-]+!)[\w;/?:@&=+$,.!~*'()[\]%-]*))(?=[\s\0\x85])/y;
 const standard = 'tag:yaml.org,2002:';
 
 /** Scans `!!str`, `!mine` or `!<tag:…>`. A standard tag is returned in its short form. */
 export function tagToken(cursor: Cursor): Token {
   const start = cursor.at;
-  const found = cursor.take(tagText);
+  const found = cursor.take(tagPattern);
   if (found === undefined)
     throw new Refused(start, '! begins a tag such as !!str, with a blank behind it; quote what is text');
   const [, whole, short, own = ''] = found;

@@ -10,7 +10,7 @@ const tab = 0x09;
 /** The characters that end a plain scalar inside brackets: , ? [ ] { } */
 const flowEnds = new Set([0x2c, 0x3f, 0x5b, 0x5d, 0x7b, 0x7d]);
 
-interface Surroundings {
+interface ScalarContext {
   /** The minimum column at which a plain scalar continues on the next line. */
   readonly indent: number;
   readonly isInFlow: boolean;
@@ -22,7 +22,7 @@ export interface PlainToken extends Token {
 }
 
 /** Scans an unquoted scalar, which may span several lines. */
-export function plainToken(cursor: Cursor, { indent, isInFlow }: Surroundings): PlainToken {
+export function plainToken(cursor: Cursor, { indent, isInFlow }: ScalarContext): PlainToken {
   const start = cursor.at;
   let end = start;
   let text = '';

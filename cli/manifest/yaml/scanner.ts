@@ -33,7 +33,7 @@ export class Scanner {
    */
   #queue: Token[] = [];
   #head = 0;
-  #taken = 0;
+  #consumedCount = 0;
   /** The possible key at the block level, and one for each open bracket. */
   readonly #keys: (PossibleKey | undefined)[] = [undefined];
   readonly #keyTokens = new Map<number, PossibleKey>();
@@ -54,7 +54,7 @@ export class Scanner {
   take(): Token {
     const token = this.peek();
     this.#head += 1;
-    this.#taken += 1;
+    this.#consumedCount += 1;
     if (this.#head === this.#queue.length) {
       this.#queue = [];
       this.#head = 0;
@@ -63,7 +63,7 @@ export class Scanner {
   }
 
   #mayBecomeKey(): boolean {
-    const key = this.#keyTokens.get(this.#taken);
+    const key = this.#keyTokens.get(this.#consumedCount);
     return key !== undefined && this.#isNear(key);
   }
 
@@ -91,7 +91,7 @@ export class Scanner {
     ']': () => this.#closeFlow('FlowSequenceEnd'),
     '}': () => this.#closeFlow('FlowMappingEnd'),
     ',': () => {
-      this.#forgetKey();
+      this.#removePossibleKey();
       this.#mayBeKey = true;
       this.#addIndicator('FlowEntry');
     },
@@ -120,8 +120,8 @@ export class Scanner {
     }
   }
 
-  #add(token: Token, number = this.#taken + this.#queue.length - this.#head): void {
-    this.#queue.splice(this.#head + number - this.#taken, 0, token);
+  #add(token: Token, number = this.#consumedCount + this.#queue.length - this.#head): void {
+    this.#queue.splice(this.#head + number - this.#consumedCount, 0, token);
   }
 
   #addIndicator(kind: TokenKind, length = 1): void {
@@ -138,7 +138,7 @@ export class Scanner {
 
   #fetchMarker(kind: TokenKind, length = 3): void {
     this.#closeBlocks(-1);
-    this.#forgetKey();
+    this.#removePossibleKey();
     this.#mayBeKey = false;
     this.#addIndicator(kind, length);
   }
@@ -151,7 +151,7 @@ export class Scanner {
   }
 
   #closeFlow(kind: TokenKind): void {
-    this.#forgetKey();
+    this.#removePossibleKey();
     if (this.#isInFlow) this.#keys.pop();
     this.#mayBeKey = false;
     this.#addIndicator(kind);
@@ -163,7 +163,7 @@ export class Scanner {
       if (!this.#mayBeKey) throw new Refused(this.#cursor.at, 'a list cannot begin in the line of its key');
       this.#openBlock(block, this.#cursor.column, { start: this.#cursor.at });
     }
-    this.#forgetKey();
+    this.#removePossibleKey();
     this.#mayBeKey = kind === 'BlockEntry' || !this.#isInFlow;
     this.#addIndicator(kind);
   }
@@ -201,7 +201,7 @@ export class Scanner {
   }
 
   #fetchBlock(): void {
-    this.#forgetKey();
+    this.#removePossibleKey();
     this.#mayBeKey = true;
     this.#add(blockToken(this.#cursor, this.#indent));
   }
@@ -228,17 +228,17 @@ export class Scanner {
   #savePossibleKey(): void {
     if (!this.#mayBeKey) return;
     const { column, at: start, line } = this.#cursor;
-    const token = this.#taken + this.#queue.length - this.#head;
-    this.#forgetKey();
+    const token = this.#consumedCount + this.#queue.length - this.#head;
+    this.#removePossibleKey();
     const key = { token, start, column, line, isRequired: !this.#isInFlow && this.#indent === column };
     this.#keys[this.#keys.length - 1] = key;
     this.#keyTokens.set(token, key);
   }
 
-  #forgetKey(): void {
+  #removePossibleKey(): void {
     const key = this.#keys.at(-1);
     if (key === undefined) return;
-    if (key.isRequired) throw new Refused(key.start, noKey);
+    if (key.isRequired) throw new Refused(key.start, missingColonMessage);
     this.#keys[this.#keys.length - 1] = undefined;
     this.#keyTokens.delete(key.token);
   }
@@ -246,10 +246,10 @@ export class Scanner {
   /** Whether a colon at the cursor is close enough to make the token a key. */
   #isNear({ line, start, isRequired }: PossibleKey): boolean {
     if (line === this.#cursor.line && start + maxKeyLength >= this.#cursor.at) return true;
-    if (isRequired) throw new Refused(start, noKey);
+    if (isRequired) throw new Refused(start, missingColonMessage);
     return false;
   }
 }
 
-const noKey =
+const missingColonMessage =
   'is neither a key with a colon behind it nor part of the text before; look at its colon and its indentation';

@@ -1,8 +1,8 @@
 // Groups the failed attempts of a task by error type and pattern, as an error tracker does, with counts, examples and a
 // traceback for each group. The groups are stored in Redis, and the data API serves them as TaskFailures.
-import { anyErrorOf, patternOf, typeOfError } from '../error-pattern.ts';
-import { countingSteps, keptLimits, stepStart } from './kept-limits.ts';
-import { attemptName, latestOf, packAttempts, unpackAttempts, type EndedAttempt } from './recorded-attempt.ts';
+import { catchAllPatternOf, errorPatternOf, typeOfError } from '../error-pattern.ts';
+import { bucketResolutions, attemptRetention, bucketStartOf } from './kept-limits.ts';
+import { attemptName, latestAttemptsOf, packAttempts, unpackAttempts, type EndedAttempt } from './recorded-attempt.ts';
 import { countedOutcomeOf } from './tally.ts';
 
 /** The attempts of one task that ended with the same kind of error. */
@@ -29,7 +29,7 @@ export interface FailureGroup {
   traceback?: { readonly id: string; readonly text: string };
 }
 
-const [{ stepMs: minuteMs }, { stepMs: hourMs }] = countingSteps;
+const [{ stepMs: minuteMs }, { stepMs: hourMs }] = bucketResolutions;
 
 export function isFailure({ state }: EndedAttempt): boolean {
   return state !== 'Succeeded' && countedOutcomeOf(state) !== 'other';
@@ -37,21 +37,21 @@ export function isFailure({ state }: EndedAttempt): boolean {
 
 /** The class of the exception, and the error without the parts that vary. */
 export function kindOfError({ error = '', state }: EndedAttempt): Pick<FailureGroup, 'type' | 'pattern'> {
-  return { type: state === 'Rejected' ? 'Reject' : typeOfError(error), pattern: patternOf(error) };
+  return { type: state === 'Rejected' ? 'Reject' : typeOfError(error), pattern: errorPatternOf(error) };
 }
 
 /** Finds the existing group to which an attempt belongs. */
-export function groupOf(groups: readonly FailureGroup[], attempt: EndedAttempt): FailureGroup | undefined {
+export function failureGroupOf(groups: readonly FailureGroup[], attempt: EndedAttempt): FailureGroup | undefined {
   const { type, pattern } = kindOfError(attempt);
   const ofType = groups.filter((group) => group.task === attempt.task && group.type === type);
   return (
-    ofType.find((group) => group.pattern === pattern) ?? ofType.find((group) => group.pattern === anyErrorOf(type))
+    ofType.find((group) => group.pattern === pattern) ?? ofType.find((group) => group.pattern === catchAllPatternOf(type))
   );
 }
 
 /** Filters out the groups whose last failure is older than the retention time. */
-export function recentGroups(groups: readonly FailureGroup[], nowMs: number): FailureGroup[] {
-  return groups.filter(({ lastAtMs }) => lastAtMs > nowMs - keptLimits.ageMs);
+export function recentFailureGroups(groups: readonly FailureGroup[], nowMs: number): FailureGroup[] {
+  return groups.filter(({ lastAtMs }) => lastAtMs > nowMs - attemptRetention.ageMs);
 }
 
 /**
@@ -63,29 +63,29 @@ export function withFailures(
   failures: readonly EndedAttempt[],
   { tracebacks, nowMs }: { readonly tracebacks: ReadonlyMap<string, string>; readonly nowMs: number },
 ): readonly FailureGroup[] {
-  const groups = recentGroups(before, nowMs);
-  const members = Map.groupBy(failures, (attempt) => groupOf(groups, attempt) ?? openGroup(groups, attempt));
+  const groups = recentFailureGroups(before, nowMs);
+  const members = Map.groupBy(failures, (attempt) => failureGroupOf(groups, attempt) ?? createGroup(groups, attempt));
   for (const [group, attempts] of members) {
     for (const attempt of attempts) countFailure(group, attempt, tracebacks.get(attemptName(attempt)));
-    group.examples = packAttempts(latestOf([...unpackAttempts(group.examples), ...attempts], keptLimits.examples));
-    group.byMinute = stepsFrom(group.byMinute, nowMs - hourMs - minuteMs);
-    group.byHour = stepsFrom(group.byHour, nowMs - keptLimits.ageMs - hourMs);
+    group.examples = packAttempts(latestAttemptsOf([...unpackAttempts(group.examples), ...attempts], attemptRetention.examples));
+    group.byMinute = bucketsFrom(group.byMinute, nowMs - hourMs - minuteMs);
+    group.byHour = bucketsFrom(group.byHour, nowMs - attemptRetention.ageMs - hourMs);
   }
-  return groups.sort((one, other) => other.lastAtMs - one.lastAtMs).slice(0, keptLimits.failureGroups);
+  return groups.sort((one, other) => other.lastAtMs - one.lastAtMs).slice(0, attemptRetention.failureGroups);
 }
 
 /** Counts the failures of a group, starting with the time bucket that contains `sinceMs`. */
-export function countSince({ byMinute, byHour }: FailureGroup, sinceMs: number, nowMs: number): number {
+export function countFailuresSince({ byMinute, byHour }: FailureGroup, sinceMs: number, nowMs: number): number {
   const [counts, stepMs] = nowMs - sinceMs <= hourMs ? [byMinute, minuteMs] : [byHour, hourMs];
-  return Object.values(stepsFrom(counts, stepStart(sinceMs, stepMs))).reduce((sum, count) => sum + count, 0);
+  return Object.values(bucketsFrom(counts, bucketStartOf(sinceMs, stepMs))).reduce((sum, count) => sum + count, 0);
 }
 
-function openGroup(groups: FailureGroup[], attempt: EndedAttempt): FailureGroup {
+function createGroup(groups: FailureGroup[], attempt: EndedAttempt): FailureGroup {
   const { task, error = '', endedAtMs, at } = attempt;
   const { type, pattern } = kindOfError(attempt);
-  const isFull = groups.filter((each) => each.task === task && each.type === type).length >= keptLimits.groupsOfType;
+  const isFull = groups.filter((each) => each.task === task && each.type === type).length >= attemptRetention.groupsOfType;
   const group: FailureGroup = {
-    ...{ task, type, pattern: isFull ? anyErrorOf(type) : pattern, error, count: 0, retried: 0, firstImage: at.image },
+    ...{ task, type, pattern: isFull ? catchAllPatternOf(type) : pattern, error, count: 0, retried: 0, firstImage: at.image },
     ...{ firstAtMs: endedAtMs, lastAtMs: endedAtMs, byMinute: {}, byHour: {}, examples: '' },
   };
   groups.push(group);
@@ -99,12 +99,12 @@ function countFailure(group: FailureGroup, attempt: EndedAttempt, traceback: str
   if (state === 'Retried') group.retried += 1;
   group.firstAtMs = Math.min(group.firstAtMs, endedAtMs);
   group.lastAtMs = Math.max(group.lastAtMs, endedAtMs);
-  const [minute, hour] = [stepStart(endedAtMs, minuteMs), stepStart(endedAtMs, hourMs)];
+  const [minute, hour] = [bucketStartOf(endedAtMs, minuteMs), bucketStartOf(endedAtMs, hourMs)];
   group.byMinute[minute] = (group.byMinute[minute] ?? 0) + 1;
   group.byHour[hour] = (group.byHour[hour] ?? 0) + 1;
   if (traceback !== undefined) group.traceback = { id, text: traceback };
 }
 
-function stepsFrom(counts: Readonly<Record<string, number>>, fromMs: number): Record<string, number> {
+function bucketsFrom(counts: Readonly<Record<string, number>>, fromMs: number): Record<string, number> {
   return Object.fromEntries(Object.entries(counts).filter(([startMs]) => Number(startMs) >= fromMs));
 }

@@ -4,7 +4,7 @@
 import { unknownCause, type DeathCause } from '../../deaths/death-cause.ts';
 import type { TaskAttemptState } from '../../resources/queue-contents/task-attempt.ts';
 import { eventLimits, type AttemptEvent, type AttemptState } from '../attempt-note.ts';
-import { podOf, type AttemptEventBatch } from '../note-batch.ts';
+import { podNameOf, type AttemptEventBatch } from '../note-batch.ts';
 import {
   attemptName,
   type AttemptPod,
@@ -15,7 +15,7 @@ import {
 import { countedOutcomeOf } from './tally.ts';
 
 /** The tracked state of the worker in one pod. */
-export interface FollowedWorker {
+export interface TrackedWorker {
   readonly at: AttemptPod;
   readonly podUid: string;
   readonly startedAtMs: number;
@@ -28,10 +28,10 @@ export interface FollowedWorker {
   /** Whether some of its attempts are remembered as abandoned (see `late-ends.ts`). */
   readonly hasGivenUp?: true;
   /** Attempts that were lost in the worker's last restart, while the cause of its death was not known yet. */
-  readonly unexplained?: Unexplained | undefined;
+  readonly unexplained?: UnexplainedLosses | undefined;
 }
 
-export interface Unexplained {
+export interface UnexplainedLosses {
   /** When the worker that died had started. */
   readonly startedAtMs: number;
   readonly attempts: readonly EndedAttempt[];
@@ -54,8 +54,8 @@ export interface ClusterFacts {
   readonly estimateWaitMs: (wireName: string, atMs: number) => number | undefined;
 }
 
-export interface Followed {
-  readonly worker: FollowedWorker;
+export interface TrackedWorkerUpdate {
+  readonly worker: TrackedWorker;
   readonly ended: readonly EndedAttempt[];
   /** Keyed by `attemptName`. */
   readonly tracebacks: ReadonlyMap<string, string>;
@@ -81,22 +81,22 @@ const states: Readonly<Record<Exclude<AttemptState, 'Begun'>, TaskAttemptState>>
 export const snapshotMarginMs = 2_000;
 
 /** Applies the batches of one worker, oldest first. Each attempt ends only once. */
-export function followWorker(
-  before: FollowedWorker | undefined,
+export function trackWorker(
+  before: TrackedWorker | undefined,
   batches: readonly [AttemptEventBatch, ...AttemptEventBatch[]],
   { cluster, nowMs }: { readonly cluster: ClusterFacts; readonly nowMs: number },
-): Followed {
+): TrackedWorkerUpdate {
   const known = withPod(before ?? newWorker(batches[0]), cluster);
   const attempts = new WorkerAttempts(known.at, known.running, cluster);
   let { startedAtMs, serial, unexplained } = known;
   for (const batch of batches) {
     if (batch.startedAtMs !== startedAtMs) {
       const cause = cluster.causeOf?.(known.podUid, startedAtMs);
-      const lost = attempts.giveUp(Infinity, lostWith(startedAgain, batch.startedAtMs, cause));
+      const lost = attempts.abandon(Infinity, lostOutcomeOf(restartedText, batch.startedAtMs, cause));
       if (cause === undefined && lost.length > 0) unexplained = { startedAtMs, attempts: lost };
     } else if (batch.serial !== 0 && batch.serial <= serial) continue;
     ({ startedAtMs, serial } = batch);
-    attempts.read(batch);
+    attempts.applyBatch(batch);
   }
   const { ended, tracebacks } = attempts;
   const failed = ended.filter(({ state }) => countedOutcomeOf(state) === 'failed').length;
@@ -106,29 +106,29 @@ export function followWorker(
   return { worker, ended, tracebacks };
 }
 
-function newWorker({ worker, podUid, startedAtMs }: AttemptEventBatch): FollowedWorker {
-  const at = { pod: podOf(worker), pool: '', revision: '', image: '' };
+function newWorker({ worker, podUid, startedAtMs }: AttemptEventBatch): TrackedWorker {
+  const at = { pod: podNameOf(worker), pool: '', revision: '', image: '' };
   return { at, podUid, startedAtMs, serial: 0, heardAtMs: 0, ended: 0, failed: 0, running: [] };
 }
 
 /** Updates the worker with the facts of its pod. The last known facts are retained after the pod is deleted. */
-function withPod(worker: FollowedWorker, cluster: ClusterFacts): FollowedWorker {
+function withPod(worker: TrackedWorker, cluster: ClusterFacts): TrackedWorker {
   const found = cluster.podNamed(worker.at.pod);
   if (found === undefined) return worker;
   const { uid: podUid, ...release } = found;
   return { ...worker, podUid, at: { pod: worker.at.pod, ...release } };
 }
 
-type End = Pick<EndedAttempt, 'state' | 'endedAtMs' | 'error' | 'untilMs'>;
+type AttemptOutcome = Pick<EndedAttempt, 'state' | 'endedAtMs' | 'error' | 'untilMs'>;
 
-export const startedAgain = 'started again';
+export const restartedText = 'started again';
 
 /** Builds the outcome of attempts that were lost with their worker. `what` says what happened to the worker. */
-export function lostWith(what: string, atMs: number, cause: DeathCause = unknownCause): End {
+export function lostOutcomeOf(what: string, atMs: number, cause: DeathCause = unknownCause): AttemptOutcome {
   return { state: 'Lost', endedAtMs: atMs, error: `WorkerLost('${cause}: its worker ${what}')`, untilMs: undefined };
 }
 
-export function endedAttempt(begun: BegunAttempt, at: AttemptPod, end: End): EndedAttempt {
+export function endedAttempt(begun: BegunAttempt, at: AttemptPod, end: AttemptOutcome): EndedAttempt {
   const { id, stepId, task, queue, retries, beganAtMs, waitedMs, isWaitEstimated } = begun;
   const { state, error, untilMs } = end;
   const endedAtMs = Math.max(beganAtMs, end.endedAtMs);
@@ -162,20 +162,20 @@ class WorkerAttempts {
     this.running = new Map(running.map((attempt) => [keyOf(attempt), attempt]));
   }
 
-  read({ notes, running, tracebacks = {}, atMs }: AttemptEventBatch): void {
+  applyBatch({ notes, running, tracebacks = {}, atMs }: AttemptEventBatch): void {
     // The snapshot also reveals attempts whose `Begun` event was lost.
-    for (const event of running ?? []) this.running.set(keyOf(event), this.#begun(event));
+    for (const event of running ?? []) this.running.set(keyOf(event), this.#begunAttemptOf(event));
     for (const event of notes) {
-      if (event.attempt === 'Begun') this.running.set(keyOf(event), this.#begun(event));
+      if (event.attempt === 'Begun') this.running.set(keyOf(event), this.#begunAttemptOf(event));
       else this.#end(event, states[event.attempt], tracebacks);
     }
     if (running === undefined) return;
     const end = { state: 'Unknown', endedAtMs: atMs, error: undefined, untilMs: undefined } as const;
-    this.giveUp(atMs - snapshotMarginMs, end, new Set(running.map(keyOf)));
+    this.abandon(atMs - snapshotMarginMs, end, new Set(running.map(keyOf)));
   }
 
   /** Ends the attempts that began before `beforeMs`, except those in `spared`, and returns them. */
-  giveUp(beforeMs: number, end: End, spared: ReadonlySet<string> = new Set()): readonly EndedAttempt[] {
+  abandon(beforeMs: number, end: AttemptOutcome, spared: ReadonlySet<string> = new Set()): readonly EndedAttempt[] {
     const before = this.ended.length;
     for (const [key, attempt] of this.running) {
       if (attempt.beganAtMs >= beforeMs || spared.has(key)) continue;
@@ -187,7 +187,7 @@ class WorkerAttempts {
 
   #end(event: AttemptEvent, state: TaskAttemptState, tracebacks: Readonly<Record<string, string>>): void {
     const { endedAtMs = event.beganAtMs, error, untilMs, id, mergedInto } = event;
-    const ended = endedAttempt(this.#begun(event), this.#at, { state, endedAtMs, error, untilMs });
+    const ended = endedAttempt(this.#begunAttemptOf(event), this.#at, { state, endedAtMs, error, untilMs });
     // A duplicate call counts as `Merged`, so that one execution is one success or failure. Only the primary call's
     // running and waiting times describe the task.
     const isMerged = mergedInto !== undefined && state !== 'Revoked';
@@ -197,7 +197,7 @@ class WorkerAttempts {
     if (traceback !== undefined) this.tracebacks.set(attemptName(event), traceback);
   }
 
-  #begun(event: AttemptEvent): BegunAttempt {
+  #begunAttemptOf(event: AttemptEvent): BegunAttempt {
     const known = this.running.get(keyOf(event));
     if (known !== undefined) return known;
     const { id, stepId, task, retries, beganAtMs, dueAtMs } = event;

@@ -4,13 +4,13 @@
 const [minuteMs, hourMs, mebibyte] = [60_000, 3_600_000, 1024 * 1024];
 
 /** Retention limits for the attempts of one namespace in one Redis. */
-export const keptLimits = {
+export const attemptRetention = {
   /** Older data is dropped, except for the latest attempts and the releases of a task name that is still in use. */
   ageMs: 8 * 24 * hourMs,
   /** Maximum number of task names. Further names are counted as `otherTasks`. */
   names: 300,
   /** At the limit, a name that has not been seen for this long is evicted for a new one. */
-  nameYieldsAfterMs: 24 * hourMs,
+  evictNameAfterMs: 24 * hourMs,
   /** Per task name. These attempts remain even when busier tasks have evicted the name from the ring buffers. */
   latestAttempts: 10,
   releases: 6,
@@ -29,14 +29,14 @@ export const ringBytes = { succeeded: 4 * mebibyte, others: 4 * mebibyte, traceb
 export type RingName = keyof typeof ringBytes;
 
 /** The sizes of the time buckets in which attempts are counted, and how long the buckets of each size are retained. */
-export const countingSteps = [
+export const bucketResolutions = [
   { stepMs: minuteMs, reachMs: 2 * hourMs },
-  { stepMs: hourMs, reachMs: keptLimits.ageMs },
+  { stepMs: hourMs, reachMs: attemptRetention.ageMs },
 ] as const;
 
 export const otherTasks = '(other)';
 
 /** Returns the start of the time bucket that contains `atMs`. */
-export function stepStart(atMs: number, stepMs: number): number {
+export function bucketStartOf(atMs: number, stepMs: number): number {
   return Math.floor(atMs / stepMs) * stepMs;
 }

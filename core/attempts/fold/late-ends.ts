@@ -5,7 +5,7 @@ import { attemptName, type EndedAttempt } from './recorded-attempt.ts';
 /** How long an abandoned attempt is remembered. */
 export const abandonedRetentionMs = 24 * 3_600_000;
 
-export interface SortedEnds {
+export interface ClassifiedEnds {
   /** The first end of each attempt. Only these are counted. */
   readonly first: readonly EndedAttempt[];
   /** Later ends of attempts that were already abandoned. */
@@ -15,18 +15,18 @@ export interface SortedEnds {
 }
 
 /** Separates first ends from late ones. `before` has the names of the attempts that were abandoned earlier. */
-export function sortEnds(ended: readonly EndedAttempt[], before: readonly string[]): SortedEnds {
+export function classifyEnds(ended: readonly EndedAttempt[], before: readonly string[]): ClassifiedEnds {
   if (before.length === 0 && !ended.some(isAbandoned)) return { first: ended, late: [], givenUp: [] };
   const counted = new Set(before);
-  const sorted = { first: [] as EndedAttempt[], late: [] as EndedAttempt[], givenUp: [] as string[] };
+  const classified = { first: [] as EndedAttempt[], late: [] as EndedAttempt[], givenUp: [] as string[] };
   for (const attempt of ended) {
     const name = attemptName(attempt);
-    (counted.has(name) ? sorted.late : sorted.first).push(attempt);
+    (counted.has(name) ? classified.late : classified.first).push(attempt);
     if (counted.has(name) || !isAbandoned(attempt)) continue;
     counted.add(name);
-    sorted.givenUp.push(name);
+    classified.givenUp.push(name);
   }
-  return sorted;
+  return classified;
 }
 
 function isAbandoned({ state }: EndedAttempt): boolean {

@@ -1,6 +1,6 @@
 // Tracks the gaps in the attempt record, the Redis list to which workers write attempt events. A gap is a period for
 // which events may be missing. The data API warns of the gaps that affect a response.
-import { keptLimits } from './kept-limits.ts';
+import { attemptRetention } from './kept-limits.ts';
 
 export const gapCauses = {
   Overflow: 'the record was full, or Redis lost it, before an operator read it',
@@ -35,26 +35,26 @@ export function knownSinceMs({ sinceMs, maxAgeMs = Infinity }: RecordProgress, n
 }
 
 const maxGaps = 20;
-const joinWithinMs = 60_000;
+const mergeWithinMs = 60_000;
 
 /**
  * Adds gaps, and merges those that are close in time. Beyond the limit the two oldest are merged, so that no gap is
  * forgotten.
  */
 export function withGaps(before: readonly RecordGap[], added: readonly RecordGap[], nowMs: number): RecordGap[] {
-  const gaps = before.filter(({ untilMs }) => untilMs > nowMs - keptLimits.ageMs);
+  const gaps = before.filter(({ untilMs }) => untilMs > nowMs - attemptRetention.ageMs);
   for (const gap of added) {
     const at = gaps.findLastIndex(({ cause, namespace }) => cause === gap.cause && namespace === gap.namespace);
     const last = gaps[at];
-    if (last !== undefined && gap.fromMs - last.untilMs <= joinWithinMs) gaps[at] = joined(last, gap);
+    if (last !== undefined && gap.fromMs - last.untilMs <= mergeWithinMs) gaps[at] = mergeGaps(last, gap);
     else gaps.push(gap);
     const [first, second] = gaps;
-    if (gaps.length > maxGaps && first && second) gaps.splice(0, 2, joined(first, second));
+    if (gaps.length > maxGaps && first && second) gaps.splice(0, 2, mergeGaps(first, second));
   }
   return gaps;
 }
 
-function joined(one: RecordGap, other: RecordGap): RecordGap {
+function mergeGaps(one: RecordGap, other: RecordGap): RecordGap {
   return {
     cause: other.cause,
     fromMs: Math.min(one.fromMs, other.fromMs),

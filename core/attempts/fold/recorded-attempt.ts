@@ -114,7 +114,7 @@ export function unpackAttempts(text: string | undefined): readonly EndedAttempt[
 }
 
 /** Returns the `limit` attempts that ended last, newest first. */
-export function latestOf(attempts: readonly EndedAttempt[], limit: number): readonly EndedAttempt[] {
+export function latestAttemptsOf(attempts: readonly EndedAttempt[], limit: number): readonly EndedAttempt[] {
   return attempts
     .toReversed()
     .sort((one, other) => other.endedAtMs - one.endedAtMs)

@@ -3,16 +3,16 @@
 // known.
 import type { DeathCause } from '../../deaths/death-cause.ts';
 import { eventTimes } from '../attempt-note.ts';
-import { endedAttempt, lostWith, startedAgain, type FollowedWorker } from './follow-worker.ts';
+import { endedAttempt, lostOutcomeOf, restartedText, type TrackedWorker } from './follow-worker.ts';
 import type { EndedAttempt } from './recorded-attempt.ts';
 
 /**
  * A busy worker that has missed three snapshots of its running attempts is considered dead, unless its lease says
  * otherwise.
  */
-export const silentAfterMs = 3 * eventTimes.snapshotIntervalMs;
+export const unresponsiveAfterMs = 3 * eventTimes.snapshotIntervalMs;
 
-export interface WorkerSigns {
+export interface WorkerLiveness {
   readonly hasPod: boolean;
   /** Whether its lease says that it has tasks. Undefined while leases are unknown. */
   readonly isBusy: boolean | undefined;
@@ -29,44 +29,44 @@ export interface WorkerSigns {
   readonly causeOf?: (startedAtMs: number) => DeathCause | undefined;
 }
 
-export interface SilenceVerdict {
+export interface LivenessVerdict {
   /** Undefined if the worker is to be forgotten. */
-  readonly worker: FollowedWorker | undefined;
+  readonly worker: TrackedWorker | undefined;
   readonly ended: readonly EndedAttempt[];
   /** Attempts that were already counted as lost, now with their cause. */
   readonly explained?: readonly EndedAttempt[];
 }
 
 /** Checks a worker whose events have all been read. Returns undefined if nothing changes. */
-export function judgeSilence(worker: FollowedWorker, signs: WorkerSigns): SilenceVerdict | undefined {
-  return explainLate(worker, signs) ?? giveUpSilent(worker, signs);
+export function judgeLiveness(worker: TrackedWorker, liveness: WorkerLiveness): LivenessVerdict | undefined {
+  return addLateCause(worker, liveness) ?? abandonUnresponsive(worker, liveness);
 }
 
 /**
  * Ends lost attempts again, now with their cause and one millisecond later, because the later of two ends is the one
  * shown.
  */
-function explainLate({ unexplained, ...worker }: FollowedWorker, signs: WorkerSigns): SilenceVerdict | undefined {
-  const cause = unexplained && signs.causeOf?.(unexplained.startedAtMs);
+function addLateCause({ unexplained, ...worker }: TrackedWorker, liveness: WorkerLiveness): LivenessVerdict | undefined {
+  const cause = unexplained && liveness.causeOf?.(unexplained.startedAtMs);
   if (unexplained === undefined || cause === undefined) return undefined;
   const explained = unexplained.attempts.map((each) => ({
     ...each,
-    ...lostWith(startedAgain, each.endedAtMs + 1, cause),
+    ...lostOutcomeOf(restartedText, each.endedAtMs + 1, cause),
   }));
   return { worker, ended: [], explained };
 }
 
-function giveUpSilent(worker: FollowedWorker, signs: WorkerSigns): SilenceVerdict | undefined {
-  const { hasPod, isBusy, listeningSinceMs, nowMs, causeOf } = signs;
-  const lose = (what: string): readonly EndedAttempt[] =>
+function abandonUnresponsive(worker: TrackedWorker, liveness: WorkerLiveness): LivenessVerdict | undefined {
+  const { hasPod, isBusy, listeningSinceMs, nowMs, causeOf } = liveness;
+  const lostAttempts = (what: string): readonly EndedAttempt[] =>
     worker.running.map((attempt) =>
-      endedAttempt(attempt, worker.at, lostWith(what, nowMs, causeOf?.(worker.startedAtMs))),
+      endedAttempt(attempt, worker.at, lostOutcomeOf(what, nowMs, causeOf?.(worker.startedAtMs))),
     );
   const hadPod = worker.at.image !== '';
-  if (hadPod && !hasPod && isBusy !== true) return { worker: undefined, ended: lose('went with its pod') };
-  const isSilent = nowMs - Math.max(worker.heardAtMs, listeningSinceMs) >= silentAfterMs;
-  if (!isSilent || isBusy !== false) return undefined;
-  if (!hasPod) return { worker: undefined, ended: lose('stopped reporting') };
+  if (hadPod && !hasPod && isBusy !== true) return { worker: undefined, ended: lostAttempts('went with its pod') };
+  const isUnresponsive = nowMs - Math.max(worker.heardAtMs, listeningSinceMs) >= unresponsiveAfterMs;
+  if (!isUnresponsive || isBusy !== false) return undefined;
+  if (!hasPod) return { worker: undefined, ended: lostAttempts('stopped reporting') };
   if (worker.running.length === 0) return undefined;
-  return { worker: { ...worker, running: [] }, ended: lose('stopped reporting') };
+  return { worker: { ...worker, running: [] }, ended: lostAttempts('stopped reporting') };
 }

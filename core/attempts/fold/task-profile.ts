@@ -1,8 +1,8 @@
 // Maintains the stored profile of each task name: its statistics per release and its latest attempts. Also limits the
 // number of task names that are tracked in a namespace.
-import { keptLimits, otherTasks } from './kept-limits.ts';
-import { latestOf, packAttempts, unpackAttempts, type EndedAttempt, type Release } from './recorded-attempt.ts';
-import { countIn, emptyTally, type Tally } from './tally.ts';
+import { attemptRetention, otherTasks } from './kept-limits.ts';
+import { latestAttemptsOf, packAttempts, unpackAttempts, type EndedAttempt, type Release } from './recorded-attempt.ts';
+import { countAttempt, emptyTally, type Tally } from './tally.ts';
 
 export interface ReleaseTally extends Release {
   firstAtMs: number;
@@ -33,15 +33,15 @@ export function withAttempts(before: TaskProfile | undefined, attempts: readonly
       releases.push(release);
     }
     release.lastAtMs = Math.max(release.lastAtMs, endedAtMs);
-    countIn(release.tally, attempt);
+    countAttempt(release.tally, attempt);
   }
   return {
-    releases: releases.sort((one, other) => other.lastAtMs - one.lastAtMs).slice(0, keptLimits.releases),
-    latest: packAttempts(latestOf([...unpackAttempts(before?.latest), ...attempts], keptLimits.latestAttempts)),
+    releases: releases.sort((one, other) => other.lastAtMs - one.lastAtMs).slice(0, attemptRetention.releases),
+    latest: packAttempts(latestAttemptsOf([...unpackAttempts(before?.latest), ...attempts], attemptRetention.latestAttempts)),
   };
 }
 
-export interface NamedAttempts {
+export interface AttemptsByTaskName {
   /** Keyed by the name under which the attempts are counted, which may be `otherTasks`. */
   readonly byName: ReadonlyMap<string, readonly EndedAttempt[]>;
   /** Names that have expired, or were evicted for new ones. */
@@ -52,11 +52,11 @@ export interface NamedAttempts {
  * Groups attempts by task name, keeping the number of names within its limit. `seenAtMs` has the known names, and when
  * each was last seen.
  */
-export function nameAttempts(
+export function groupByTaskName(
   attempts: readonly EndedAttempt[],
   seenAtMs: ReadonlyMap<string, number>,
   nowMs: number,
-): NamedAttempts {
+): AttemptsByTaskName {
   const present = new Set(attempts.map(({ task }) => task));
   const unseenFor = (ms: number): string[] =>
     [...seenAtMs]
@@ -65,12 +65,12 @@ export function nameAttempts(
       .map(([name]) => name);
   const known = new Set([...seenAtMs.keys()].filter((name) => name !== otherTasks));
   const fresh = [...present].filter((name) => !known.has(name));
-  const lacking = Math.max(0, known.size + fresh.length - keptLimits.names);
+  const excess = Math.max(0, known.size + fresh.length - attemptRetention.names);
   const dropped = new Set([
-    ...unseenFor(keptLimits.ageMs),
-    ...unseenFor(keptLimits.nameYieldsAfterMs).slice(0, lacking),
+    ...unseenFor(attemptRetention.ageMs),
+    ...unseenFor(attemptRetention.evictNameAfterMs).slice(0, excess),
   ]);
-  const capacity = Math.max(0, keptLimits.names - known.size + dropped.size);
+  const capacity = Math.max(0, attemptRetention.names - known.size + dropped.size);
   const named = new Set([...known, ...fresh.slice(0, capacity)]);
   return { byName: Map.groupBy(attempts, ({ task }) => (named.has(task) ? task : otherTasks)), dropped: [...dropped] };
 }

@@ -9,7 +9,7 @@ export interface RecordState {
   readonly unreadSinceMs: number | undefined;
 }
 
-export interface AskedTime {
+export interface RequestedPeriod {
   readonly namespace: string;
   /** Undefined if the request covers all retained data. */
   readonly sinceMs: number | undefined;
@@ -22,44 +22,44 @@ export interface AskedTime {
  * Unread batches of this age cause a warning. An operator reads every second, and a new leader takes over within this
  * time.
  */
-const lateAfterMs = 20_000;
+const staleAfterMs = 20_000;
 /**
  * The operator starts the record when it opens a connection, which happens within this time after the connection's
  * first TaskQueue is created.
  */
 const recordStartGraceMs = 120_000;
-const shownGaps = 3;
+const maxShownGaps = 3;
 
 /** Returns a sentence for each reason why a response about this period may be incomplete. */
-export function recordWarnings({ progress, unreadSinceMs = Infinity }: RecordState, asked: AskedTime): string[] {
-  const { namespace, sinceMs, nowMs } = asked;
+export function recordWarnings({ progress, unreadSinceMs = Infinity }: RecordState, requested: RequestedPeriod): string[] {
+  const { namespace, sinceMs, nowMs } = requested;
   const gaps = (progress?.gaps ?? []).filter(
     (gap) => ['', namespace].includes(gap.namespace) && gap.untilMs >= (sinceMs ?? 0),
   );
   const warnings = gaps
-    .slice(-shownGaps)
+    .slice(-maxShownGaps)
     .map(
       ({ cause, fromMs, untilMs }) =>
-        `tasks between ${secondText(fromMs)} and ${secondText(untilMs + 999)} may be missing: ${gapCauses[cause]}`,
+        `tasks between ${formatTimeToSecond(fromMs)} and ${formatTimeToSecond(untilMs + 999)} may be missing: ${gapCauses[cause]}`,
     );
-  if (gaps.length > shownGaps) warnings.push(`the record has ${gaps.length - shownGaps} earlier gaps`);
-  if (progress !== undefined) warnings.push(...beginningWarnings(progress, asked));
-  if (nowMs - unreadSinceMs > lateAfterMs) {
-    const way = 'no operator has read the record since; kubectl arpeggio doctor looks for the cause';
-    warnings.push(`this is the state of ${secondText(unreadSinceMs)}: ${way}`);
+  if (gaps.length > maxShownGaps) warnings.push(`the record has ${gaps.length - maxShownGaps} earlier gaps`);
+  if (progress !== undefined) warnings.push(...beginningWarnings(progress, requested));
+  if (nowMs - unreadSinceMs > staleAfterMs) {
+    const advice = 'no operator has read the record since; kubectl arpeggio doctor looks for the cause';
+    warnings.push(`this is the state of ${formatTimeToSecond(unreadSinceMs)}: ${advice}`);
   }
   return warnings;
 }
 
 /** Warns if pools may have run tasks in the asked time before the record begins, as after Redis lost its data. */
-function beginningWarnings(progress: RecordProgress, { sinceMs, inUseSinceMs, nowMs }: AskedTime): readonly string[] {
+function beginningWarnings(progress: RecordProgress, { sinceMs, inUseSinceMs, nowMs }: RequestedPeriod): readonly string[] {
   const knownMs = knownSinceMs(progress, nowMs);
   if (sinceMs === undefined || Math.max(sinceMs, inUseSinceMs + recordStartGraceMs) >= knownMs) return [];
   return knownMs === progress.sinceMs
-    ? [`nothing is known of tasks before ${secondText(knownMs)}, when the record begins`]
-    : [`tasks before ${secondText(knownMs)} may be missing: they are older than records.maxAge of the chart`];
+    ? [`nothing is known of tasks before ${formatTimeToSecond(knownMs)}, when the record begins`]
+    : [`tasks before ${formatTimeToSecond(knownMs)} may be missing: they are older than records.maxAge of the chart`];
 }
 
-export function secondText(ms: number): string {
+export function formatTimeToSecond(ms: number): string {
   return timeOf(ms).replace(/\.\d+Z$/, 'Z');
 }

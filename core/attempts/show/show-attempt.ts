@@ -3,8 +3,8 @@
 import { defined } from '../../base/defined.ts';
 import { msOf } from '../../base/iso-date.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
-import { messageIn, objectIn, type ListEntry } from '../../queue-contents/list-entry.ts';
-import { factsOf } from '../../queue-contents/message-facts.ts';
+import { messageOfEntry, parseObjectOrUndefined, type ListEntry } from '../../queue-contents/list-entry.ts';
+import { messageFactsOf } from '../../queue-contents/message-facts.ts';
 import { ageText, type Column } from '../../queue-contents/table.ts';
 import type { TaskAttemptFields } from '../../resources/queue-contents/task-attempt.ts';
 import { attemptName, type AttemptPod, type BegunAttempt, type EndedAttempt } from '../fold/recorded-attempt.ts';
@@ -12,7 +12,7 @@ import { secondsOf, secondsText, shownRelease, taskObject, timeOf } from './task
 
 export type TaskAttempt = ApiObject<'TaskAttempt'> & TaskAttemptFields;
 
-export function showRunning(attempt: BegunAttempt, at: AttemptPod, namespace: string, nowMs: number): TaskAttempt {
+export function showRunningAttempt(attempt: BegunAttempt, at: AttemptPod, namespace: string, nowMs: number): TaskAttempt {
   return { ...showBegun(attempt, at, namespace), state: 'Running', runSeconds: secondsOf(nowMs - attempt.beganAtMs) };
 }
 
@@ -22,7 +22,7 @@ export function showRunning(attempt: BegunAttempt, at: AttemptPod, namespace: st
  */
 const failedWithoutRunning = /^PoisonMessage\(.*died while they ran|^WorkerLostError\(.*the worker that had it before/;
 
-export function showEnded(attempt: EndedAttempt, namespace: string): TaskAttempt {
+export function showEndedAttempt(attempt: EndedAttempt, namespace: string): TaskAttempt {
   const { at, state, beganAtMs, endedAtMs, error, untilMs, mergedInto } = attempt;
   const isTimed = !['Lost', 'Unknown', 'Merged'].includes(state) && !failedWithoutRunning.test(error ?? '');
   const runSeconds = isTimed ? secondsOf(endedAtMs - beganAtMs) : undefined;
@@ -33,12 +33,12 @@ export function showEnded(attempt: EndedAttempt, namespace: string): TaskAttempt
 }
 
 /** Converts a message that waits in the schedule. Returns undefined if it has no eta. */
-export function showScheduled(entry: ListEntry, queue: string, namespace: string): TaskAttempt | undefined {
-  const message = messageIn(entry);
-  const { task, id, eta } = factsOf({ ...message, isCut: true }, { maxCharacters: 0 });
+export function showScheduledAttempt(entry: ListEntry, queue: string, namespace: string): TaskAttempt | undefined {
+  const message = messageOfEntry(entry);
+  const { task, id, eta } = messageFactsOf({ ...message, isCut: true }, { maxCharacters: 0 });
   const dueAtMs = Math.floor(msOf(eta ?? ''));
   if (Number.isNaN(dueAtMs)) return undefined;
-  const { retries: retriesHeader } = (objectIn(message.text)?.['headers'] ?? {}) as { readonly retries?: unknown };
+  const { retries: retriesHeader } = (parseObjectOrUndefined(message.text)?.['headers'] ?? {}) as { readonly retries?: unknown };
   const retries = typeof retriesHeader === 'number' ? retriesHeader : 0;
   return {
     ...taskObject('TaskAttempt', namespace, attemptName({ id, retries, beganAtMs: dueAtMs })),
@@ -59,23 +59,23 @@ function showBegun(attempt: BegunAttempt, at: AttemptPod, namespace: string): Om
  * Returns the sort key of an attempt, which is also the cursor for pagination. Running attempts come first (longest
  * running first), then scheduled ones (next due first), then ended ones (latest first).
  */
-export function orderOf({ state, startTime, dueTime, endTime, metadata }: TaskAttempt): string {
+export function attemptSortKeyOf({ state, startTime, dueTime, endTime, metadata }: TaskAttempt): string {
   const fullName = `${metadata.namespace}/${metadata.name}`;
   if (state === 'Running') return `0 ${startTime ?? ''} ${fullName}`;
   if (state === 'Scheduled') return `1 ${dueTime ?? ''} ${fullName}`;
-  return `2 ${farMs - msOf(endTime ?? '')} ${fullName}`;
+  return `2 ${farFutureMs - msOf(endTime ?? '')} ${fullName}`;
 }
 
 /**
  * End times are subtracted from this to sort in descending order. The difference has sixteen digits for any time up to
  * the year 9999.
  */
-const farMs = 2e15;
+const farFutureMs = 2e15;
 
 /** Extracts the end time from a sort key. Returns undefined if the attempt has not ended. */
-export function endedAtMsIn(order: string): number | undefined {
-  const [, left] = /^2 (\d{16}) /.exec(order) ?? [];
-  return left === undefined ? undefined : farMs - Number(left);
+export function endTimeOfSortKey(sortKey: string): number | undefined {
+  const [, difference] = /^2 (\d{16}) /.exec(sortKey) ?? [];
+  return difference === undefined ? undefined : farFutureMs - Number(difference);
 }
 
 function whenText({ state, startTime, dueTime, endTime }: TaskAttempt, nowMs: number): string {

@@ -3,13 +3,13 @@ import { defined } from '../../base/defined.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import { ageText, type Column } from '../../queue-contents/table.ts';
 import type { TaskFailureFields } from '../../resources/queue-contents/task-failure.ts';
-import { countSince, type FailureGroup } from '../fold/failure-groups.ts';
+import { countFailuresSince, type FailureGroup } from '../fold/failure-groups.ts';
 import { attemptName, unpackAttempts } from '../fold/recorded-attempt.ts';
-import { nameFor, taskObject, timeOf } from './task-object.ts';
+import { safeObjectName, taskObject, timeOf } from './task-object.ts';
 
 export type TaskFailure = ApiObject<'TaskFailure'> & TaskFailureFields;
 
-export interface FailureSurroundings {
+export interface ShowFailureOptions {
   readonly namespace: string;
   /** The name of the connection Secret. Each Redis has its own groups. */
   readonly connection: string;
@@ -18,14 +18,14 @@ export interface FailureSurroundings {
   readonly withTraceback: boolean;
 }
 
-export function showFailure(group: FailureGroup, surroundings: FailureSurroundings): TaskFailure {
-  const { namespace, connection, sinceMs, nowMs, withTraceback } = surroundings;
+export function showFailure(group: FailureGroup, options: ShowFailureOptions): TaskFailure {
+  const { namespace, connection, sinceMs, nowMs, withTraceback } = options;
   const { task, type: errorType, pattern, error, count, retried, firstImage } = group;
   const traceback = withTraceback ? group.traceback : undefined;
   return {
-    ...taskObject('TaskFailure', namespace, nameFor(task, `${connection}\n${errorType}\n${pattern}`)),
+    ...taskObject('TaskFailure', namespace, safeObjectName(task, `${connection}\n${errorType}\n${pattern}`)),
     ...{ task, errorType, error, count, retried },
-    ...defined({ recentCount: sinceMs === undefined ? undefined : countSince(group, sinceMs, nowMs) }),
+    ...defined({ recentCount: sinceMs === undefined ? undefined : countFailuresSince(group, sinceMs, nowMs) }),
     ...{ firstSeenTime: timeOf(group.firstAtMs), lastSeenTime: timeOf(group.lastAtMs) },
     examples: unpackAttempts(group.examples).map((each) => ({
       ...{ attempt: attemptName(each), taskId: each.id, state: each.state, queue: each.queue, pod: each.at.pod },

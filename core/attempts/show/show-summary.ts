@@ -3,18 +3,18 @@
 import { defined } from '../../base/defined.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import type { Column } from '../../queue-contents/table.ts';
-import type { TaskFigures, TaskSummaryFields } from '../../resources/queue-contents/task-summary.ts';
-import { quantileMs, type Durations } from '../fold/durations.ts';
-import { countingSteps, keptLimits, stepStart } from '../fold/kept-limits.ts';
+import type { TaskStatistics, TaskSummaryFields } from '../../resources/queue-contents/task-summary.ts';
+import { quantileMs, type DurationHistogram } from '../fold/durations.ts';
+import { bucketResolutions, attemptRetention, bucketStartOf } from '../fold/kept-limits.ts';
 import { addTally, countedOutcomes, emptyTally, type Tally } from '../fold/tally.ts';
 import type { ReleaseTally } from '../fold/task-profile.ts';
-import type { TimeStep } from '../fold/time-steps.ts';
-import { nameFor, secondsOf, secondsText, shownRelease, taskObject, timeOf } from './task-object.ts';
+import type { TimeBucket } from '../fold/time-steps.ts';
+import { safeObjectName, secondsOf, secondsText, shownRelease, taskObject, timeOf } from './task-object.ts';
 
 export type TaskSummary = ApiObject<'TaskSummary'> & TaskSummaryFields;
 
 /** The data of one task name, collected from all Redis servers of a namespace. */
-export interface TaskFacts {
+export interface TaskSummaryData {
   readonly namespace: string;
   readonly task: string;
   /** Keyed by the start of the time bucket. */
@@ -27,50 +27,50 @@ export interface TaskFacts {
 }
 
 /** Returns the time buckets that cover the period since `sinceMs`, oldest first. */
-export function stepsSince(sinceMs: number, nowMs: number): readonly [TimeStep, ...TimeStep[]] {
-  const { stepMs } = countingSteps.find(({ reachMs }) => nowMs - sinceMs <= reachMs) ?? countingSteps[1];
-  const firstMs = stepStart(Math.min(nowMs, Math.max(sinceMs, nowMs - keptLimits.ageMs)), stepMs);
+export function bucketsSince(sinceMs: number, nowMs: number): readonly [TimeBucket, ...TimeBucket[]] {
+  const { stepMs } = bucketResolutions.find(({ reachMs }) => nowMs - sinceMs <= reachMs) ?? bucketResolutions[1];
+  const firstMs = bucketStartOf(Math.min(nowMs, Math.max(sinceMs, nowMs - attemptRetention.ageMs)), stepMs);
   const later = Array.from({ length: Math.floor((nowMs - firstMs) / stepMs) }, (_, at) => firstMs + (at + 1) * stepMs);
   return [{ stepMs, startMs: firstMs }, ...later.map((startMs) => ({ stepMs, startMs }))];
 }
 
 export function showSummary(
-  facts: TaskFacts,
-  { first, nowMs, withSeries }: { readonly first: TimeStep; readonly nowMs: number; readonly withSeries: boolean },
+  facts: TaskSummaryData,
+  { first, nowMs, withSeries }: { readonly first: TimeBucket; readonly nowMs: number; readonly withSeries: boolean },
 ): TaskSummary {
   const { namespace, task, running, lastAtMs } = facts;
   const steps = [...facts.steps].sort(([one], [other]) => one - other);
-  const figures = figuresOf(steps.reduce((sum, [, tally]) => addTally(sum, tally), emptyTally()));
+  const statistics = statisticsOf(steps.reduce((sum, [, tally]) => addTally(sum, tally), emptyTally()));
   const minutes = Math.max(1, (nowMs - Math.max(first.startMs, facts.recordedSinceMs)) / 60_000);
   const releases = facts.releases.toSorted((one, other) => other.firstAtMs - one.firstAtMs);
   return {
-    ...taskObject('TaskSummary', namespace, nameFor(task)),
-    ...{ task, sinceTime: timeOf(first.startMs), stepSeconds: first.stepMs / 1_000, ...figures, running },
-    perMinute: Number((figures.ended / minutes).toPrecision(3)),
+    ...taskObject('TaskSummary', namespace, safeObjectName(task)),
+    ...{ task, sinceTime: timeOf(first.startMs), stepSeconds: first.stepMs / 1_000, ...statistics, running },
+    perMinute: Number((statistics.ended / minutes).toPrecision(3)),
     releases: releases.map((each) => ({
       ...{ ...shownRelease(each), firstSeenTime: timeOf(each.firstAtMs), lastSeenTime: timeOf(each.lastAtMs) },
-      ...figuresOf(each.tally),
+      ...statisticsOf(each.tally),
     })),
     ...defined({
       lastSeenTime: lastAtMs === undefined ? undefined : timeOf(lastAtMs),
-      sinceRelease: changeOf(releases),
+      sinceRelease: releaseChangeOf(releases),
       series: withSeries
-        ? steps.map(([startMs, tally]) => ({ time: timeOf(startMs), ...figuresOf(tally) }))
+        ? steps.map(([startMs, tally]) => ({ time: timeOf(startMs), ...statisticsOf(tally) }))
         : undefined,
     }),
   };
 }
 
-function figuresOf(tally: Tally): TaskFigures {
+function statisticsOf(tally: Tally): TaskStatistics {
   const { succeeded, failed, retried, lost } = tally;
   const ended = countedOutcomes.reduce((sum, outcome) => sum + tally[outcome], 0);
   return {
     ...{ ended, succeeded, failed, retried, lost },
-    ...defined({ runSeconds: spreadOf(tally.ran), waitSeconds: spreadOf(tally.waited) }),
+    ...defined({ runSeconds: distributionOf(tally.ran), waitSeconds: distributionOf(tally.waited) }),
   };
 }
 
-function spreadOf(durations: Durations): TaskFigures['runSeconds'] {
+function distributionOf(durations: DurationHistogram): TaskStatistics['runSeconds'] {
   const { count, sumMs, maxMs } = durations;
   if (count === 0) return undefined;
   const [p50, p95] = [secondsOf(quantileMs(durations, 0.5)), secondsOf(quantileMs(durations, 0.95))];
@@ -86,7 +86,7 @@ const minRuns = 3;
  * is the new one. Returns undefined while a newer release has too few attempts, because the change would be that of an
  * earlier release.
  */
-function changeOf(releases: readonly ReleaseTally[]): TaskSummaryFields['sinceRelease'] {
+function releaseChangeOf(releases: readonly ReleaseTally[]): TaskSummaryFields['sinceRelease'] {
   const measured = releases.filter(({ tally }) => tally.ran.count >= minRuns).sort((a, b) => b.lastAtMs - a.lastAtMs);
   const pairs = [...Map.groupBy(measured, ({ pool }) => pool).values()];
   const [last, earlier] = pairs.find((ofPool) => ofPool.length > 1) ?? [];

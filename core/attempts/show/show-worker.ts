@@ -3,17 +3,17 @@
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import type { Column } from '../../queue-contents/table.ts';
 import type { TaskWorkerFields } from '../../resources/queue-contents/task-worker.ts';
-import type { FollowedWorker } from '../fold/follow-worker.ts';
+import type { TrackedWorker } from '../fold/follow-worker.ts';
 import { attemptName } from '../fold/recorded-attempt.ts';
-import { nameFor, secondsOf, secondsText, shownRelease, taskObject, timeOf } from './task-object.ts';
+import { safeObjectName, secondsOf, secondsText, shownRelease, taskObject, timeOf } from './task-object.ts';
 
 export type TaskWorker = ApiObject<'TaskWorker'> & TaskWorkerFields;
 
-export function showWorker(worker: FollowedWorker, namespace: string, nowMs: number): TaskWorker {
+export function showWorker(worker: TrackedWorker, namespace: string, nowMs: number): TaskWorker {
   const { at, heardAtMs, ended, failed } = worker;
   const running = worker.running.toSorted((one, other) => one.beganAtMs - other.beganAtMs);
   return {
-    ...taskObject('TaskWorker', namespace, nameFor(at.pod)),
+    ...taskObject('TaskWorker', namespace, safeObjectName(at.pod)),
     ...{ ...shownRelease(at), lastHeardTime: timeOf(heardAtMs), ended, failed },
     running: running.map((each) => ({
       ...{ attempt: attemptName(each), task: each.task, taskId: each.id, queue: each.queue },
@@ -22,13 +22,13 @@ export function showWorker(worker: FollowedWorker, namespace: string, nowMs: num
   };
 }
 
-const shownRunning = 3;
+const maxShownRunning = 3;
 
 function runningText({ running }: TaskWorker): string {
   const longest = running
-    .slice(0, shownRunning)
+    .slice(0, maxShownRunning)
     .map(({ task, runSeconds }) => `${task} (${secondsText(runSeconds) ?? ''})`);
-  return [...longest, ...(running.length > shownRunning ? ['…'] : [])].join(', ');
+  return [...longest, ...(running.length > maxShownRunning ? ['…'] : [])].join(', ');
 }
 
 export const taskWorkerColumns: readonly Column<TaskWorker>[] = [

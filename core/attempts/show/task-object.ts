@@ -1,8 +1,8 @@
 // Helpers for the data API objects that are built from recorded task attempts (TaskAttempt, TaskFailure, TaskSummary,
 // TaskWorker): their metadata, URL-safe names, and the formatting of times.
-import { chanceOf } from '../../base/chance.ts';
+import { hashFraction } from '../../base/chance.ts';
 import { defined } from '../../base/defined.ts';
-import { durationText } from '../../base/duration-text.ts';
+import { formatDuration } from '../../base/duration-text.ts';
 import { isoOf } from '../../base/iso-date.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import { dataApiGroupVersion } from '../../resources/queue-contents/data-api-group.ts';
@@ -15,10 +15,10 @@ export function taskObject<Kind extends string>(kind: Kind, namespace: string, n
 }
 
 /** Returns an object name that is safe in a URL path. It ends with a hash if `task` alone would not be unique. */
-export function nameFor(task: string, distinction = ''): string {
+export function safeObjectName(task: string, discriminator = ''): string {
   const safe = task.replaceAll(/[^\w.-]|^\./g, '_');
-  if (safe === task && task !== '' && distinction === '') return task;
-  const hash = Math.floor(chanceOf(`${task}\n${distinction}`) * 2 ** 32);
+  if (safe === task && task !== '' && discriminator === '') return task;
+  const hash = Math.floor(hashFraction(`${task}\n${discriminator}`) * 2 ** 32);
   return `${safe}-${hash.toString(16).padStart(8, '0')}`;
 }
 
@@ -32,7 +32,7 @@ export function secondsOf(ms: number): number {
 
 /** Formats seconds for a table cell. */
 export function secondsText(seconds: number | undefined): string | undefined {
-  return seconds === undefined ? undefined : durationText(seconds * 1_000);
+  return seconds === undefined ? undefined : formatDuration(seconds * 1_000);
 }
 
 /** Returns the fields of a release that are known. */

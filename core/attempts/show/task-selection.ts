@@ -36,32 +36,32 @@ export function taskSelectionOf(
   const all = requirements.map((each) => ({ ...each, values: each.values.map(decoded) }));
   const unknown = all.find(({ key }) => !keys.includes(key));
   if (unknown !== undefined) return fail(`there is no field ${unknown.key} to select by: ${keys.join(', ')}`);
-  const about = (key: string): readonly Requirement[] => all.filter((each) => each.key === key);
-  const state = about('state')
+  const requirementsOn = (key: string): readonly Requirement[] => all.filter((each) => each.key === key);
+  const state = requirementsOn('state')
     .flatMap(({ values }) => values)
     .find((value) => !attemptStates.some((each) => each === value));
   if (state !== undefined) return fail(`there is no state "${state}": ${attemptStates.join(', ')}`);
-  const [sinceMs, untilMs] = ['since', 'until'].map((key) => timeIn(about(key)[0], nowMs));
+  const [sinceMs, untilMs] = ['since', 'until'].map((key) => parseTime(requirementsOn(key)[0], nowMs));
   if (Number.isNaN(sinceMs) || Number.isNaN(untilMs))
     return fail('since and until take a time or how long ago it was: since=10m, since=48h, until=2027-01-31T08:00:00Z');
   const plain = all.filter(({ key }) => !['since', 'until', 'text'].includes(key));
-  const words = about('text');
+  const words = requirementsOn('text');
   return ok({
     sinceMs,
     untilMs,
     keys: all.map(({ key }) => key),
-    valuesOf: (field) => about(field).find(({ operator }) => operator === 'In')?.values,
-    allows: (field, value) => isSelected({ [field]: value }, about(field)),
-    isWanted: (fields, searched = '') => isSelected(fields, plain) && words.every((each) => isIn(searched, each)),
+    valuesOf: (field) => requirementsOn(field).find(({ operator }) => operator === 'In')?.values,
+    allows: (field, value) => isSelected({ [field]: value }, requirementsOn(field)),
+    isWanted: (fields, searched = '') => isSelected(fields, plain) && words.every((each) => matchesText(searched, each)),
   });
 }
 
-function isIn(searched: string, { operator, values }: Requirement): boolean {
+function matchesText(searched: string, { operator, values }: Requirement): boolean {
   return values.some((word) => searched.toLowerCase().includes(word.toLowerCase())) === (operator === 'In');
 }
 
 /** Parses a time, or a duration before now. Returns NaN if the value is neither. */
-function timeIn(requirement: Requirement | undefined, nowMs: number): number | undefined {
+function parseTime(requirement: Requirement | undefined, nowMs: number): number | undefined {
   if (requirement === undefined) return undefined;
   const [text = ''] = requirement.operator === 'In' ? requirement.values : [];
   const agoMs = parseDurationMs(text);

@@ -3,7 +3,7 @@
 import { transportOptions } from './transport-options.ts';
 import { replaced, works, type SettingVerdict } from './verdict.ts';
 
-const unlessKept = 'Unless the app [keeps its result store](../operate/celery-pools.md#what-the-app-keeps).';
+const unlessOwnBackend = 'Unless the app [keeps its result store](../operate/celery-pools.md#what-the-app-keeps).';
 
 /**
  * The settings that a pool overrides. `python/arpeggio_launcher/app_settings.py` has their values, and a test compares
@@ -23,10 +23,10 @@ const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'result_backend redis_host redis_port redis_db redis_username redis_password',
     'results of the connection',
-    unlessKept,
+    unlessOwnBackend,
   ),
-  replaced('redis_backend_use_ssl', 'the scheme and ca.crt of the connection', unlessKept),
-  replaced('result_backend_always_retry', 'True', `A result outlasts a restart of Redis. ${unlessKept}`),
+  replaced('redis_backend_use_ssl', 'the scheme and ca.crt of the connection', unlessOwnBackend),
+  replaced('result_backend_always_retry', 'True', `A result outlasts a restart of Redis. ${unlessOwnBackend}`),
   replaced('redis_socket_timeout', '15 seconds', 'Only behind Sentinels.'),
   replaced(
     'broker_connection_retry_on_startup broker_connection_max_retries',
@@ -127,7 +127,7 @@ const workingWithCaveats: readonly SettingVerdict[] = [
   ),
 ];
 
-const plain: readonly SettingVerdict[] = [
+const workingUnchanged: readonly SettingVerdict[] = [
   works('enable_utc timezone imports include override_backends'),
   works(`beat_schedule beat_max_loop_interval beat_sync_every beat_cron_starting_deadline beat_enable_remote_control
     beat_remote_control_max_tick_age`),
@@ -159,7 +159,7 @@ const plain: readonly SettingVerdict[] = [
 export const appSettings: readonly SettingVerdict[] = [
   ...replacedSettings,
   ...workingWithCaveats,
-  ...plain,
+  ...workingUnchanged,
   ...transportOptions,
 ];
 

@@ -14,7 +14,7 @@ type Concern = Exclude<SettingsSafeReason, 'AllSafe' | Notice>;
 /**
  * The message for each concern, including the fix. The first concern found, in this order, is the condition's reason.
  */
-const sentences: Readonly<Record<Concern, (what: string) => string>> = {
+const messages: Readonly<Record<Concern, (what: string) => string>> = {
   ResultsElsewhere: (what) =>
     `the workers store results by ${what}, where no workflow finds them: add ResultBackend to spec.celery.keep, or take backend out of the app and its tasks`,
   SettingOverruled: (what) =>
@@ -44,9 +44,9 @@ const sentences: Readonly<Record<Concern, (what: string) => string>> = {
 };
 
 /** Describes the settings that would lose, duplicate or hide work (`python/arpeggio_launcher/unsafe_settings.py`). */
-export function troublesOf(concerns: Concerns): readonly { readonly reason: Concern; readonly sentence: string }[] {
-  return (Object.keys(sentences) as Concern[]).flatMap((reason) => {
+export function describeUnsafeSettings(concerns: Concerns): readonly { readonly reason: Concern; readonly sentence: string }[] {
+  return (Object.keys(messages) as Concern[]).flatMap((reason) => {
     const names = (concerns[reason] ?? []).slice(0, reason === 'QueueMissing' ? undefined : maxListed);
-    return names.length === 0 ? [] : [{ reason, sentence: sentences[reason](names.join(', ')) }];
+    return names.length === 0 ? [] : [{ reason, sentence: messages[reason](names.join(', ')) }];
   });
 }

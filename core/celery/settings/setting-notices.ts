@@ -4,7 +4,7 @@
 import { celeryReleases } from '../launcher-terms.ts';
 import { replacedBy } from './app-settings.ts';
 
-const sentences = {
+const messages = {
   CeleryUntested: (releases) =>
     `Celery ${releases.join(', ')} is newer than ${celeryReleases.newest}, the last release with which pools are tested: try your tasks, upgrade Arpeggio, or install Celery ${celeryReleases.newest}`,
   PoolTypeDiffers: (types) =>
@@ -16,15 +16,15 @@ const sentences = {
   SettingsReplaced: (names) => `the pool replaces settings of the app: ${replacements(names)}`,
 } as const satisfies Record<string, (names: readonly string[]) => string>;
 
-export type Notice = keyof typeof sentences;
+export type Notice = keyof typeof messages;
 
 /** `found` lists the reported names by reason. The most important notice comes first. */
 export function noticesOf(
   found: Readonly<Record<string, readonly string[]>>,
 ): readonly { readonly reason: Notice; readonly sentence: string }[] {
-  return (Object.keys(sentences) as Notice[]).flatMap((reason) => {
+  return (Object.keys(messages) as Notice[]).flatMap((reason) => {
     const names = found[reason] ?? [];
-    return names.length === 0 ? [] : [{ reason, sentence: sentences[reason](names) }];
+    return names.length === 0 ? [] : [{ reason, sentence: messages[reason](names) }];
   });
 }
 

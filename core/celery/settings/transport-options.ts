@@ -6,7 +6,7 @@ const within =
   (setting: string) =>
   (row: SettingVerdict): SettingVerdict => ({ ...row, names: row.names.map((key) => `${setting}.${key}`) });
 
-const ofBroker: readonly SettingVerdict[] = [
+const brokerOptions: readonly SettingVerdict[] = [
   replaced(
     'visibility_timeout',
     'ten years',
@@ -33,7 +33,7 @@ const ofBroker: readonly SettingVerdict[] = [
     client_properties confirm_timeout read_timeout write_timeout socket_settings channel_max frame_max locale`),
 ];
 
-const ofResults: readonly SettingVerdict[] = [
+const resultBackendOptions: readonly SettingVerdict[] = [
   replaced('global_keyprefix', 'resultKeyPrefix of the connection', 'As `result_backend`.'),
   replaced('master_name sentinel_kwargs', 'the Sentinels of the connection', 'As `result_backend`.'),
   works('retry_policy result_chord_ordered additional_connection_errors min_other_sentinels visibility_timeout'),
@@ -41,6 +41,6 @@ const ofResults: readonly SettingVerdict[] = [
 
 /** The keys that kombu and Celery read with Redis and RabbitMQ. */
 export const transportOptions: readonly SettingVerdict[] = [
-  ...ofBroker.map(within('broker_transport_options')),
-  ...ofResults.map(within('result_backend_transport_options')),
+  ...brokerOptions.map(within('broker_transport_options')),
+  ...resultBackendOptions.map(within('result_backend_transport_options')),
 ];

@@ -16,17 +16,17 @@ export type SettingVerdict = {
 
 /** `names` are separated by white space, here and below. */
 export function works(names: string, note?: string): SettingVerdict {
-  return { names: wordsOf(names), verdict: 'Works', ...(note === undefined ? {} : { note }) };
+  return { names: splitNames(names), verdict: 'Works', ...(note === undefined ? {} : { note }) };
 }
 
 export function replaced(names: string, by: string, note?: string): SettingVerdict {
-  return { names: wordsOf(names), verdict: 'Replaced', by, ...(note === undefined ? {} : { note }) };
+  return { names: splitNames(names), verdict: 'Replaced', by, ...(note === undefined ? {} : { note }) };
 }
 
 export function refused(names: string, wayOut: string): SettingVerdict {
-  return { names: wordsOf(names), verdict: 'Refused', wayOut };
+  return { names: splitNames(names), verdict: 'Refused', wayOut };
 }
 
-function wordsOf(text: string): readonly string[] {
+function splitNames(text: string): readonly string[] {
   return text.trim().split(/\s+/);
 }

@@ -1,6 +1,6 @@
 // Converts the printed form of a Celery `crontab` to a standard cron line with the same times.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { cronFields, parseCronField, rangeOf, type CronField } from '#core/schedules/cron-line.ts';
+import { cronFields, parseCronField, cronRangeOf, type CronField } from '#core/schedules/cron-line.ts';
 
 const { minute, hour, day, month, weekday } = cronFields;
 
@@ -31,9 +31,9 @@ export function crontabLine(printed: string): Result<string, string> {
 function fieldText(text: string, field: CronField): string | undefined {
   const values = collectionValues(text) ?? textValues(text, field);
   if (values.length === 0 || !values.every((value) => value >= field.least && value <= field.most)) return undefined;
-  const wanted = [...new Set(values)].toSorted((one, other) => one - other);
-  const asItIs = parseCronField(text, field);
-  return asItIs.ok && asItIs.value.join() === wanted.join() ? text : wanted.join();
+  const sorted = [...new Set(values)].toSorted((one, other) => one - other);
+  const parsed = parseCronField(text, field);
+  return parsed.ok && parsed.value.join() === sorted.join() ? text : sorted.join();
 }
 
 /** The values of a Python list, tuple, set or range. Undefined for any other text. */
@@ -58,7 +58,7 @@ function textValues(text: string, field: CronField): readonly number[] {
     const [first, last, step] = [match.at(1), match.at(2), Number(match.at(3) ?? 1)];
     const [from, to] = first === undefined ? [field.least, field.most] : [numberOf(first), numberOf(last ?? '')];
     if (![from, to].every((value) => value >= field.least && value <= field.most)) return [Number.NaN];
-    return rangeOf(from, to, field).filter((_, at) => at % step === 0);
+    return cronRangeOf(from, to, field).filter((_, at) => at % step === 0);
   });
 }
 

@@ -5,14 +5,14 @@ import { stringifyJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
-import { readSchedule } from '#core/schedules/read-schedule.ts';
+import { validateSchedule } from '#core/schedules/read-schedule.ts';
 import { scheduleKey } from '#core/schedules/run-times.ts';
 import { hasSetting, hiddenValue, settingOf, textSettingOf } from '../celery-settings.ts';
 import { numberOf } from '../celery-time.ts';
 import { TranslationWarnings } from '../notes.ts';
 import { taskQueueName } from '../task-queue-name.ts';
 import { translateCanvas } from '../translate-canvas.ts';
-import { isFields, named, type Fields } from '../wire-signature.ts';
+import { isFields, excerpt, type Fields } from '../wire-signature.ts';
 import { beatTiming } from './beat-timing.ts';
 
 export interface TranslatedBeat {
@@ -22,7 +22,7 @@ export interface TranslatedBeat {
   readonly leftOut: readonly string[];
 }
 
-interface Reading {
+interface BeatContext {
   readonly settings: Fields;
   readonly notes: TranslationWarnings;
   readonly servesHighestFirst: boolean;
@@ -42,15 +42,15 @@ export function translateBeat(value: unknown, servesHighestFirst: boolean): Resu
   const names = new Set<string>();
   const each = Object.entries(entries).map(([key, entry]) => {
     const spec = specOf(key, isFields(entry) ? entry : {}, { settings, notes, servesHighestFirst });
-    if (spec.ok) return ok({ name: freeName(key, names), spec: spec.value });
+    if (spec.ok) return ok({ name: uniqueName(key, names), spec: spec.value });
     return fail(
-      `the entry ${named(key)} is left out, because ${spec.error}; celery.beat of a WorkerPool runs it as it is`,
+      `the entry ${excerpt(key)} is left out, because ${spec.error}; celery.beat of a WorkerPool runs it as it is`,
     );
   });
   return ok({
     schedules: each.flatMap((one) => (one.ok ? [one.value] : [])),
     leftOut: each.flatMap((one) => (one.ok ? [] : [one.error])),
-    notes: notes.sentences,
+    notes: notes.messages,
   });
 }
 
@@ -70,32 +70,32 @@ function settingsIn(value: unknown, notes: TranslationWarnings): Fields | undefi
     return { beat_schedule: value };
   }
   // Each worker's reply to `inspect conf` is under its own name.
-  const answers = inner.filter((answer) => entriesIn(answer) !== undefined);
-  if (new Set(answers.map((answer) => Object.keys(entriesIn(answer) ?? {}).join())).size > 1)
+  const replies = inner.filter((reply) => entriesIn(reply) !== undefined);
+  if (new Set(replies.map((reply) => Object.keys(entriesIn(reply) ?? {}).join())).size > 1)
     notes.add('workers', 'the workers have different entries, and only the first counts; ask one alone with -d');
-  return answers[0];
+  return replies[0];
 }
 
-function specOf(key: string, entry: Fields, reading: Reading): Result<CronWorkflowSpec, string> {
+function specOf(key: string, entry: Fields, context: BeatContext): Result<CronWorkflowSpec, string> {
   const read = beatTiming(entry['schedule']);
   if (!read.ok) return read;
-  const workflow = workflowOf(key, entry, reading);
+  const workflow = workflowOf(key, entry, context);
   if (!workflow.ok) return workflow;
   const { timing, isRounded } = read.value;
-  const { notes } = reading;
+  const { notes } = context;
   if (isRounded)
-    notes.add(`round ${key}`, `Celery prints the interval of ${named(key)} rounded; check every: ${timing.every}`);
+    notes.add(`round ${key}`, `Celery prints the interval of ${excerpt(key)} rounded; check every: ${timing.every}`);
   if (timing.cron === undefined)
     notes.add(
       'phase',
-      `Celery counts an interval, as that of ${named(key)}, from the start of beat; every counts from 1970 in UTC, so runs come as often, at other moments. offset shifts them`,
+      `Celery counts an interval, as that of ${excerpt(key)}, from the start of beat; every counts from 1970 in UTC, so runs come as often, at other moments. offset shifts them`,
     );
-  const spec = { ...timing, ...(timing.cron && cronSettings(reading)), workflow: workflow.value };
-  const { problems } = readSchedule(spec);
+  const spec = { ...timing, ...(timing.cron && cronSettings(context)), workflow: workflow.value };
+  const { problems } = validateSchedule(spec);
   return problems.length === 0 ? ok(spec) : fail(summariseProblems(problems));
 }
 
-function cronSettings({ settings, notes }: Reading): Pick<CronWorkflowSpec, 'timeZone' | 'startingDeadline'> {
+function cronSettings({ settings, notes }: BeatContext): Pick<CronWorkflowSpec, 'timeZone' | 'startingDeadline'> {
   const zone = textSettingOf(settings, 'timezone') ?? textSettingOf(settings, 'time_zone');
   if (zone === undefined && hasSetting(settings, 'enable_utc') && settingOf(settings, 'enable_utc') === false)
     notes.add(
@@ -110,8 +110,8 @@ function cronSettings({ settings, notes }: Reading): Pick<CronWorkflowSpec, 'tim
   });
 }
 
-function workflowOf(key: string, { task, args, kwargs, options }: Fields, reading: Reading): Result<Fields, string> {
-  const { settings, notes, servesHighestFirst } = reading;
+function workflowOf(key: string, { task, args, kwargs, options }: Fields, context: BeatContext): Result<Fields, string> {
+  const { settings, notes, servesHighestFirst } = context;
   const call = stringifyJson({ task, args: args ?? [], kwargs: kwargs ?? {}, options: options ?? {} });
   if (call.includes(`"${hiddenValue}"`)) return fail('celery inspect conf has hidden one of its values');
   if (/"<[^"]*(BeatLazyFunc| at 0x)[^"]*>"/.test(call) || call.includes(`"${scheduleKey}":`))
@@ -120,11 +120,11 @@ function workflowOf(key: string, { task, args, kwargs, options }: Fields, readin
   const taskQueueOf = (queue: string) => taskQueueName(queue, defaultQueue);
   const translated = translateCanvas(call, { isForYaml: true, servesHighestFirst, taskQueueOf });
   if (!translated.ok) return fail(translated.error);
-  for (const warning of translated.value.notes) notes.add(`${key} ${warning}`, `in the entry ${named(key)}, ${warning}`);
+  for (const warning of translated.value.notes) notes.add(`${key} ${warning}`, `in the entry ${excerpt(key)}, ${warning}`);
   return ok({ ...translated.value.spec });
 }
 
-function freeName(key: string, taken: Set<string>): string {
+function uniqueName(key: string, taken: Set<string>): string {
   const stem = (taskQueueName(key.slice(0, 200), '') ?? 'entry').slice(0, 58).replace(/[-.]+$/, '');
   let name = stem;
   for (let nth = 2; taken.has(name); nth += 1) name = `${stem}-${nth}`;

@@ -2,15 +2,15 @@
 // tasks in the last minute.
 import { msOf } from '../../base/iso-date.ts';
 import type { TaskQueue } from '../../resources/task-queue.ts';
-import { perSecondOf } from '../../traffic/queue-flow.ts';
+import { parseRatePerSecond } from '../../traffic/queue-flow.ts';
 
-export interface PacedQueue {
+export interface QueueWithRate {
   readonly spec: Pick<TaskQueue['spec'], 'paused' | 'perKey' | 'unique'>;
   readonly status?: Pick<NonNullable<TaskQueue['status']>, 'rateOut' | 'rateTaken' | 'waiting'> | undefined;
 }
 
 /** Whether the queue is keyed, in which case its tasks may start in a different order than they arrived. */
-export function isKeyed({ spec: { perKey, unique = [] } }: Pick<PacedQueue, 'spec'>): boolean {
+export function isKeyed({ spec: { perKey, unique = [] } }: Pick<QueueWithRate, 'spec'>): boolean {
   return perKey !== undefined || unique.length > 0;
 }
 
@@ -18,23 +18,23 @@ export function isKeyed({ spec: { perKey, unique = [] } }: Pick<PacedQueue, 'spe
  * Estimates how long workers need for this number of tasks, at the rate of the last minute. Returns undefined if they
  * take none, or if the rate is not measured.
  */
-export function secondsFor(tasks: number, { spec, status = {} }: PacedQueue): number | undefined {
-  const perSecond = perSecondOf(status.rateTaken ?? status.rateOut) ?? 0;
+export function secondsToDrain(tasks: number, { spec, status = {} }: QueueWithRate): number | undefined {
+  const perSecond = parseRatePerSecond(status.rateTaken ?? status.rateOut) ?? 0;
   return spec.paused === true || perSecond === 0 ? undefined : Math.ceil(tasks / perSecond);
 }
 
-function secondsInOrder(tasks: number, queue: PacedQueue): number | undefined {
-  return isKeyed(queue) ? undefined : secondsFor(tasks, queue);
+function secondsInOrder(tasks: number, queue: QueueWithRate): number | undefined {
+  return isKeyed(queue) ? undefined : secondsToDrain(tasks, queue);
 }
 
-export interface WaitingAt {
+export interface WaitingPosition {
   readonly position: number;
   readonly isScheduled: boolean;
   readonly eta: string | undefined;
 }
 
 /** Estimates the seconds until a waiting task starts, at least one. Returns undefined if that is unknown. */
-export function expectedWaitSeconds(task: WaitingAt, queue: PacedQueue, nowMs: number): number | undefined {
+export function expectedWaitSeconds(task: WaitingPosition, queue: QueueWithRate, nowMs: number): number | undefined {
   const untilEta = Math.ceil((msOf(task.eta ?? '') - nowMs) / 1_000) || 0;
   // When a scheduled task becomes due, it is queued behind all waiting tasks.
   const tasks = task.isScheduled ? queue.status?.waiting : task.position;

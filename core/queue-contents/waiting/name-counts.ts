@@ -10,7 +10,7 @@ export interface NameCount {
 /** Further names are not counted. The limit is needed because names may contain ids. */
 const MAX_NAMES = 200;
 /** The number of names that are shown to users. */
-const FEW = 5;
+const SHOWN_NAMES = 5;
 
 /** Counts tasks by name. */
 export class NameCounts {
@@ -39,10 +39,10 @@ export class NameCounts {
    * Returns the most common names that fit into this number of characters of JSON, in the order in which they were
    * first seen.
    */
-  fitting(characters: number): readonly NameCount[] {
-    let left = characters;
+  topWithin(characters: number): readonly NameCount[] {
+    let remaining = characters;
     const all = this.#all();
-    const kept = new Set(commonestFirst(all).filter(({ task }) => (left -= task.length + 30) >= 0));
+    const kept = new Set(mostCommonFirst(all).filter(({ task }) => (remaining -= task.length + 30) >= 0));
     return all.filter((each) => kept.has(each));
   }
 
@@ -50,15 +50,15 @@ export class NameCounts {
    * Returns the most common names among `tasks` tasks. If more than that were counted, workers have taken some since,
    * most likely those with the names that were seen first.
    */
-  fewOf(tasks = Infinity): readonly NameCount[] {
+  topNames(tasks = Infinity): readonly NameCount[] {
     const all = this.#all();
     let taken = Math.max(0, all.reduce((sum, { count }) => sum + count, 0) - tasks);
-    const left = all.map(({ task, count }) => {
-      const gone = Math.min(taken, count);
-      taken -= gone;
-      return { task, count: count - gone };
+    const remaining = all.map(({ task, count }) => {
+      const removed = Math.min(taken, count);
+      taken -= removed;
+      return { task, count: count - removed };
     });
-    return commonestFirst(left.filter(({ count }) => count > 0)).slice(0, FEW);
+    return mostCommonFirst(remaining.filter(({ count }) => count > 0)).slice(0, SHOWN_NAMES);
   }
 
   #all(): readonly NameCount[] {
@@ -66,6 +66,6 @@ export class NameCounts {
   }
 }
 
-function commonestFirst(counts: readonly NameCount[]): readonly NameCount[] {
+function mostCommonFirst(counts: readonly NameCount[]): readonly NameCount[] {
   return counts.toSorted((one, other) => other.count - one.count);
 }

@@ -22,7 +22,7 @@ export function shownKey(stored: string): Pick<Parked, 'line' | 'key'> {
 }
 
 /** `rateLimit` is `perKey.rateLimit` as it is written in the spec. */
-export function parkedOf({ key, maxInFlight, soonestMs, ...facts }: ParkedFacts, rateLimit?: string): Parked {
+export function showParked({ key, maxInFlight, soonestMs, ...facts }: ParkedFacts, rateLimit?: string): Parked {
   const limit = facts.reason === 'RateLimit' ? rateLimit : maxInFlight?.toString();
   const soonestSeconds = soonestMs === undefined ? undefined : Math.max(0, Math.ceil(soonestMs / 1_000));
   return { ...facts, ...shownKey(key), ...defined({ limit, soonestSeconds }) };

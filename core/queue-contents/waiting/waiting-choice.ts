@@ -2,7 +2,7 @@
 // each message the filter needs, so that the data API reads no more than that.
 import { taskSelectionOf } from '../../attempts/show/task-selection.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { contentName } from '../content-name.ts';
+import { entryNameOf } from '../content-name.ts';
 import { isSelected, type Requirement } from '../selector.ts';
 
 interface Message {
@@ -12,7 +12,7 @@ interface Message {
 }
 
 /** The filter that the selectors of a list of waiting tasks describe. */
-export interface WaitingChoice {
+export interface WaitingFilter {
   /** Whether the selectors filter the tasks within a queue. If so, the entire queue is scanned. */
   readonly isSearch: boolean;
   readonly needsMarks: boolean;
@@ -25,34 +25,34 @@ export interface WaitingChoice {
   }) => ((message: Message) => boolean) | undefined;
 }
 
-const ofTasks = ['task', 'taskId', 'text', 'metadata.name'];
+const taskFields = ['task', 'taskId', 'text', 'metadata.name'];
 
 /**
  * Builds the filter. `text` matches a part of the task's name or id, ignoring case. Fails with a message for the user.
  */
-export function waitingChoiceOf(
+export function waitingFilterOf(
   labels: readonly Requirement[],
   fields: readonly Requirement[],
-): Result<WaitingChoice, string> {
-  const isOwn = ({ key }: Requirement): boolean => key === 'queue' || key === 'task';
-  const selection = taskSelectionOf([...labels.filter(isOwn), ...fields], ['queue', 'task', 'taskId', 'text'], 0);
+): Result<WaitingFilter, string> {
+  const isSupportedLabel = ({ key }: Requirement): boolean => key === 'queue' || key === 'task';
+  const selection = taskSelectionOf([...labels.filter(isSupportedLabel), ...fields], ['queue', 'task', 'taskId', 'text'], 0);
   if (!selection.ok) return selection;
   const { keys, allows, isWanted } = selection.value;
   // Kubernetes tools list every resource with their own labels. No waiting task has such labels, so these requests scan
   // nothing.
   const mayHaveAny = isSelected(
     {},
-    labels.filter((each) => !isOwn(each)),
+    labels.filter((each) => !isSupportedLabel(each)),
   );
   const [needsMarks, needsText] = [keys.includes('metadata.name'), keys.includes('text')];
   return ok({
-    isSearch: keys.some((key) => ofTasks.includes(key)),
+    isSearch: keys.some((key) => taskFields.includes(key)),
     needsMarks,
     needsNames: keys.includes('task') || needsText,
     within: ({ namespace, name: queue }) => {
       if (!mayHaveAny || !allows('queue', queue) || !allows('metadata.namespace', namespace)) return undefined;
       return ({ task, id, mark }) => {
-        const name = needsMarks ? contentName({ queue, mark }) : '';
+        const name = needsMarks ? entryNameOf({ queue, mark }) : '';
         const known = { queue, task, taskId: id, 'metadata.name': name, 'metadata.namespace': namespace };
         return isWanted(known, needsText ? `${task}\n${id}` : '');
       };

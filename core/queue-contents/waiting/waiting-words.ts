@@ -1,6 +1,6 @@
 // Formats the text that tells a user where a task waits and why: its position, the tasks ahead of it, its key and its
 // expected wait. Used in the columns of `kubectl get` and by `kubectl arpeggio why`.
-import { durationText } from '../../base/duration-text.ts';
+import { formatDuration } from '../../base/duration-text.ts';
 import type { Parked } from '../../resources/queue-contents/parked.ts';
 import type { QueuedTaskFields } from '../../resources/queue-contents/queued-task.ts';
 import type { NameCount } from './name-counts.ts';
@@ -20,7 +20,7 @@ export function namesText(names: readonly NameCount[], tasks: number): string {
 
 /** Formats a wait: `about 24m`. A minute or more is rounded to minutes, because the estimate is no more precise. */
 export function waitText(seconds: number): string {
-  return `about ${durationText((seconds < 60 ? Math.max(1, seconds) : Math.round(seconds / 60) * 60) * 1_000)}`;
+  return `about ${formatDuration((seconds < 60 ? Math.max(1, seconds) : Math.round(seconds / 60) * 60) * 1_000)}`;
 }
 
 /** Formats a key for a sentence: `key "acme"`, or `a key` if the reader may not see its value. */
@@ -39,7 +39,7 @@ const keyPositionText = (parked: Parked): string =>
   `${parked.ahead === 0 ? 'as the next' : `behind ${numberText(parked.ahead ?? 0)}`} of ${keyText(parked)}`;
 const soonest = ({ soonestSeconds = 0 }: Parked): string => `${waitText(soonestSeconds)} at the soonest`;
 
-const parkedWords: Readonly<Record<Parked['reason'], (parked: Parked) => string>> = {
+const parkedReasonTexts: Readonly<Record<Parked['reason'], (parked: Parked) => string>> = {
   Turn: (parked) => `for its turn, ${keyPositionText(parked)}`,
   MaxInFlight: (parked) =>
     `for its key, ${keyPositionText(parked)}: perKey.maxInFlight lets ${parked.limit ?? ''} run at once, and workers have ${parked.running ?? 0}`,
@@ -57,8 +57,8 @@ const parkedWords: Readonly<Record<Parked['reason'], (parked: Parked) => string>
 
 /** Describes what a parked task waits for: `for its turn, behind 12 of key "acme"`. */
 export function parkedText(parked: Parked): string {
-  const words = parkedWords[parked.reason](parked);
-  return parked.ahead === undefined && parked.line === 'Key' ? `${words}, with ${keyText(parked)}` : words;
+  const text = parkedReasonTexts[parked.reason](parked);
+  return parked.ahead === undefined && parked.line === 'Key' ? `${text}, with ${keyText(parked)}` : text;
 }
 
 function aheadOfParked(parked: Parked): string {

@@ -13,7 +13,7 @@ import { withNullableKeys } from './nullable-keys.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema, type ValidationRule } from './open-api-schema.ts';
 import { printerColumns, type PrinterColumn } from './printer-columns.ts';
 import { buildTemplateSpecSchema } from './template-schema.ts';
-import { wordedSchema } from './worded-schema.ts';
+import { withPatternMessages } from './worded-schema.ts';
 import { buildWorkflowSpecSchema } from './workflow-schema.ts';
 
 /** A CustomResourceDefinition, with types for the fields that we read. */
@@ -39,7 +39,7 @@ export interface CustomResourceVersion {
   readonly schema: { readonly openAPIV3Schema: OpenApiSchema };
 }
 
-interface Part {
+interface KindDefinition {
   readonly description: string;
   readonly spec: () => OpenApiSchema;
   readonly status: () => OpenApiSchema;
@@ -50,18 +50,18 @@ interface Part {
   readonly repeatsFields?: true;
 }
 
-const parts: Readonly<Record<ResourceKind, Part>> = {
+const kindDefinitions: Readonly<Record<ResourceKind, KindDefinition>> = {
   TaskQueue: {
     description:
       'A TaskQueue is a queue of Celery tasks. It says which broker holds the queue and which tasks go there.',
     // Every field has a default, so a TaskQueue needs nothing but a name.
-    spec: () => ({ ...wordedSchema(toOpenApiSchema(taskQueueSpecSchema)), default: {} }),
+    spec: () => ({ ...withPatternMessages(toOpenApiSchema(taskQueueSpecSchema)), default: {} }),
     status: () => toOpenApiSchema(taskQueueStatusSchema),
   },
   WorkerPool: {
     description:
       'A WorkerPool runs identical worker pods for one or more TaskQueues. It chooses their kind of node, and can scale them with the work.',
-    spec: () => wordedSchema(toOpenApiSchema(workerPoolSpecSchema)),
+    spec: () => withPatternMessages(toOpenApiSchema(workerPoolSpecSchema)),
     status: () => toOpenApiSchema(workerPoolStatusSchema),
     rules: [workerPoolNameRule],
     scale: {
@@ -92,7 +92,7 @@ const parts: Readonly<Record<ResourceKind, Part>> = {
   },
   CronWorkflow: {
     description: 'A CronWorkflow is a schedule: it starts a Workflow at the times of cron lines, or at an interval.',
-    spec: () => wordedSchema(toOpenApiSchema(cronWorkflowSpecSchema)),
+    spec: () => withPatternMessages(toOpenApiSchema(cronWorkflowSpecSchema)),
     status: () => ({ ...toOpenApiSchema(cronWorkflowStatusSchema), default: { observedGeneration: 0 } }),
     rules: [cronWorkflowNameRule],
   },
@@ -115,7 +115,7 @@ export function buildCustomResourceDefinition(kind: ResourceKind): CustomResourc
 }
 
 function buildVersion(kind: ResourceKind): CustomResourceVersion {
-  const { scale, selectableFields } = parts[kind];
+  const { scale, selectableFields } = kindDefinitions[kind];
   return {
     name: apiVersionName,
     served: true,
@@ -129,7 +129,7 @@ function buildVersion(kind: ResourceKind): CustomResourceVersion {
 
 function buildServedSchema(kind: ResourceKind): OpenApiSchema {
   const schema = buildObjectSchema(kind);
-  if (parts[kind].repeatsFields === undefined) return schema;
+  if (kindDefinitions[kind].repeatsFields === undefined) return schema;
   const path = `${resourceNames[kind].singular}.spec`;
   return mapProperties(schema, (field, key) =>
     key === 'spec' ? withRestoredDescriptions(deduplicateDescriptions(field, path), path) : field,
@@ -138,7 +138,7 @@ function buildServedSchema(kind: ResourceKind): OpenApiSchema {
 
 /** The schema of one kind with every description in full. */
 export function buildObjectSchema(kind: ResourceKind): OpenApiSchema {
-  const { description, spec, status, rules, scale } = parts[kind];
+  const { description, spec, status, rules, scale } = kindDefinitions[kind];
   return {
     type: 'object',
     description,

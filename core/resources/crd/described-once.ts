@@ -3,7 +3,7 @@
 import { mapProperties, type OpenApiSchema } from './open-api-schema.ts';
 
 /** The descriptions that have been emitted in full so far. */
-interface Described {
+interface SeenDescriptions {
   /** The `kubectl explain` path of the first field with a given name and description. */
   readonly fields: Map<string, string>;
   /** The names and descriptions of the fields of each object, by its path. */
@@ -19,7 +19,7 @@ export function deduplicateDescriptions(schema: OpenApiSchema, path: string): Op
   return shortened(schema, path, { fields: new Map(), objects: new Map() });
 }
 
-function shortened(schema: OpenApiSchema, path: string, described: Described): OpenApiSchema {
+function shortened(schema: OpenApiSchema, path: string, described: SeenDescriptions): OpenApiSchema {
   // `kubectl explain` has no path segment for the items of a list: their fields have the path of the list.
   if (schema.items !== undefined) return { ...schema, items: shortened(schema.items, path, described) };
   const { fields: firstPaths, objects } = described;
@@ -36,7 +36,7 @@ function shortened(schema: OpenApiSchema, path: string, described: Described): O
     const [same] = [...objects].find(([, known]) => keys.length > 0 && keys.every((key) => known.has(key))) ?? [];
     // People look up the members of groups as often as those of chains.
     if (same === undefined || name === 'group') return shortened(field, here, described);
-    return { ...undescribed(field), description: `${field.description} For its fields see kubectl explain ${same}.` };
+    return { ...withoutDescriptions(field), description: `${field.description} For its fields see kubectl explain ${same}.` };
   });
 }
 
@@ -51,17 +51,17 @@ function keyOf(name: string, { description = '' }: OpenApiSchema): string {
 function pointingTo(path: string, field: OpenApiSchema): OpenApiSchema {
   const { description = '', properties } = field;
   const sentence = firstSentence(field);
-  const isWhole = sentence === description && (field.items?.properties ?? properties) === undefined;
-  return isWhole ? field : { ...undescribed(field), description: `${sentence} See kubectl explain ${path}.` };
+  const isAlreadyShort = sentence === description && (field.items?.properties ?? properties) === undefined;
+  return isAlreadyShort ? field : { ...withoutDescriptions(field), description: `${sentence} See kubectl explain ${path}.` };
 }
 
 export function firstSentence({ description = '' }: OpenApiSchema): string {
   return description.split(/(?<=\.) /)[0] ?? '';
 }
 
-function undescribed({ description: _, ...schema }: OpenApiSchema): OpenApiSchema {
+function withoutDescriptions({ description: _, ...schema }: OpenApiSchema): OpenApiSchema {
   return mapProperties(
-    schema.items === undefined ? schema : { ...schema, items: undescribed(schema.items) },
-    undescribed,
+    schema.items === undefined ? schema : { ...schema, items: withoutDescriptions(schema.items) },
+    withoutDescriptions,
   );
 }

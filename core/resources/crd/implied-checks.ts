@@ -8,21 +8,21 @@ export function withoutImpliedChecks(schema: OpenApiSchema): OpenApiSchema {
   const { items, minLength, format, anyOf, ...rest } = schema;
   return {
     ...mapProperties(rest, withoutImpliedChecks),
-    ...(minLength === undefined || isShortTextRefused(schema) ? {} : { minLength }),
-    ...(format === undefined || isBounded(schema) ? {} : { format }),
+    ...(minLength === undefined || patternImpliesMinLength(schema) ? {} : { minLength }),
+    ...(format === undefined || isIntegerWithRange(schema) ? {} : { format }),
     ...(anyOf === undefined || schema['x-kubernetes-int-or-string'] === true ? {} : { anyOf }),
     ...(items === undefined ? {} : { items: withoutImpliedChecks(items) }),
   };
 }
 
-function isBounded(schema: OpenApiSchema): boolean {
+function isIntegerWithRange(schema: OpenApiSchema): boolean {
   return schema.type === 'integer' && 'minimum' in schema && 'maximum' in schema;
 }
 
 /**
  * Whether the pattern already rejects every string shorter than `minLength`. Only a `minLength` of 1 or 2 is tested.
  */
-function isShortTextRefused({ pattern, minLength }: OpenApiSchema): boolean {
+function patternImpliesMinLength({ pattern, minLength }: OpenApiSchema): boolean {
   if (typeof pattern !== 'string' || (minLength !== 1 && minLength !== 2)) return false;
   const characters = minLength === 1 ? [] : Array.from({ length: 256 }, (_, code) => String.fromCodePoint(code));
   const shape = new RegExp(pattern);

@@ -20,9 +20,9 @@ const fullDescriptionPaths: Readonly<Record<string, string>> = {
 
 /** Gives these fields of a shortened spec the first sentence of their description, and a pointer to the rest. */
 export function withRestoredDescriptions(spec: OpenApiSchema, path: string): OpenApiSchema {
-  return Object.entries(fullDescriptionPaths).reduce((schema, [nestedPath, first]) => {
-    const field = first.split('.').reduce((each, name) => (each.items ?? each).properties?.[name] ?? {}, spec);
-    return describedAt(schema, nestedPath.split('.'), `${firstSentence(field)} See kubectl explain ${path}.${first}.`);
+  return Object.entries(fullDescriptionPaths).reduce((schema, [nestedPath, fullPath]) => {
+    const field = fullPath.split('.').reduce((each, name) => (each.items ?? each).properties?.[name] ?? {}, spec);
+    return describedAt(schema, nestedPath.split('.'), `${firstSentence(field)} See kubectl explain ${path}.${fullPath}.`);
   }, spec);
 }
 

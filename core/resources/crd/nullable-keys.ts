@@ -7,19 +7,19 @@ import type { OpenApiSchema } from './open-api-schema.ts';
  * Keys with a default are unchanged, because for them it always does. Keys of a `oneOf` are unchanged, because null
  * would count as present.
  */
-export function withNullableKeys(schema: OpenApiSchema, closed: readonly string[] = []): OpenApiSchema {
+export function withNullableKeys(schema: OpenApiSchema, nonNullableKeys: readonly string[] = []): OpenApiSchema {
   const { properties, items, required = [], oneOf = [] } = schema;
-  const counted = new Set([...closed, ...required, ...oneOf.flatMap((choice) => choice.required ?? [])]);
-  const open = (key: string, field: OpenApiSchema): OpenApiSchema => {
+  const excluded = new Set([...nonNullableKeys, ...required, ...oneOf.flatMap((choice) => choice.required ?? [])]);
+  const makeNullable = (key: string, field: OpenApiSchema): OpenApiSchema => {
     const inner = withNullableKeys(field);
-    const isOpen = counted.has(key) || 'default' in field || field.enum !== undefined || field.type === undefined;
-    return isOpen ? inner : { ...inner, nullable: true };
+    const isUnchanged = excluded.has(key) || 'default' in field || field.enum !== undefined || field.type === undefined;
+    return isUnchanged ? inner : { ...inner, nullable: true };
   };
   return {
     ...schema,
     ...(properties === undefined
       ? {}
-      : { properties: Object.fromEntries(Object.entries(properties).map(([key, field]) => [key, open(key, field)])) }),
+      : { properties: Object.fromEntries(Object.entries(properties).map(([key, field]) => [key, makeNullable(key, field)])) }),
     ...(items === undefined ? {} : { items: withNullableKeys(items) }),
   };
 }

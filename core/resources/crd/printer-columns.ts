@@ -18,7 +18,7 @@ const age: PrinterColumn = {
   description: 'Time since it was created.',
 };
 
-const ofCondition = (type: string, field: 'reason' | 'message') => `.status.conditions[?(@.type=="${type}")].${field}`;
+const conditionPath = (type: string, field: 'reason' | 'message') => `.status.conditions[?(@.type=="${type}")].${field}`;
 
 const text = (name: string, jsonPath: string, description: string) =>
   ({ name, type: 'string', jsonPath, description }) as const;
@@ -33,7 +33,7 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
     {
       name: 'State',
       type: 'string',
-      jsonPath: ofCondition('Ready', 'reason'),
+      jsonPath: conditionPath('Ready', 'reason'),
       description: 'The reason of the condition Ready.',
     },
     {
@@ -110,7 +110,7 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
     {
       name: 'Message',
       type: 'string',
-      jsonPath: ofCondition('Ready', 'message'),
+      jsonPath: conditionPath('Ready', 'message'),
       description: 'The message of the condition Ready.',
       priority: 1,
     },
@@ -119,7 +119,7 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
     {
       name: 'State',
       type: 'string',
-      jsonPath: ofCondition('Ready', 'reason'),
+      jsonPath: conditionPath('Ready', 'reason'),
       description: 'The reason of the condition Ready.',
     },
     {
@@ -163,7 +163,7 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
     {
       name: 'Message',
       type: 'string',
-      jsonPath: ofCondition('Ready', 'message'),
+      jsonPath: conditionPath('Ready', 'message'),
       description: 'The message of the condition Ready.',
       priority: 1,
     },
@@ -203,7 +203,7 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
     {
       name: 'Message',
       type: 'string',
-      jsonPath: ofCondition('Succeeded', 'message'),
+      jsonPath: conditionPath('Succeeded', 'message'),
       description: 'The message of the condition Succeeded.',
       priority: 1,
     },
@@ -212,7 +212,7 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
     {
       name: 'State',
       type: 'string',
-      jsonPath: ofCondition('Ready', 'reason'),
+      jsonPath: conditionPath('Ready', 'reason'),
       description: 'The reason of the condition Ready.',
     },
     {
@@ -225,7 +225,7 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
     {
       name: 'Message',
       type: 'string',
-      jsonPath: ofCondition('Ready', 'message'),
+      jsonPath: conditionPath('Ready', 'message'),
       description: 'The message of the condition Ready.',
       priority: 1,
     },
@@ -242,6 +242,6 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
     age,
     { ...text('Time-Zone', '.spec.timeZone', 'The time zone of the cron lines.'), priority: 1 },
     { ...text('Backfill', '.status.backfill.state', 'The state of the backfill.'), priority: 1 },
-    { ...text('Message', ofCondition('Ready', 'message'), 'The message of the condition Ready.'), priority: 1 },
+    { ...text('Message', conditionPath('Ready', 'message'), 'The message of the condition Ready.'), priority: 1 },
   ],
 };

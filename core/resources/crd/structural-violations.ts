@@ -24,7 +24,7 @@ const forbiddenKeys = [
  */
 export function findStructuralViolations(schema: OpenApiSchema, path: string): string[] {
   return [
-    ...checkHere(schema, path),
+    ...checkNode(schema, path),
     ...Object.entries(schema.properties ?? {}).flatMap(([key, property]) => [
       ...(property.description === undefined && key !== 'metadata' ? [`${path}.${key}: has no description`] : []),
       ...findStructuralViolations(property, `${path}.${key}`),
@@ -38,7 +38,7 @@ export function findStructuralViolations(schema: OpenApiSchema, path: string): s
 
 /** Maps the message of each violation to the predicate that detects it. */
 const rules: Readonly<Record<string, (schema: OpenApiSchema) => boolean>> = {
-  'has no single type': (schema) => typeof schema.type !== 'string' && !isOpen(schema),
+  'has no single type': (schema) => typeof schema.type !== 'string' && !isUntyped(schema),
   'has both properties and additionalProperties': (schema) =>
     schema.properties !== undefined && schema.additionalProperties !== undefined,
   'has a boolean additionalProperties': (schema) => typeof schema.additionalProperties === 'boolean',
@@ -47,16 +47,16 @@ const rules: Readonly<Record<string, (schema: OpenApiSchema) => boolean>> = {
   'is text without a bound': (schema) =>
     schema.type === 'string' && schema.enum === undefined && typeof schema['maxLength'] !== 'number',
   'gives a type within a choice': (schema) =>
-    !isOpen(schema) &&
+    !isUntyped(schema) &&
     [...(schema.oneOf ?? []), ...(schema.anyOf ?? [])].some((choice) => 'type' in choice || 'description' in choice),
 };
 
-function checkHere(schema: OpenApiSchema, path: string): string[] {
+function checkNode(schema: OpenApiSchema, path: string): string[] {
   const forbidden = forbiddenKeys.filter((key) => key in schema).map((key) => `${path}: holds ${key}`);
   const broken = Object.entries(rules).filter(([, isBroken]) => isBroken(schema));
-  return [...forbidden, ...broken.map(([words]) => `${path}: ${words}`)];
+  return [...forbidden, ...broken.map(([message]) => `${path}: ${message}`)];
 }
 
-function isOpen(schema: OpenApiSchema): boolean {
+function isUntyped(schema: OpenApiSchema): boolean {
   return schema['x-kubernetes-int-or-string'] === true || schema['x-kubernetes-preserve-unknown-fields'] === true;
 }

@@ -1,19 +1,19 @@
 // Derives the CRD schema of a WorkflowTemplate's spec from that of a Workflow. It adds `parameters`, and removes the
 // type of each field that may contain a `{$parameter: name}` placeholder.
 import { parameterFields } from '../templates/parameter-fields.ts';
-import { oneRunKeys, parametersSchema } from '../templates/workflow-template.ts';
+import { perRunKeys, parametersSchema } from '../templates/workflow-template.ts';
 import { elementRules } from '../element-rules.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema } from './open-api-schema.ts';
-import { wordedSchema } from './worded-schema.ts';
+import { withPatternMessages } from './worded-schema.ts';
 import { buildWorkflowSpecSchema } from './workflow-schema.ts';
 
 const description =
   'The spec of a Workflow, and its parameters. {$parameter: name} stands for a value, in args, kwargs and over, and in each field that shows no type. The API server checks two levels of nested elements. The operator checks the rest and reports mistakes in the condition Ready.';
 
 export function buildTemplateSpecSchema(): OpenApiSchema {
-  const spec = opened({ ...buildWorkflowSpecSchema(), 'x-kubernetes-validations': elementRules });
-  const fields = Object.entries(spec.properties ?? {}).filter(([key]) => !oneRunKeys.includes(key));
-  const parameters = wordedSchema(toOpenApiSchema(parametersSchema));
+  const spec = allowParameters({ ...buildWorkflowSpecSchema(), 'x-kubernetes-validations': elementRules });
+  const fields = Object.entries(spec.properties ?? {}).filter(([key]) => !perRunKeys.includes(key));
+  const parameters = withPatternMessages(toOpenApiSchema(parametersSchema));
   return { ...spec, description, properties: { parameters, ...Object.fromEntries(fields) } };
 }
 
@@ -21,16 +21,16 @@ export function buildTemplateSpecSchema(): OpenApiSchema {
  * Lets the fields that may be parameters hold any value. CEL cannot read such a field, so the rules that use it are
  * removed.
  */
-function opened(schema: OpenApiSchema): OpenApiSchema {
+function allowParameters(schema: OpenApiSchema): OpenApiSchema {
   const { 'x-kubernetes-validations': rules = [], items, ...rest } = schema;
   const kept = rules.filter(({ rule }) => ![...parameterFields.keys()].some((key) => rule.includes(`self.${key})`)));
   return {
     ...mapProperties(rest, (field, key) =>
       parameterFields.has(key)
         ? { description: field.description ?? '', 'x-kubernetes-preserve-unknown-fields': true }
-        : opened(field),
+        : allowParameters(field),
     ),
-    ...(items === undefined ? {} : { items: opened(items) }),
+    ...(items === undefined ? {} : { items: allowParameters(items) }),
     ...(kept.length === 0 ? {} : { 'x-kubernetes-validations': kept }),
   };
 }

@@ -5,7 +5,7 @@ import { exactlyOneRule, mapRules, rootRules } from '../element-rules.ts';
 import { runRules } from '../run-rules.ts';
 import { runSchema } from '../workflow.ts';
 import { withoutImpliedChecks } from './implied-checks.ts';
-import { wordedSchema, wordedText } from './worded-schema.ts';
+import { withPatternMessages, withPatternMessage } from './worded-schema.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema } from './open-api-schema.ts';
 
 /** Levels of elements below spec that the API server checks. Only the operator checks deeper ones. */
@@ -18,7 +18,7 @@ const elementDescription = `An element: exactly one of ${kinds}. Elements can be
 /** Builds the schema of a Workflow's spec: the fields of the run, and those of its root element. */
 export function buildWorkflowSpecSchema(): OpenApiSchema {
   const element = withoutImpliedChecks(toOpenApiSchema(elementSchema));
-  const run = wordedSchema(withoutImpliedChecks(toOpenApiSchema(runSchema)));
+  const run = withPatternMessages(withoutImpliedChecks(toOpenApiSchema(runSchema)));
   const spec = unroll(element, element, { levels: unrolledLevels, rules: true, words: true });
   const properties = Object.entries({ ...spec.properties, ...run.properties });
   return {
@@ -51,7 +51,7 @@ function unroll(schema: OpenApiSchema, element: OpenApiSchema, context: UnrollCo
   if (isReference(schema)) return unrollReference(schema, element, context);
   const { properties, items } = schema;
   return {
-    ...(context.words ? wordedText(schema) : schema),
+    ...(context.words ? withPatternMessage(schema) : schema),
     ...(properties === undefined ? {} : { properties: unrollProperties(properties, element, context) }),
     ...(items === undefined ? {} : { items: unroll(items, element, context) }),
   };
@@ -83,8 +83,8 @@ function contextFor(key: string, context: UnrollContext): UnrollContext {
  */
 function finishMap(map: OpenApiSchema, { rules }: UnrollContext): OpenApiSchema {
   if (map.properties === undefined) return map;
-  const openMap = (field: OpenApiSchema, key: string) => (key === 'map' ? open(field.description ?? '') : field);
-  const fields = mapProperties(map, (field, key) => (key === 'each' ? mapProperties(field, openMap) : field));
+  const uncheckMap = (field: OpenApiSchema, key: string) => (key === 'map' ? uncheckedObject(field.description ?? '') : field);
+  const fields = mapProperties(map, (field, key) => (key === 'each' ? mapProperties(field, uncheckMap) : field));
   return rules ? { ...fields, 'x-kubernetes-validations': mapRules } : fields;
 }
 
@@ -94,20 +94,20 @@ function finishMap(map: OpenApiSchema, { rules }: UnrollContext): OpenApiSchema 
  */
 function finishHandlers(list: OpenApiSchema, { levels }: UnrollContext): OpenApiSchema {
   if (list.items?.properties === undefined) return list;
-  const openRetry = (field: OpenApiSchema, key: string) => (key === 'retry' ? open(field.description ?? '') : field);
-  const items = levels === unrolledLevels ? list.items : mapProperties(list.items, openRetry);
+  const uncheckRetry = (field: OpenApiSchema, key: string) => (key === 'retry' ? uncheckedObject(field.description ?? '') : field);
+  const items = levels === unrolledLevels ? list.items : mapProperties(list.items, uncheckRetry);
   return { ...list, items: { ...items, ...oneOf(elementKinds) } };
 }
 
 function unrollReference({ description }: OpenApiSchema, element: OpenApiSchema, context: UnrollContext): OpenApiSchema {
   const { levels } = context;
-  if (levels === 0) return open(description ?? elementDescription);
-  const fields = levels === 1 ? openInside(element) : element;
+  if (levels === 0) return uncheckedObject(description ?? elementDescription);
+  const fields = levels === 1 ? withUncheckedContents(element) : element;
   const inner = unroll(fields, element, { levels: levels - 1, rules: false, words: context.rules });
-  return { ...inner, description: description ?? elementDescription, ...checkOf(context) };
+  return { ...inner, description: description ?? elementDescription, ...exactlyOneKindCheck(context) };
 }
 
-function checkOf({ rules }: UnrollContext): OpenApiSchema {
+function exactlyOneKindCheck({ rules }: UnrollContext): OpenApiSchema {
   return rules ? { 'x-kubernetes-validations': [exactlyOneRule(elementKinds)] } : oneOf(elementKinds);
 }
 
@@ -118,10 +118,10 @@ function oneOf(kinds: readonly string[]): OpenApiSchema {
 /**
  * Leaves the contents of `retry`, `cache`, `map` and handlers on the last level to the operator, to keep the CRD small.
  */
-function openInside(element: OpenApiSchema): OpenApiSchema {
+function withUncheckedContents(element: OpenApiSchema): OpenApiSchema {
   return mapProperties(element, (field, key) => {
-    if (key === 'retry' || key === 'cache' || key === 'map') return open(field.description ?? '');
-    return isHandlers(key) ? { ...field, items: open('A task, or another element.') } : field;
+    if (key === 'retry' || key === 'cache' || key === 'map') return uncheckedObject(field.description ?? '');
+    return isHandlers(key) ? { ...field, items: uncheckedObject('A task, or another element.') } : field;
   });
 }
 
@@ -129,7 +129,7 @@ function isHandlers(key: string): boolean {
   return key === 'link' || key === 'linkError';
 }
 
-function open(description: string): OpenApiSchema {
+function uncheckedObject(description: string): OpenApiSchema {
   return { type: 'object', description, 'x-kubernetes-preserve-unknown-fields': true };
 }
 

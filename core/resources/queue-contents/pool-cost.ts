@@ -4,7 +4,7 @@ import { z } from 'zod';
 
 const seconds = (description: string) => z.number().min(0).describe(description);
 
-const partsSchema = z.strictObject({
+const breakdownSchema = z.strictObject({
   runs: seconds('Tasks of Workflows and canvases ran.'),
   runsIdle: seconds('A pod started or waited for the step of a run.'),
   plainTasks: seconds('Tasks ran that belong to no run.'),
@@ -18,12 +18,12 @@ export const poolCostSchema = z
   .strictObject({
     pool: z.string().describe('The WorkerPool, which may have been deleted. Empty for workers whose pod is unknown.'),
     since: z.iso.datetime().describe('The start of the counted period. It is midnight in UTC.'),
-    slotSeconds: partsSchema.describe('The time of slots, added up over all slots.'),
-    gpuSeconds: partsSchema
+    slotSeconds: breakdownSchema.describe('The time of slots, added up over all slots.'),
+    gpuSeconds: breakdownSchema
       .exactOptional()
       .describe('The time of GPUs or other devices, added up over all devices. Absent if the pods had none.'),
   })
   .describe('The time that the pods of a WorkerPool held their nodes, and who used it.');
 
 export type PoolCostFields = z.output<typeof poolCostSchema>;
-export type CostSeconds = z.output<typeof partsSchema>;
+export type CostSeconds = z.output<typeof breakdownSchema>;

@@ -11,7 +11,7 @@ const seconds = z.strictObject({
   max: z.number().describe('The longest.'),
 });
 
-const figures = {
+const statisticsFields = {
   ended: z.int().min(0).describe('All attempts that ended.'),
   succeeded: z.int().min(0).describe('Those that succeeded.'),
   failed: z.int().min(0).describe('Those that failed for good or were rejected.'),
@@ -27,10 +27,10 @@ const release = z.strictObject({
   ...releaseFields,
   firstSeenTime: z.iso.datetime().describe('When the first attempt of this task ended in such a pod.'),
   lastSeenTime: z.iso.datetime().describe('When the last one did.'),
-  ...figures,
+  ...statisticsFields,
 });
 
-const point = z.strictObject({ time: z.iso.datetime().describe('When the step begins.'), ...figures });
+const point = z.strictObject({ time: z.iso.datetime().describe('When the step begins.'), ...statisticsFields });
 
 /** The fields of a TaskSummary, without `apiVersion`, `kind` and `metadata`. */
 export const taskSummarySchema = z
@@ -38,7 +38,7 @@ export const taskSummarySchema = z
     task: z.string().describe('The name of the task. `(other)` stands for all names beyond the limit.'),
     sinceTime: z.iso.datetime().describe('The figures count from here: the selector `since`, rounded down to a step.'),
     stepSeconds: z.int().describe('A minute for the last two hours, otherwise an hour.'),
-    ...figures,
+    ...statisticsFields,
     perMinute: z.number().describe('Attempts that ended in a minute, on average, while the record was kept.'),
     running: z.int().min(0).describe('Attempts that run now.'),
     lastSeenTime: z.iso.datetime().describe('When the last attempt ended. Absent if none has.').exactOptional(),
@@ -62,4 +62,4 @@ export const taskSummarySchema = z
   .describe('Rate, failures, retries, waiting and running time of the tasks with one name, whoever sent them.');
 
 export type TaskSummaryFields = z.output<typeof taskSummarySchema>;
-export type TaskFigures = Omit<z.output<typeof point>, 'time'>;
+export type TaskStatistics = Omit<z.output<typeof point>, 'time'>;

@@ -4,7 +4,7 @@ import { z } from 'zod';
 
 const at = z.string().describe('The beginning of the minute.');
 const number = (description: string) => z.number().min(0).exactOptional().describe(description);
-const pointsText =
+const pointsDescription =
   'One point for each minute of the last day, the oldest first. A minute is missing if no operator saw it. A number is absent if it was not known.';
 
 const queuePointSchema = z.strictObject({
@@ -26,12 +26,12 @@ const poolPointSchema = z.strictObject({
 
 /** The fields of a QueueTrend, without `apiVersion`, `kind` and `metadata`. */
 export const queueTrendSchema = z
-  .strictObject({ points: z.array(queuePointSchema).describe(pointsText) })
+  .strictObject({ points: z.array(queuePointSchema).describe(pointsDescription) })
   .describe('The numbers of the TaskQueue with the same name during the last day.');
 
 /** The fields of a PoolTrend, without `apiVersion`, `kind` and `metadata`. */
 export const poolTrendSchema = z
-  .strictObject({ points: z.array(poolPointSchema).describe(pointsText) })
+  .strictObject({ points: z.array(poolPointSchema).describe(pointsDescription) })
   .describe('The numbers of the WorkerPool with the same name during the last day.');
 
 export type QueuePoint = z.output<typeof queuePointSchema>;

@@ -5,14 +5,14 @@ import { itemPath } from '../workflow-status-rows.ts';
 
 const text = (description: string) => z.string().describe(description);
 
-const shownItemSchema = z
+const mapItemViewSchema = z
   .strictObject({
     index: count().describe('The place of the item in the list of its map, counted from 0.'),
     value: text('The item as JSON text. Absent if it is not known. A long text ends in ….').exactOptional(),
   })
   .describe('An item of a map.');
 
-export type ShownItem = z.output<typeof shownItemSchema>;
+export type MapItemView = z.output<typeof mapItemViewSchema>;
 
 /** The fields of a WorkflowTask, without the standard object fields. They mean the same as in a Workflow's status. */
 export const workflowTaskSchema = z
@@ -28,7 +28,7 @@ export const workflowTaskSchema = z
     itemPath: itemPath(),
     // Not named `items`, because kubectl treats an object with that field as a list.
     failedItems: z
-      .array(shownItemSchema)
+      .array(mapItemViewSchema)
       .describe('For a failed task inside a map: its item, or all items of its chunk or batch.')
       .exactOptional(),
     state: text(

@@ -7,7 +7,7 @@ import { scheduleLimits } from './schedule-limits.ts';
 import { timingFields } from './timing.ts';
 
 const total = () => z.int().min(0);
-const word = () => z.string().max(64);
+const shortText = () => z.string().max(64);
 
 const runFields = {
   time: timestamp().describe('The time for which the run was scheduled, without jitter.'),
@@ -21,14 +21,14 @@ const activeSchema = z.strictObject({
 });
 
 const skipSchema = z.strictObject({
-  reason: word().describe('Why these times got no run, such as Overlap or Missed.'),
+  reason: shortText().describe('Why these times got no run, such as Overlap or Missed.'),
   count: total().describe('How many times were skipped for this reason.'),
   lastTime: timestamp().describe('The latest of these times.'),
   skippedAt: timestamp().describe('When the operator skipped it.'),
 });
 
 const backfillSchema = z.strictObject({
-  state: word().describe('Running, Done, or Restored: it came back from a backup and does not run again.'),
+  state: shortText().describe('Running, Done, or Restored: it came back from a backup and does not run again.'),
   generation: total().describe('The metadata.generation that asked for it. The names of its Workflows end with it.'),
   from: z.string().max(64).describe('The start of the span, as in spec.'),
   to: z.string().max(64).describe('The end of the span, as in spec.'),
@@ -42,12 +42,12 @@ export const cronWorkflowStatusSchema = z
   .strictObject({
     observedGeneration: observedGeneration(),
     conditions: conditionsSchema.exactOptional().describe('Ready: runs can begin, unless spec.suspend is true.'),
-    state: word().exactOptional().describe('The reason of the condition Ready, repeated for the STATE column.'),
+    state: shortText().exactOptional().describe('The reason of the condition Ready, repeated for the STATE column.'),
     schedule: z.string().max(128).exactOptional().describe('The cron lines or the interval, for the SCHEDULE column.'),
     nextRun: timestamp()
       .exactOptional()
       .describe('When the next run is due, with its jitter, in the time zone of the schedule. Absent while suspended.'),
-    timeZoneEdition: word()
+    timeZoneEdition: shortText()
       .exactOptional()
       .describe(
         'With spec.timeZone: the edition of the time zone database by which the times are found, such as 2026c.',
@@ -56,7 +56,7 @@ export const cronWorkflowStatusSchema = z
     lastOutcome: z
       .strictObject({
         ...runFields,
-        state: word().describe('The state of its Workflow, or Deleted if that was deleted before its end was seen.'),
+        state: shortText().describe('The state of its Workflow, or Deleted if that was deleted before its end was seen.'),
       })
       .exactOptional()
       .describe('The latest run that has ended. Runs of a backfill do not count.'),
@@ -87,7 +87,7 @@ export const cronWorkflowStatusSchema = z
     waiting: z
       .strictObject({
         time: runFields.time,
-        reason: word().describe('Overlap, TemplateNotReady, Refused or TooManyRunning.'),
+        reason: shortText().describe('Overlap, TemplateNotReady, Refused or TooManyRunning.'),
       })
       .exactOptional()
       .describe('The earliest run that is due and cannot begin.'),

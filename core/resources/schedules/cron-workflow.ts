@@ -1,23 +1,23 @@
 // The schema and types of a CronWorkflow, which starts a Workflow on a cron schedule or at an interval.
 import { z } from 'zod';
 import type { apiVersion } from '../api-group.ts';
-import { instant, positiveSpan, span } from '../leaf.ts';
+import { instant, positiveDuration, limitedDuration } from '../leaf.ts';
 import type { ObjectMetadata } from '../object-metadata.ts';
 import type { CronWorkflowStatus } from './cron-workflow-status.ts';
 import { scheduleDefaults, scheduleLimits } from './schedule-limits.ts';
 import { timingFields } from './timing.ts';
 
-const kept = (which: string, usual: number) =>
+const historyLimit = (which: string, defaultLimit: number) =>
   z
     .int()
     .min(0)
     .max(1_000)
     .exactOptional()
-    .describe(`How many Workflows that ${which} are kept. The default is ${usual}.`);
+    .describe(`How many Workflows that ${which} are kept. The default is ${defaultLimit}.`);
 
 const historySchema = z.strictObject({
-  succeeded: kept('succeeded', scheduleDefaults.succeeded),
-  failed: kept('ended in any other way', scheduleDefaults.failed),
+  succeeded: historyLimit('succeeded', scheduleDefaults.succeeded),
+  failed: historyLimit('ended in any other way', scheduleDefaults.failed),
 });
 
 const backfillSchema = z.strictObject({
@@ -34,7 +34,7 @@ const backfillSchema = z.strictObject({
 export const cronWorkflowSpecSchema = z
   .strictObject({
     ...timingFields,
-    jitter: span()
+    jitter: limitedDuration()
       .exactOptional()
       .describe(
         'Delays each run by less than this, to spread the load of many schedules. A run is never delayed up to the next time of its schedule.',
@@ -51,7 +51,7 @@ export const cronWorkflowSpecSchema = z
       .describe(
         `Which runs begin late, for example after the operator was down. Latest, the default: only the latest. All: the latest ${scheduleLimits.madeUp}, in order. None: no run that is more than a minute late.`,
       ),
-    startingDeadline: positiveSpan()
+    startingDeadline: positiveDuration()
       .exactOptional()
       .describe('A run that cannot begin within this time after it was due is skipped. The default is no limit.'),
     suspend: z

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { positiveSpan, span } from '../leaf.ts';
+import { positiveDuration, limitedDuration } from '../leaf.ts';
 
 /**
  * The schemas of the CronWorkflow fields that determine when it runs: cron expressions or an interval, and the time
@@ -14,12 +14,12 @@ export const timingFields = {
     .describe(
       'Cron lines of five fields: minute, hour, day of the month, month, weekday. Shorthands such as @daily work, too. A time that several lines name runs once.',
     ),
-  every: positiveSpan()
+  every: positiveDuration()
     .exactOptional()
     .describe(
       'The time between two runs, in whole seconds, such as 30s or 6h. It counts from 1970-01-01T00:00:00Z, so restarts do not shift it.',
     ),
-  offset: span()
+  offset: limitedDuration()
     .exactOptional()
     .describe(
       'Shifts the times of every. With every: 1h and offset: 5m, runs begin five minutes past each hour of UTC.',

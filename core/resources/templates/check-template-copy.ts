@@ -1,15 +1,15 @@
-import { refuse, type Fields, type Walk } from '../spec-walk.ts';
+import { addProblem, type Fields, type SpecWalk } from '../spec-walk.ts';
 import { checksumOf, type UsedTemplate } from './template-reference.ts';
 
 /**
  * Checks that the steps in a Workflow's spec were copied from its template with the current template name and parameter
  * values, by comparing the stored checksum. The schema of `template` must have been checked before.
  */
-export function checkTemplateCopy(spec: Fields, walk: Walk): void {
+export function checkTemplateCopy(spec: Fields, walk: SpecWalk): void {
   const template = spec['template'] as UsedTemplate | undefined;
   if (template === undefined || template.resolved?.checksum === checksumOf(template)) return;
   const copied = template.resolved?.fields;
-  refuse(
+  addProblem(
     walk,
     'spec.template',
     copied === undefined

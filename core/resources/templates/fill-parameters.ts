@@ -28,17 +28,17 @@ export function fillParameters(spec: unknown, valueOf: ValueOf): unknown {
 
 function fill(value: unknown, location: FieldLocation, valueOf: ValueOf): unknown {
   if (typeof value !== 'object' || value === null || isRawNumber(value)) return value;
-  if (Array.isArray(value)) return value.map((item, index) => fill(item, within(location, index), valueOf));
+  if (Array.isArray(value)) return value.map((item, index) => fill(item, childLocation(location, index), valueOf));
   const entries = Object.entries(value);
   if (!Object.hasOwn(value, parameterKey))
-    return Object.fromEntries(entries.map(([key, item]) => [key, fill(item, within(location, key), valueOf)]));
+    return Object.fromEntries(entries.map(([key, item]) => [key, fill(item, childLocation(location, key), valueOf)]));
   const name: unknown = Reflect.get(value, parameterKey);
   const filled = valueOf({ ...location, name: typeof name === 'string' && entries.length === 1 ? name : undefined });
   // A condition is CEL, which spells both booleans as JSON does.
   return location.field === 'when' && typeof filled === 'boolean' ? String(filled) : filled;
 }
 
-function within({ path, field }: FieldLocation, key: string | number): FieldLocation {
+function childLocation({ path, field }: FieldLocation, key: string | number): FieldLocation {
   if (field === undefined || payloadKeys.has(field)) return { path, field: undefined };
   return typeof key === 'number'
     ? { path: `${path}[${key}]`, field: `${field}[]` }

@@ -18,7 +18,7 @@ export interface Parameter {
   readonly description?: string;
 }
 
-export const typeWords: Readonly<Record<ParameterType, string>> = {
+export const typeDescriptions: Readonly<Record<ParameterType, string>> = {
   string: 'text',
   integer: 'an integer',
   number: 'a number',
@@ -41,19 +41,19 @@ function typeOfValue(value: unknown): ParameterType {
  */
 export function problemOfValue(parameter: Pick<Parameter, 'type' | 'enum'>, value: unknown): string | undefined {
   const { type, enum: choices } = parameter;
-  if (value === null) return `must be ${typeWords[type]}, but is null`;
+  if (value === null) return `must be ${typeDescriptions[type]}, but is null`;
   const found = typeOfValue(value);
   if (found !== type && !(type === 'number' && found === 'integer')) return wrongType(type, found);
-  if (choices?.some((choice) => isSameValue(choice, value)) === false) return `must be one of ${choicesText(choices)}`;
+  if (choices?.some((choice) => isSameValue(choice, value)) === false) return `must be one of ${formatChoices(choices)}`;
   return findNamedResults(value).length === 0
     ? undefined
     : 'holds {"$result": …}; a value cannot refer to a step, so rename that key';
 }
 
-function wrongType(wanted: ParameterType, found: ParameterType): string {
-  const is = found === 'number' && wanted === 'integer' ? 'a number with a point' : typeWords[found];
-  const needsQuotes = wanted === 'string' && found !== 'array' && found !== 'object';
-  return `must be ${typeWords[wanted]}, but is ${is}${needsQuotes ? '; put it in quotes' : ''}`;
+function wrongType(expected: ParameterType, found: ParameterType): string {
+  const is = found === 'number' && expected === 'integer' ? 'a number with a point' : typeDescriptions[found];
+  const needsQuotes = expected === 'string' && found !== 'array' && found !== 'object';
+  return `must be ${typeDescriptions[expected]}, but is ${is}${needsQuotes ? '; put it in quotes' : ''}`;
 }
 
 /** Treats `1.0` and `1` as the same choice, because the API server serializes both alike. */
@@ -63,11 +63,11 @@ function isSameValue(one: unknown, other: unknown): boolean {
   return plainNumber(one as number) === plainNumber(other as number);
 }
 
-const shownChoices = 12;
+const maxListedChoices = 12;
 
-function choicesText(choices: readonly unknown[]): string {
-  const shown = choices.slice(0, shownChoices).map((choice) => stringifyJson(choice).slice(0, 80));
-  return shown.join(', ') + (choices.length > shownChoices ? ` and ${choices.length - shownChoices} more` : '');
+function formatChoices(choices: readonly unknown[]): string {
+  const shown = choices.slice(0, maxListedChoices).map((choice) => stringifyJson(choice).slice(0, 80));
+  return shown.join(', ') + (choices.length > maxListedChoices ? ` and ${choices.length - maxListedChoices} more` : '');
 }
 
 /** Builds the message for an unknown parameter, with the nearest name or the list of known ones. */

@@ -5,12 +5,12 @@ import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { parseWorkflowSpec } from '../parse-workflow-spec.ts';
 import type { SpecProblem } from '../spec-problem.ts';
-import { asFields, refuse, startWalk, unknownField, type Fields, type Walk } from '../spec-walk.ts';
+import { asFields, addProblem, startSpecWalk, unknownField, type Fields, type SpecWalk } from '../spec-walk.ts';
 import type { WorkflowSpec } from '../workflow.ts';
 import { fillParameters, type ParameterUse } from './fill-parameters.ts';
 import { parameterFields } from './parameter-fields.ts';
-import { problemOfValue, typeWords, unknownParameter, type Parameter } from './parameters.ts';
-import { oneRunKeys, parameterSchema, parametersSchema } from './workflow-template.ts';
+import { problemOfValue, typeDescriptions, unknownParameter, type Parameter } from './parameters.ts';
+import { perRunKeys, parameterSchema, parametersSchema } from './workflow-template.ts';
 
 /** A validated template. */
 export interface ParsedTemplate {
@@ -27,22 +27,22 @@ type Parsed = Result<ParsedTemplate, readonly SpecProblem[]>;
 
 /** Returns the parsed template, or all the problems that were found. */
 export function parseTemplate(spec: unknown): Parsed {
-  return unlessTooDeep(() => {
-    const walk = startWalk();
+  return catchStackOverflow(() => {
+    const walk = startSpecWalk();
     const { parameters: listed, ...fields } = asFields(spec, 'spec', walk) ?? {};
     const body = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
-    for (const key of oneRunKeys.filter((each) => each in body))
-      refuse(walk, `spec.${key}`, 'concerns one run and cannot be in a template; give it to the Workflow');
+    for (const key of perRunKeys.filter((each) => each in body))
+      addProblem(walk, `spec.${key}`, 'concerns one run and cannot be in a template; give it to the Workflow');
     // Nothing would substitute `$schedule` in a template, so the task would receive the placeholder itself.
     if (stringifyJson(body).includes('"$schedule":'))
-      refuse(walk, 'spec', 'holds {"$schedule": …}; use a parameter here, and give it that value in the CronWorkflow');
+      addProblem(walk, 'spec', 'holds {"$schedule": …}; use a parameter here, and give it that value in the CronWorkflow');
     const parameters = readParameters(listed ?? [], walk);
     return walk.problems.length > 0 ? fail(walk.problems) : checkBody(body, parameters);
   });
 }
 
 /** Turns a stack overflow into a problem. Arguments and values may be nested without a limit. */
-export function unlessTooDeep<T>(read: () => Result<T, readonly SpecProblem[]>): Result<T, readonly SpecProblem[]> {
+export function catchStackOverflow<T>(read: () => Result<T, readonly SpecProblem[]>): Result<T, readonly SpecProblem[]> {
   try {
     return read();
   } catch (error) {
@@ -51,20 +51,20 @@ export function unlessTooDeep<T>(read: () => Result<T, readonly SpecProblem[]>):
   }
 }
 
-function readParameters(listed: unknown, walk: Walk): readonly Parameter[] {
+function readParameters(listed: unknown, walk: SpecWalk): readonly Parameter[] {
   const parsed = parametersSchema.safeParse(Array.isArray(listed) ? listed.map(withoutNulls) : listed);
   for (const issue of parsed.error?.issues ?? []) {
     const inner = issue.path.map((part) => (typeof part === 'number' ? `[${part}]` : `.${String(part)}`)).join('');
     const [key] = issue.code === 'unrecognized_keys' ? issue.keys : [];
-    if (key === undefined) refuse(walk, `spec.parameters${inner}`, issue.message);
-    else refuse(walk, `spec.parameters${inner}.${key}`, unknownField(key, Object.keys(parameterSchema.shape)));
+    if (key === undefined) addProblem(walk, `spec.parameters${inner}`, issue.message);
+    else addProblem(walk, `spec.parameters${inner}.${key}`, unknownField(key, Object.keys(parameterSchema.shape)));
   }
   const parameters = parsed.data ?? [];
   for (const [index, parameter] of parameters.entries()) {
     const path = `spec.parameters[${index}]`;
     const first = parameters.findIndex(({ name }) => name === parameter.name);
-    if (first !== index) refuse(walk, `${path}.name`, `is also the name of spec.parameters[${first}]; rename one`);
-    checkOwnValues(parameter, path, walk);
+    if (first !== index) addProblem(walk, `${path}.name`, `is also the name of spec.parameters[${first}]; rename one`);
+    checkEnumAndDefault(parameter, path, walk);
   }
   return parameters;
 }
@@ -75,41 +75,41 @@ function withoutNulls(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).filter(([, item]) => item !== null));
 }
 
-function checkOwnValues(parameter: Parameter, path: string, walk: Walk): void {
+function checkEnumAndDefault(parameter: Parameter, path: string, walk: SpecWalk): void {
   for (const [index, choice] of (parameter.enum ?? []).entries()) {
     const problem = problemOfValue({ type: parameter.type }, choice);
-    if (problem !== undefined) refuse(walk, `${path}.enum[${index}]`, problem);
+    if (problem !== undefined) addProblem(walk, `${path}.enum[${index}]`, problem);
   }
   const problem = parameter.default === undefined ? undefined : problemOfValue(parameter, parameter.default);
-  if (problem !== undefined) refuse(walk, `${path}.default`, problem);
+  if (problem !== undefined) addProblem(walk, `${path}.default`, problem);
 }
 
 function checkBody(body: Fields, parameters: readonly Parameter[]): Parsed {
-  const walk = startWalk();
+  const walk = startSpecWalk();
   const byName = new Map(parameters.map((parameter) => [parameter.name, parameter]));
   const uses = new Map<string, number>();
   const filled = fillParameters(body, (use) => {
     const parameter = byName.get(use.name ?? '');
     const problem = problemOfUse(use, parameter, parameters);
-    if (problem !== undefined) refuse(walk, use.path, problem);
+    if (problem !== undefined) addProblem(walk, use.path, problem);
     if (parameter === undefined) return null;
     uses.set(parameter.name, (uses.get(parameter.name) ?? 0) + 1);
     return sampleOf(parameter, use);
   });
-  const tooLarge = problemOfSize({ body, uses }, (name) => writtenValueOf(byName.get(name)));
-  if (tooLarge !== undefined) refuse(walk, 'spec', tooLarge);
+  const tooLarge = problemOfSize({ body, uses }, (name) => declaredValueOf(byName.get(name)));
+  if (tooLarge !== undefined) addProblem(walk, 'spec', tooLarge);
   if (walk.problems.length > 0) return fail(walk.problems);
   const sample = parseWorkflowSpec(filled);
   return sample.ok ? ok({ parameters, body, uses, sample: sample.value }) : sample;
 }
 
-function writtenValueOf(parameter: Parameter | undefined): unknown {
+function declaredValueOf(parameter: Parameter | undefined): unknown {
   return parameter?.default ?? parameter?.enum?.[0];
 }
 
 function sampleOf(parameter: Parameter, { field = '' }: ParameterUse): unknown {
   // Only an item of a map with `unpack` must have a particular type, namely a list.
-  return writtenValueOf(parameter) ?? parameterFields.get(field)?.sample ?? (parameter.type === 'array' ? [] : null);
+  return declaredValueOf(parameter) ?? parameterFields.get(field)?.sample ?? (parameter.type === 'array' ? [] : null);
 }
 
 function problemOfUse(
@@ -126,7 +126,7 @@ function problemOfUse(
     return 'cannot be a parameter, because a template fixes its tasks and their order; use when: {$parameter: …} to choose among steps';
   if ([wanted, orType].includes(parameter.type)) return undefined;
   const noCode = path.endsWith('.when') ? ', and a value never becomes a condition' : '';
-  return `must be ${typeWords[wanted]}, but parameter ${name} has the type ${parameter.type}${noCode}`;
+  return `must be ${typeDescriptions[wanted]}, but parameter ${name} has the type ${parameter.type}${noCode}`;
 }
 
 /**

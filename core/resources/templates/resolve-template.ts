@@ -6,11 +6,11 @@ import { elementKinds } from '../element.ts';
 import { withoutEmptyKeys } from '../empty-keys.ts';
 import { parseWorkflowSpec } from '../parse-workflow-spec.ts';
 import { summariseProblems, type SpecProblem } from '../spec-problem.ts';
-import { checkKeys, startWalk, type Fields } from '../spec-walk.ts';
+import { checkKeys, startSpecWalk, type Fields } from '../spec-walk.ts';
 import { runFields, type WorkflowSpec } from '../workflow.ts';
 import { fillParameters } from './fill-parameters.ts';
-import { problemOfValue, typeWords, unknownParameter, type Parameter } from './parameters.ts';
-import { parseTemplate, problemOfSize, unlessTooDeep, type ParsedTemplate } from './parse-template.ts';
+import { problemOfValue, typeDescriptions, unknownParameter, type Parameter } from './parameters.ts';
+import { parseTemplate, problemOfSize, catchStackOverflow, type ParsedTemplate } from './parse-template.ts';
 import { checksumOf, type TemplateReference } from './template-reference.ts';
 
 /** The parts of a WorkflowTemplate that are needed. A template that was read from a file has no generation. */
@@ -39,7 +39,7 @@ export function resolveTemplate({ metadata, spec }: TemplateSource, call: Templa
     const message = `WorkflowTemplate ${metadata.name} is invalid: ${summariseProblems(parsed.error)}`;
     return fail([{ path: 'spec.template.name', message }]);
   }
-  return unlessTooDeep(() => {
+  return catchStackOverflow(() => {
     const given = new Map(Object.entries(own.template.parameters ?? {}).filter(([, value]) => value !== null));
     const problems = problemsOfValues(parsed.value.parameters, given);
     if (problems.length > 0) return fail(problems);
@@ -50,19 +50,19 @@ export function resolveTemplate({ metadata, spec }: TemplateSource, call: Templa
 
 /** Returns the problems of a referencing spec that do not depend on the template. */
 export function problemsOfCall(call: TemplateCall): readonly SpecProblem[] {
-  const walk = startWalk();
+  const walk = startSpecWalk();
   checkKeys(call, 'spec', {
     walk,
     keys: [...elementKinds, ...taskFieldNames, ...Object.keys(runFields), 'link', 'linkError'],
   });
   checkLeaves(call, 'spec', { walk, keys: Object.keys(runFields).filter((key) => key !== 'finally') });
-  const beside = [...elementKinds, ...taskFieldNames, 'celeryCanvas']
+  const conflicts = [...elementKinds, ...taskFieldNames, 'celeryCanvas']
     .filter((key) => call[key] !== undefined)
     .map((key) => ({
       path: `spec.${key}`,
       message: 'cannot stand beside template, which says what runs; remove it, or make it a parameter of the template',
     }));
-  return [...walk.problems, ...beside];
+  return [...walk.problems, ...conflicts];
 }
 
 function problemsOfValues(parameters: readonly Parameter[], given: ReadonlyMap<string, unknown>): SpecProblem[] {
@@ -76,7 +76,7 @@ function problemsOfValues(parameters: readonly Parameter[], given: ReadonlyMap<s
       const value = given.get(parameter.name) ?? parameter.default;
       const message =
         value === undefined
-          ? `is missing and has no default; give ${typeWords[parameter.type]}`
+          ? `is missing and has no default; give ${typeDescriptions[parameter.type]}`
           : problemOfValue(parameter, value);
       return message === undefined ? [] : [{ path: `${valuesPath}.${parameter.name}`, message }];
     }),

@@ -42,7 +42,7 @@ export const parametersSchema = z
   .describe('The values that each run can choose.');
 
 /** Fields of a Workflow's spec that concern one particular run, and so are not allowed in a template. */
-export const oneRunKeys: readonly string[] = [
+export const perRunKeys: readonly string[] = [
   'suspend',
   'cancel',
   'retryFailed',

@@ -11,7 +11,7 @@ export interface QueueCapacity {
 }
 
 /** The work that a pool has now. */
-export interface PresentLoad {
+export interface CurrentLoad {
   readonly tasks: number;
   /** The slots of the pods that these tasks need. */
   readonly slots: number;
@@ -22,18 +22,18 @@ export interface PresentLoad {
 }
 
 /** Minimum assumed duration of a task, so that delayed messages of the same second count as concurrent. */
-const shortestTaskMs = 1_000;
+const minTaskMs = 1_000;
 const unlimitedCapacity: QueueCapacity = { elsewhere: 0, most: Infinity };
 
 /** The number of tasks that a pool has at each moment at which some expected work begins. */
 export class ExpectedLoad {
-  readonly #present: PresentLoad;
+  readonly #current: CurrentLoad;
   readonly #moments: readonly { readonly work: ExpectedWork; tasks: number; readonly added: Map<string, number> }[];
 
   /** `all` is all the work that may be added later. */
-  constructor(all: readonly ExpectedWork[], present: PresentLoad, nowMs: number) {
-    this.#present = present;
-    this.#moments = all.map((work) => ({ work, tasks: leftAt(work, present, nowMs), added: new Map() }));
+  constructor(all: readonly ExpectedWork[], present: CurrentLoad, nowMs: number) {
+    this.#current = present;
+    this.#moments = all.map((work) => ({ work, tasks: remainingTasksAt(work, present, nowMs), added: new Map() }));
   }
 
   /**
@@ -41,15 +41,15 @@ export class ExpectedLoad {
    * it.
    */
   add(work: ExpectedWork): number {
-    const { rooms, taskMs = Infinity } = this.#present;
-    const { queue, atMs, tasks, untilMs = atMs + Math.max(shortestTaskMs, taskMs) } = work;
+    const { rooms, taskMs = Infinity } = this.#current;
+    const { queue, atMs, tasks, untilMs = atMs + Math.max(minTaskMs, taskMs) } = work;
     const { elsewhere, most } = rooms.get(queue) ?? unlimitedCapacity;
-    const own = (count: number): number => Math.max(0, Math.min(count, most) - elsewhere);
+    const forThisPool = (count: number): number => Math.max(0, Math.min(count, most) - elsewhere);
     let peak = 0;
     for (const moment of this.#moments) {
       if (moment.work.atMs < atMs || moment.work.atMs >= untilMs) continue;
       const before = moment.added.get(queue) ?? 0;
-      const more = own(before + tasks) - own(before);
+      const more = forThisPool(before + tasks) - forThisPool(before);
       moment.added.set(queue, before + tasks);
       moment.tasks += more;
       if (more > 0) peak = Math.max(peak, moment.tasks);
@@ -63,9 +63,9 @@ export class ExpectedLoad {
  * queue, whose pods are then free. An overdue task ends at an unknown time, but certainly before the later steps of its
  * own run.
  */
-function leftAt(
+function remainingTasksAt(
   { atMs, workflow }: ExpectedWork,
-  { tasks, slots, ending, taskMs }: PresentLoad,
+  { tasks, slots, ending, taskMs }: CurrentLoad,
   nowMs: number,
 ): number {
   let ended = 0;

@@ -2,13 +2,13 @@
 // earlier runs. Pools with `startAhead` use the forecast to start pods before the tasks arrive.
 import { outermostOf } from '../../canvas/needs.ts';
 import { stepAt, type Plan, type PlanStep, type TaskStep } from '../../canvas/plan.ts';
-import { usualOf } from '../../history/step-times.ts';
+import { lowerMedianOf } from '../../history/step-times.ts';
 import { forEachSlot } from '../../workflow/state/layout.ts';
 import { readSlot } from '../../workflow/state/slots.ts';
-import { missOf, type CachedRun } from './expected-miss.ts';
+import { expectedMissOf, type CachedRun } from './expected-miss.ts';
 import { noForecast, type EndingWork, type ExpectedWork, type Forecast } from './expected-work.ts';
 import { beginsWithMap, begunMembersOf, mapsAround, maxConcurrentMembers, withinMap, type BegunMembers } from './map-members.ts';
-import { RunTimeline, type ForeseenRun, type Moment } from './run-timeline.ts';
+import { RunTimeline, type TimelineRun, type Moment } from './run-timeline.ts';
 
 export interface ForecastRun extends CachedRun {
   readonly workflow: string;
@@ -31,17 +31,17 @@ const maxEntries = 300;
 /** Computes the forecast of a run. Nothing is expected from a run that is going to fail. */
 export function forecastRun(run: ForecastRun, nowMs: number): RunForecast {
   if (isFailing(run)) return { ...noForecast, staleAtMs: Infinity };
-  const forecast = new GrowingForecast(run, nowMs);
+  const forecast = new ForecastBuilder(run, nowMs);
   const begun = begunMembersOf(run);
   for (const step of run.plan.steps) {
     if (step.kind !== 'Task') continue;
     if (step.map === -1) forecast.addTask(step);
     else forecast.addMembers(step, begun.get(step.index));
   }
-  return forecast.whole();
+  return forecast.build();
 }
 
-function isFailing({ plan, state, states }: ForeseenRun): boolean {
+function isFailing({ plan, state, states }: TimelineRun): boolean {
   if (!states.includes('Failed')) return false;
   let isFound = false;
   forEachSlot(plan, state.maps, (step, _member, slot) => {
@@ -61,7 +61,7 @@ function laterOf(untilMs: number | undefined, end: Moment | undefined): number |
   return untilMs === undefined || end === undefined ? undefined : Math.max(untilMs, end.atMs);
 }
 
-interface Piece {
+interface WorkEntry {
   readonly slot: number;
   readonly begin: Moment;
   readonly end: Moment | undefined;
@@ -70,7 +70,7 @@ interface Piece {
   readonly mark: string;
 }
 
-class GrowingForecast {
+class ForecastBuilder {
   readonly #run: ForecastRun;
   readonly #nowMs: number;
   readonly #timeline: RunTimeline;
@@ -108,7 +108,7 @@ class GrowingForecast {
     }
   }
 
-  whole(): RunForecast {
+  build(): RunForecast {
     const expected = [...this.#expected.values()].sort((one, other) => one.atMs - other.atMs).slice(0, maxEntries);
     return { expected, ending: [...this.#ending.values()], staleAtMs: this.#staleAtMs };
   }
@@ -121,23 +121,23 @@ class GrowingForecast {
     if (begin === undefined) return;
     const maps = mapsAround(plan, step);
     const isCounted = isFirst && maps.every(({ over }) => over.from !== 'Input');
-    const tasks = Math.min(maxConcurrentMembers(maps), isCounted ? Infinity : this.#usualTasksOf(step));
+    const tasks = Math.min(maxConcurrentMembers(maps), isCounted ? Infinity : this.#typicalTasksOf(step));
     this.#staleAtMs = Math.min(this.#staleAtMs, begin.atMs);
     this.#addExpected(step, { slot: step.index, begin, end, tasks, mark: '' });
   }
 
   /** No pod starts for a task whose result the cache will probably have. */
-  #addExpected(step: TaskStep, piece: Piece): void {
-    const miss = missOf(this.#run, step, { slot: piece.slot, atMs: piece.begin.atMs });
-    if (miss === 'Certain') this.#addSent(step, piece);
+  #addExpected(step: TaskStep, entry: WorkEntry): void {
+    const miss = expectedMissOf(this.#run, step, { slot: entry.slot, atMs: entry.begin.atMs });
+    if (miss === 'Certain') this.#addSent(step, entry);
     // Uses the lowest task count of earlier runs, because the first run of a map had no cache hits and so far more
     // tasks than later ones.
     const [fewest = 1] = this.#timeline.pastOf(step, 'tasks');
     if (miss === 'Likely')
-      this.#addSent(step, { ...piece, tasks: Math.min(piece.tasks, this.#run.past.length > 1 ? fewest : 1) });
+      this.#addSent(step, { ...entry, tasks: Math.min(entry.tasks, this.#run.past.length > 1 ? fewest : 1) });
   }
 
-  #addSent({ index, task, name = task }: TaskStep, { slot, begin, end, tasks, mark }: Piece): void {
+  #addSent({ index, task, name = task }: TaskStep, { slot, begin, end, tasks, mark }: WorkEntry): void {
     const { workflow, run48, beginsAtMs, deadlineMs = Infinity, maxParallel = Infinity } = this.#run;
     const queue = this.#run.queueOf(slot);
     if (queue === undefined || tasks === 0 || begin.atMs >= beginsAtMs + deadlineMs) return;
@@ -151,12 +151,12 @@ class GrowingForecast {
     this.#expected.set(key, { ...known, tasks: Math.min(maxParallel, known.tasks + tasks), untilMs });
   }
 
-  #usualTasksOf(step: TaskStep): number {
-    return usualOf(this.#timeline.pastOf(step, 'tasks')) ?? 1;
+  #typicalTasksOf(step: TaskStep): number {
+    return lowerMedianOf(this.#timeline.pastOf(step, 'tasks')) ?? 1;
   }
 
-  #sourceOf({ isGuessed }: Moment): ExpectedWork['source'] {
-    if (isGuessed) return 'History';
+  #sourceOf({ isEstimated }: Moment): ExpectedWork['source'] {
+    if (isEstimated) return 'History';
     return this.#run.run48 === undefined ? 'Schedule' : 'Timer';
   }
 

@@ -6,7 +6,7 @@ import { msOf } from '../../base/iso-date.ts';
 import type { PredictionStatus } from '../../resources/start-ahead.ts';
 import type { WorkSource } from './expected-work.ts';
 
-const because: Readonly<Record<string, string | undefined>> = {
+const sourceTexts: Readonly<Record<string, string | undefined>> = {
   Timer: 'due',
   DelayedMessage: 'due',
   Schedule: 'scheduled',
@@ -30,9 +30,9 @@ export function describePredictions(predictions: readonly PredictionStatus[], no
  * be read at any time.
  */
 export function describePrediction({ pods, kept, work, source, expectedAt }: PredictionStatus, nowMs?: number): string {
-  const many = pods === 1 ? '1 pod' : `${pods} pods`;
+  const podCount = pods === 1 ? '1 pod' : `${pods} pods`;
   const verb = kept === true ? `${pods === 1 ? 'is' : 'are'} kept` : `${pods === 1 ? 'was' : 'were'} started`;
-  const [fact, how] = [`${many} ${verb} for ${work}`, because[source] ?? 'expected'];
+  const [fact, how] = [`${podCount} ${verb} for ${work}`, sourceTexts[source] ?? 'expected'];
   if (nowMs === undefined) return source === 'History' ? `${fact}, ${how}` : fact;
   return `${fact}, ${how} at ${msOf(expectedAt) > nowMs ? expectedAt : 'any moment'}`;
 }

@@ -28,7 +28,7 @@ export interface AheadTimes {
 }
 
 /** The approximate time that an idle pod needs to terminate, which counts towards `startAhead`. */
-const leavingMs = 2_000;
+const podShutdownMs = 2_000;
 const minKeepMs = 60_000;
 /**
  * No pods are started for work that is nearer than this. It will cause a scale-up itself in a moment, and may already
@@ -38,7 +38,7 @@ const tooNearMs = 500;
 
 /** `limitMs` is `startAhead`. While the start time of pods is unknown, they start as early as the limit allows. */
 export function aheadTimesOf(limitMs: number, startMs: number | undefined): AheadTimes {
-  const budgetMs = limitMs - Math.min(leavingMs, limitMs / 20);
+  const budgetMs = limitMs - Math.min(podShutdownMs, limitMs / 20);
   // The remainder of the budget is for work that arrives slightly late.
   const farthestMs = 0.9 * budgetMs;
   const leadMs = Math.min(farthestMs, startMs === undefined ? Infinity : 1.05 * startMs + 2_000);
@@ -46,19 +46,19 @@ export function aheadTimesOf(limitMs: number, startMs: number | undefined): Ahea
 }
 
 /** Returns how much longer a prediction may have pods. */
-export function leftMsOf(prediction: Prediction | undefined, { budgetMs }: AheadTimes, nowMs: number): number {
+export function remainingBudgetMsOf(prediction: Prediction | undefined, { budgetMs }: AheadTimes, nowMs: number): number {
   return budgetMs - (prediction?.spentMs ?? 0) - (nowMs - (prediction?.sinceMs ?? nowMs));
 }
 
 /** Decides whether expected work may start pods now, may only keep existing ones, or neither (undefined). */
-export function claimOf(
+export function podRequestOf(
   { atMs, isLate = false }: ExpectedWork,
   prediction: Prediction | undefined,
   times: AheadTimes,
   nowMs: number,
 ): 'Start' | 'Keep' | undefined {
   const inMs = Math.max(0, atMs - nowMs);
-  if (inMs > times.keepMs || inMs >= leftMsOf(prediction, times, nowMs)) return undefined;
+  if (inMs > times.keepMs || inMs >= remainingBudgetMsOf(prediction, times, nowMs)) return undefined;
   if (isLate) return prediction?.sinceMs === undefined ? undefined : 'Keep';
   return inMs <= times.leadMs && inMs >= tooNearMs ? 'Start' : 'Keep';
 }
@@ -73,7 +73,7 @@ export interface PredictionOutcome {
   readonly wastedMs: number;
 }
 
-export function outcomeOf(prediction: Prediction, isUsed: boolean, startMs: number | undefined, nowMs: number): PredictionOutcome {
+export function predictionOutcomeOf(prediction: Prediction, isUsed: boolean, startMs: number | undefined, nowMs: number): PredictionOutcome {
   const { pods, sinceMs = nowMs, isKept } = prediction;
   const heldMs = Math.max(0, nowMs - sinceMs);
   if (!isUsed) return { isUsed, pods, savedMs: 0, wastedMs: pods * heldMs };

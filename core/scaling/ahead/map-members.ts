@@ -1,11 +1,11 @@
 // Helpers with which the forecast of a run handles steps inside maps: how many of their members are active or wait for
 // a timer, and how many can start at once.
-import { needsOf } from '../../canvas/needs.ts';
+import { prerequisitesOf } from '../../canvas/needs.ts';
 import { stepAt, type MapStep, type Plan, type PlanStep } from '../../canvas/plan.ts';
-import { itemsOf } from '../../history/run-shape.ts';
+import { staticItemCountOf } from '../../history/run-shape.ts';
 import { forEachTaskSlot } from '../../workflow/state/layout.ts';
 import { retriesAt, slotStateAt, tickMs, ticksAt } from '../../workflow/state/slots.ts';
-import type { ForeseenRun } from './run-timeline.ts';
+import type { TimelineRun } from './run-timeline.ts';
 
 /** The members of a step whose timers expire within the same second. */
 export interface MemberTimers {
@@ -26,7 +26,7 @@ export interface BegunMembers {
 /**
  * Returns, by step, the members of those steps within maps that have a member which no longer waits for other steps.
  */
-export function begunMembersOf({ plan, state, states }: ForeseenRun): ReadonlyMap<number, BegunMembers> {
+export function begunMembersOf({ plan, state, states }: TimelineRun): ReadonlyMap<number, BegunMembers> {
   const begun = new Map<number, BegunMembers>();
   if (state.maps.size === 0) return begun;
   forEachTaskSlot(plan, state.maps, ({ index, map }, _member, slot) => {
@@ -56,7 +56,7 @@ export function withinMap(plan: Plan, step: PlanStep): readonly PlanStep[] {
 
 /** Whether a step within a map is due as soon as the outermost map is. */
 export function beginsWithMap(plan: Plan, step: PlanStep): boolean {
-  return withinMap(plan, step).every((each) => needsOf(plan, each).length === 0);
+  return withinMap(plan, step).every((each) => prerequisitesOf(plan, each).length === 0);
 }
 
 /** Returns the maps that enclose a step, innermost first. */
@@ -71,7 +71,7 @@ export function mapsAround(plan: Plan, { map }: PlanStep): readonly MapStep[] {
  */
 export function maxConcurrentMembers(maps: readonly MapStep[]): number {
   const counts = maps.map((map) => {
-    const members = Math.ceil((itemsOf(map) ?? Infinity) / (map.chunk ?? 1));
+    const members = Math.ceil((staticItemCountOf(map) ?? Infinity) / (map.chunk ?? 1));
     return Math.min(members, map.maxParallel ?? Infinity);
   });
   return counts.includes(0) ? 0 : counts.reduce((all, count) => all * count, 1);

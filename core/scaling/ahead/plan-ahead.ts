@@ -3,9 +3,9 @@
 // often its expected time changes.
 import { defined } from '../../base/defined.ts';
 import { maxPredictions } from '../../resources/start-ahead.ts';
-import { ExpectedLoad, type PresentLoad } from './expected-load.ts';
+import { ExpectedLoad, type CurrentLoad } from './expected-load.ts';
 import type { ExpectedWork } from './expected-work.ts';
-import { aheadTimesOf, claimOf, leftMsOf, outcomeOf, type AheadTimes, type Prediction, type PredictionOutcome } from './guess.ts';
+import { aheadTimesOf, podRequestOf, remainingBudgetMsOf, predictionOutcomeOf, type AheadTimes, type Prediction, type PredictionOutcome } from './guess.ts';
 
 export interface AheadSpec {
   /** `startAhead`. With 0, all predictions end. */
@@ -20,7 +20,7 @@ export interface AheadObservation {
   readonly expected: readonly ExpectedWork[];
   /** False while the operator is still resuming runs. Work that is missing from `expected` may then still come. */
   readonly isComplete: boolean;
-  readonly present: PresentLoad;
+  readonly present: CurrentLoad;
   /** The number of pods that the pool would have without expected work. */
   readonly wanted: number;
   /** The current replica count. */
@@ -45,7 +45,7 @@ const forecastLagMs = 2_000;
 /** Maximum number of pod requests that are considered. The effort grows with the square of this number. */
 const maxPodRequests = 300;
 
-interface Planning {
+interface PlanningContext {
   readonly spec: AheadSpec;
   readonly seen: AheadObservation;
   readonly times: AheadTimes;
@@ -64,7 +64,7 @@ export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readon
   const granted = grantPods(new Map(before.map((prediction) => [prediction.id, prediction])), planning);
   const outcomes = before
     .filter(({ id, pods }) => pods > 0 && !granted.has(id))
-    .map((prediction) => outcomeOf(prediction, isUsed(prediction, planning), spec.startMs, nowMs));
+    .map((prediction) => predictionOutcomeOf(prediction, isUsed(prediction, planning), spec.startMs, nowMs));
   const idle = before.filter((prediction) => !granted.has(prediction.id) && isRemembered(prediction, planning));
   const guesses = [...granted.values(), ...idle.map((prediction) => withoutPods(prediction, nowMs))];
   return { guesses, outcomes, recheckAtMs: nextChange(guesses, planning) };
@@ -74,24 +74,24 @@ export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readon
  * When the list is full, drops the predictions for overdue runs. They get no pods anyway until their run has made
  * progress.
  */
-function withinLimit(known: readonly Prediction[], coming: Planning['coming']): readonly Prediction[] {
+function withinLimit(known: readonly Prediction[], coming: PlanningContext['coming']): readonly Prediction[] {
   if (known.length < maxPredictions) return known;
   return known.filter(({ id, pods }) => pods > 0 || coming.get(id)?.isLate !== true);
 }
 
-function withGoneSince(prediction: Prediction, { coming, seen, nowMs }: Planning): Prediction {
+function withGoneSince(prediction: Prediction, { coming, seen, nowMs }: PlanningContext): Prediction {
   const isGone = seen.isComplete && !coming.has(prediction.id);
   return { ...prediction, goneSinceMs: isGone ? (prediction.goneSinceMs ?? nowMs) : undefined };
 }
 
-function isUsed(prediction: Prediction, { seen, times, nowMs }: Planning): boolean {
-  return seen.workCameAtMs >= (prediction.goneSinceMs ?? nowMs) - forecastLagMs && leftMsOf(prediction, times, nowMs) > 0;
+function isUsed(prediction: Prediction, { seen, times, nowMs }: PlanningContext): boolean {
+  return seen.workCameAtMs >= (prediction.goneSinceMs ?? nowMs) - forecastLagMs && remainingBudgetMsOf(prediction, times, nowMs) > 0;
 }
 
 /**
  * A prediction without pods is retained while its work may still come, so that the budget it has spent still counts.
  */
-function isRemembered(prediction: Prediction, planning: Planning): boolean {
+function isRemembered(prediction: Prediction, planning: PlanningContext): boolean {
   const { goneSinceMs, pods } = prediction;
   if (planning.spec.limitMs === 0) return false;
   if (goneSinceMs === undefined) return true;
@@ -104,7 +104,7 @@ function withoutPods(prediction: Prediction, nowMs: number): Prediction {
 }
 
 /** Returns the predictions that have pods from now on, by id. */
-function grantPods(known: ReadonlyMap<string, Prediction>, planning: Planning): ReadonlyMap<string, Prediction> {
+function grantPods(known: ReadonlyMap<string, Prediction>, planning: PlanningContext): ReadonlyMap<string, Prediction> {
   const { spec, seen, nowMs } = planning;
   const granted = new Map<string, Prediction>();
   let { wanted: taken } = seen;
@@ -115,14 +115,14 @@ function grantPods(known: ReadonlyMap<string, Prediction>, planning: Planning): 
     taken += pods;
   };
   for (const prediction of known.values()) if (awaitsArrival(prediction, planning)) grant(prediction, Math.min(prediction.pods, spare()));
-  const claims = claimsOf(known, planning);
+  const requests = podRequestsOf(known, planning);
   const load = new ExpectedLoad(
-    claims.map(({ work }) => work),
+    requests.map(({ work }) => work),
     seen.present,
     nowMs,
   );
   let freeEntries = maxPredictions - known.size;
-  for (const { work, guess, claim } of claims) {
+  for (const { work, guess, claim } of requests) {
     const missing = Math.min(spec.maxReplicas, Math.ceil(load.add(work) / spec.tasksPerPod)) - taken;
     // A prediction keeps its pods when the current demand dips. Otherwise pods would start and stop all the time.
     const pods = Math.max(claim === 'Start' ? missing : 0, Math.min(Math.max(missing, podsOf(guess)), spare()));
@@ -137,23 +137,23 @@ function podsOf(prediction: Prediction | undefined): number {
   return prediction?.pods ?? 0;
 }
 
-function awaitsArrival(prediction: Prediction, planning: Planning): boolean {
+function awaitsArrival(prediction: Prediction, planning: PlanningContext): boolean {
   const { coming, times, nowMs } = planning;
-  return !coming.has(prediction.id) && leftMsOf(prediction, times, nowMs) > 0 && isRemembered(prediction, planning);
+  return !coming.has(prediction.id) && remainingBudgetMsOf(prediction, times, nowMs) > 0 && isRemembered(prediction, planning);
 }
 
 /**
  * Returns the pod requests of expected work by priority: first work that already has pods, then work with an exact
  * time, then the nearest.
  */
-function claimsOf(known: ReadonlyMap<string, Prediction>, { coming, times, nowMs }: Planning) {
-  const claims = [...coming.values()].flatMap((work) => {
+function podRequestsOf(known: ReadonlyMap<string, Prediction>, { coming, times, nowMs }: PlanningContext) {
+  const requests = [...coming.values()].flatMap((work) => {
     const prediction = known.get(work.id);
-    const claim = claimOf(work, prediction, times, nowMs);
+    const claim = podRequestOf(work, prediction, times, nowMs);
     const rank = podsOf(prediction) > 0 ? 0 : 1 + Number(work.source === 'History');
     return claim === undefined ? [] : [{ work, guess: prediction, claim, rank }];
   });
-  return claims.sort((one, other) => one.rank - other.rank || one.work.atMs - other.work.atMs).slice(0, maxPodRequests);
+  return requests.sort((one, other) => one.rank - other.rank || one.work.atMs - other.work.atMs).slice(0, maxPodRequests);
 }
 
 function withPods(
@@ -166,9 +166,9 @@ function withPods(
   return { id, work, source, isKept, pods: 0, ...times, ...defined({ workflow }) };
 }
 
-function nextChange(guesses: readonly Prediction[], { coming, times, nowMs, seen }: Planning): number {
+function nextChange(guesses: readonly Prediction[], { coming, times, nowMs, seen }: PlanningContext): number {
   const moments = guesses.flatMap((prediction) => [
-    prediction.pods > 0 ? nowMs + leftMsOf(prediction, times, nowMs) : Infinity,
+    prediction.pods > 0 ? nowMs + remainingBudgetMsOf(prediction, times, nowMs) : Infinity,
     seen.isComplete ? (prediction.goneSinceMs ?? Infinity) + arrivalMs : nowMs + 1_000,
     // Polls every second, because a short task may come and go between two readings of its queue, and then nothing
     // triggers a reconcile of the pool.

@@ -1,16 +1,16 @@
 // Estimates when each element of a run will begin and end, from the run's state, its countdowns and etas, and the
 // timings of earlier runs with the same steps. `forecast-run.ts` turns these times into expected work.
 import { membersOf } from '../../canvas/members.ts';
-import { needsOf } from '../../canvas/needs.ts';
+import { prerequisitesOf } from '../../canvas/needs.ts';
 import { stepAt, type Plan, type PlanStep } from '../../canvas/plan.ts';
-import { pastValues, timedAs, usualOf, type RunStepTimes, type StepTimes } from '../../history/step-times.ts';
+import { pastValues, timingKeysOf, lowerMedianOf, type RunStepTimes, type StepTimes } from '../../history/step-times.ts';
 import { isDone, isOver, type ElementState } from '../../workflow/evaluate/element-state.ts';
 import type { RunState } from '../../workflow/state/run-state.ts';
 import { readSlot, slotStateAt, tickMs } from '../../workflow/state/slots.ts';
 import { TaskTimes } from '../../workflow/status/task-times.ts';
 
 /** A run that is in progress or will begin. Times are milliseconds by the operator's clock. */
-export interface ForeseenRun {
+export interface TimelineRun {
   readonly plan: Plan;
   readonly state: RunState;
   /** Indexed by state slot. Empty for a run that has not begun. */
@@ -24,20 +24,20 @@ export interface ForeseenRun {
 export interface Moment {
   readonly atMs: number;
   /** Whether the time is estimated from the timings of earlier runs. */
-  readonly isGuessed: boolean;
+  readonly isEstimated: boolean;
   /** Whether an earlier step is taking longer than in any past run, so that this is only the earliest possible time. */
   readonly isLate: boolean;
 }
 
 /** The begin and end times of the elements outside maps. Undefined means unknown or never. */
 export class RunTimeline {
-  readonly #run: ForeseenRun;
+  readonly #run: TimelineRun;
   readonly #nowMs: number;
   readonly #times: TaskTimes;
   readonly #begins = new Map<number, Moment | undefined>();
   readonly #ends = new Map<number, Moment | undefined>();
 
-  constructor(run: ForeseenRun, nowMs: number) {
+  constructor(run: TimelineRun, nowMs: number) {
     this.#run = run;
     this.#nowMs = nowMs;
     this.#times = new TaskTimes(run.plan, run.state, run.roundsAt);
@@ -56,7 +56,7 @@ export class RunTimeline {
 
   /** Converts a time from a state slot, in ticks since the run began. */
   at(ticks: number): Moment {
-    return { atMs: this.#run.beginsAtMs + ticks * tickMs, isGuessed: false, isLate: false };
+    return { atMs: this.#run.beginsAtMs + ticks * tickMs, isEstimated: false, isLate: false };
   }
 
   /** When an element is due or was due, after its countdown or eta. */
@@ -71,11 +71,11 @@ export class RunTimeline {
   }
 
   /** Adds the countdown or eta of a task. */
-  delayed(step: PlanStep, free: Moment | undefined): Moment | undefined {
-    if (free === undefined || step.kind !== 'Task') return free;
+  delayed(step: PlanStep, ready: Moment | undefined): Moment | undefined {
+    if (ready === undefined || step.kind !== 'Task') return ready;
     const { countdownMs = 0, etaMs = -Infinity } = step;
     const { beginsAtMs, state } = this.#run;
-    return { ...free, atMs: Math.max(free.atMs + countdownMs, beginsAtMs + etaMs - state.begunAtMs) };
+    return { ...ready, atMs: Math.max(ready.atMs + countdownMs, beginsAtMs + etaMs - state.begunAtMs) };
   }
 
   /**
@@ -83,17 +83,17 @@ export class RunTimeline {
    */
   after(from: Moment | undefined, step: PlanStep, field: 'took' | 'after'): Moment | undefined {
     const times = this.pastOf(step, field).map((seconds) => Math.max(tickMs, Math.round(seconds * 1_000)));
-    const usual = usualOf(times);
-    if (from === undefined || usual === undefined) return undefined;
-    const passedMs = this.#nowMs - from.atMs;
-    const ms = usual > passedMs ? usual : usualOf(times.filter((each) => each > passedMs));
-    if (ms === undefined) return { atMs: this.#nowMs, isGuessed: true, isLate: true };
-    return { atMs: from.atMs + ms, isGuessed: true, isLate: from.isLate };
+    const typical = lowerMedianOf(times);
+    if (from === undefined || typical === undefined) return undefined;
+    const elapsedMs = this.#nowMs - from.atMs;
+    const ms = typical > elapsedMs ? typical : lowerMedianOf(times.filter((each) => each > elapsedMs));
+    if (ms === undefined) return { atMs: this.#nowMs, isEstimated: true, isLate: true };
+    return { atMs: from.atMs + ms, isEstimated: true, isLate: from.isLate };
   }
 
   pastOf({ index }: PlanStep, field: keyof StepTimes): readonly number[] {
     const { plan, past } = this.#run;
-    return past.length === 0 ? [] : pastValues(past, timedAs(plan)[index] ?? index, field);
+    return past.length === 0 ? [] : pastValues(past, timingKeysOf(plan)[index] ?? index, field);
   }
 
   /** Whether the element's condition has not been evaluated yet, so that it is unknown whether it will run. */
@@ -102,17 +102,17 @@ export class RunTimeline {
     return when !== undefined && !admitted.has(index) && slotStateAt(slots, index) === 'Waiting';
   }
 
-  #freeOf(step: PlanStep): Moment | undefined {
+  #readyTimeOf(step: PlanStep): Moment | undefined {
     const { plan } = this.#run;
-    const needs = needsOf(plan, step);
-    if (needs.length > 0) return step.role === 'LinkError' ? undefined : this.#lastEndOf(needs);
+    const prerequisites = prerequisitesOf(plan, step);
+    if (prerequisites.length > 0) return step.role === 'LinkError' ? undefined : this.#lastEndOf(prerequisites);
     return step.parent === -1 ? this.at(0) : this.beginOf(stepAt(plan, step.parent));
   }
 
   #findBegin(step: PlanStep): Moment | undefined {
     const state = this.stateOf(step.index);
     if (isOver(state) || this.#isUndecided(step)) return undefined;
-    if (state === 'Waiting') return this.delayed(step, this.#freeOf(step));
+    if (state === 'Waiting') return this.delayed(step, this.#readyTimeOf(step));
     const slot = readSlot(this.#run.state.slots, step.index);
     return this.at(slot.state === 'Scheduled' || slot.attempt > 0 ? slot.atTicks : this.#times.dueAt(step, 0));
   }
@@ -127,14 +127,14 @@ export class RunTimeline {
   }
 
   #lastEndOf(elements: readonly number[]): Moment | undefined {
-    let [atMs, isGuessed, isLate] = [-Infinity, false, false];
+    let [atMs, isEstimated, isLate] = [-Infinity, false, false];
     for (const index of elements) {
       const end = this.endOf(index);
       if (end === undefined) return undefined;
       atMs = Math.max(atMs, end.atMs);
-      isGuessed ||= end.isGuessed;
+      isEstimated ||= end.isEstimated;
       isLate ||= end.isLate;
     }
-    return { atMs, isGuessed, isLate };
+    return { atMs, isEstimated, isLate };
   }
 }

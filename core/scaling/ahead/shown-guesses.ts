@@ -1,6 +1,6 @@
 // Converts the predictions of `startAhead` to and from `status.ahead.guesses` of a WorkerPool. The next leader restores
 // them from there, so that their time budgets survive a failover.
-import { cutText } from '../../base/cut-text.ts';
+import { truncateText } from '../../base/cut-text.ts';
 import { defined } from '../../base/defined.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { msOf } from '../../base/iso-date.ts';
@@ -13,7 +13,7 @@ import type { Prediction } from './guess.ts';
 export function predictionToStatus(prediction: Prediction): PredictionStatus {
   const { id, work, workflow, source, expectedAtMs, pods, sinceMs, isKept, spentMs } = prediction;
   return {
-    ...{ id, work: cutText(plainLine(work), maxPredictionTextLength), source, expectedAt: utcText(expectedAtMs), pods },
+    ...{ id, work: truncateText(plainLine(work), maxPredictionTextLength), source, expectedAt: utcText(expectedAtMs), pods },
     ...defined({ workflow, since: sinceMs === undefined ? undefined : utcText(sinceMs) }),
     ...(isKept ? { kept: true } : {}),
     ...(spentMs > 0 ? { spent: `${Math.ceil(spentMs / 1_000)}s` } : {}),

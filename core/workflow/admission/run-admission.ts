@@ -8,9 +8,9 @@ export interface RunMemoryBudget {
    * The guaranteed minimum of each queue. A queue that uses less may start runs even beyond `allBytes`, so that a flood
    * blocks only its own queue.
    */
-  readonly floorBytes: number;
+  readonly guaranteedBytesPerQueue: number;
   /** The limit on the sum of the guaranteed minimums of all queues. */
-  readonly floorsBytes: number;
+  readonly maxGuaranteedBytes: number;
 }
 
 /**
@@ -20,12 +20,12 @@ export interface RunMemoryBudget {
 export function runMemoryBudgetOf(memoryBytes: number, copiesBytes: number): RunMemoryBudget {
   return {
     allBytes: (memoryBytes * 3) / 8 - copiesBytes,
-    floorBytes: memoryBytes / 512,
-    floorsBytes: memoryBytes / 32,
+    guaranteedBytesPerQueue: memoryBytes / 512,
+    maxGuaranteedBytes: memoryBytes / 32,
   };
 }
 
-export interface Claim {
+export interface AdmissionRequest {
   /** The admission queue of the run. The runs of one queue start in the order of their requests. */
   readonly line: string;
   readonly bytes: number;
@@ -37,45 +37,45 @@ export interface Claim {
  */
 export class RunAdmission {
   readonly #budget: () => RunMemoryBudget;
-  readonly #claims = new Map<string, Claim>();
-  readonly #waiting = new Map<string, Map<string, Claim>>();
+  readonly #requests = new Map<string, AdmissionRequest>();
+  readonly #waiting = new Map<string, Map<string, AdmissionRequest>>();
   readonly #usedBytesByQueue = new Map<string, number>();
-  #heldBytes = 0;
-  #floorsBytes = 0;
+  #usedBytes = 0;
+  #usedGuaranteedBytes = 0;
 
   constructor(budget: () => RunMemoryBudget) {
     this.#budget = budget;
   }
 
   isAdmitted(key: string): boolean {
-    const claim = this.#claims.get(key);
-    return claim !== undefined && this.#waiting.get(claim.line)?.has(key) !== true;
+    const request = this.#requests.get(key);
+    return request !== undefined && this.#waiting.get(request.line)?.has(key) !== true;
   }
 
   /** Appends a run to its queue, unless it is already waiting there or was admitted. */
-  ask(key: string, claim: Claim): void {
-    if (this.isAdmitted(key) || this.#claims.get(key)?.line === claim.line) return;
+  enqueue(key: string, request: AdmissionRequest): void {
+    if (this.isAdmitted(key) || this.#requests.get(key)?.line === request.line) return;
     this.release(key);
-    this.#claims.set(key, claim);
-    this.#waiting.set(claim.line, (this.#waiting.get(claim.line) ?? new Map<string, Claim>()).set(key, claim));
+    this.#requests.set(key, request);
+    this.#waiting.set(request.line, (this.#waiting.get(request.line) ?? new Map<string, AdmissionRequest>()).set(key, request));
   }
 
   /** Charges a run at its current size, even if that exceeds the budget. It stays in the queue that admitted it. */
-  hold(key: string, claim: Claim): void {
-    const { line } = (this.isAdmitted(key) ? this.#claims.get(key) : undefined) ?? claim;
+  hold(key: string, request: AdmissionRequest): void {
+    const { line } = (this.isAdmitted(key) ? this.#requests.get(key) : undefined) ?? request;
     this.release(key);
-    this.#claims.set(key, { line, bytes: claim.bytes });
-    this.#count(line, claim.bytes);
+    this.#requests.set(key, { line, bytes: request.bytes });
+    this.#charge(line, request.bytes);
   }
 
   /** Frees the memory charged to a run, or removes it from its queue if it is waiting. */
   release(key: string): void {
-    const claim = this.#claims.get(key);
-    if (claim === undefined) return;
-    this.#claims.delete(key);
-    const waiting = this.#waiting.get(claim.line);
-    if (waiting?.delete(key) !== true) this.#count(claim.line, -claim.bytes);
-    else if (waiting.size === 0) this.#waiting.delete(claim.line);
+    const request = this.#requests.get(key);
+    if (request === undefined) return;
+    this.#requests.delete(key);
+    const waiting = this.#waiting.get(request.line);
+    if (waiting?.delete(key) !== true) this.#charge(request.line, -request.bytes);
+    else if (waiting.size === 0) this.#waiting.delete(request.line);
   }
 
   /** Admits as many runs as the budget allows, and returns their keys. */
@@ -89,24 +89,24 @@ export class RunAdmission {
   }
 
   /** Returns the first run of the queue that uses the least memory, if the budget allows it. */
-  #next(): readonly [string, Claim] | undefined {
-    let smallest: { readonly bytes: number; readonly runs: ReadonlyMap<string, Claim> } | undefined;
+  #next(): readonly [string, AdmissionRequest] | undefined {
+    let smallest: { readonly bytes: number; readonly runs: ReadonlyMap<string, AdmissionRequest> } | undefined;
     for (const [line, runs] of this.#waiting) {
       const bytes = this.#usedBytesByQueue.get(line) ?? 0;
       if (smallest === undefined || bytes < smallest.bytes) smallest = { bytes, runs };
     }
     if (smallest === undefined) return undefined;
-    const { allBytes, floorBytes, floorsBytes } = this.#budget();
-    const hasBudget = this.#heldBytes < allBytes || (smallest.bytes < floorBytes && this.#floorsBytes < floorsBytes);
+    const { allBytes, guaranteedBytesPerQueue, maxGuaranteedBytes } = this.#budget();
+    const hasBudget = this.#usedBytes < allBytes || (smallest.bytes < guaranteedBytesPerQueue && this.#usedGuaranteedBytes < maxGuaranteedBytes);
     // A queue with no admitted run always gets one, because the runs that use up the budget may be waiting for it.
     return hasBudget || smallest.bytes === 0 ? smallest.runs.entries().next().value : undefined;
   }
 
-  #count(line: string, bytes: number): void {
-    const { floorBytes } = this.#budget();
+  #charge(line: string, bytes: number): void {
+    const { guaranteedBytesPerQueue } = this.#budget();
     const before = this.#usedBytesByQueue.get(line) ?? 0;
-    this.#heldBytes += bytes;
-    this.#floorsBytes += Math.min(before + bytes, floorBytes) - Math.min(before, floorBytes);
+    this.#usedBytes += bytes;
+    this.#usedGuaranteedBytes += Math.min(before + bytes, guaranteedBytesPerQueue) - Math.min(before, guaranteedBytesPerQueue);
     if (before + bytes > 0) this.#usedBytesByQueue.set(line, before + bytes);
     else this.#usedBytesByQueue.delete(line);
   }

@@ -16,10 +16,10 @@ const maxCanvasBytes = 64 * 2 ** 20;
  * The size assumed for a cached Workflow that this operator does not reconcile, because its namespace belongs to
  * another operator.
  */
-export const usualCopyBytes = 4_000;
+export const typicalCachedWorkflowBytes = 4_000;
 
 /** An estimate of the operator's memory for one Workflow. The results of its tasks have a separate budget. */
-export interface WorkflowWeight {
+export interface WorkflowMemoryEstimate {
   /** The cached object, for as long as the Workflow exists. */
   readonly copyBytes: number;
   /** In addition, while the engine drives its run. */
@@ -30,7 +30,7 @@ export interface WorkflowWeight {
  * Without an `outline`, the Workflow is assumed to have as many steps as its status and its size allow. `canvasBytes`
  * is the size of a canvas that is compressed or offloaded.
  */
-export function weightOf(workflow: Workflow, outline?: RunOutline, canvasBytes = 0): WorkflowWeight {
+export function estimateWorkflowMemory(workflow: Workflow, outline?: RunOutline, canvasBytes = 0): WorkflowMemoryEstimate {
   const specBytes = parsedBytes(workflow.spec);
   const tasks = Math.max(workflow.status?.total ?? 0, outline?.mapTasks ?? 0);
   const sourceBytes = specBytes + Math.min(Math.ceil(canvasBytes), maxCanvasBytes);
@@ -43,15 +43,15 @@ export function weightOf(workflow: Workflow, outline?: RunOutline, canvasBytes =
 
 /** Estimates the heap size of parsed JSON. Iterative, because arguments may be nested to any depth. */
 function parsedBytes(json: unknown): number {
-  const open = [json];
+  const pending = [json];
   let sum = 0;
-  while (open.length > 0) {
-    const value = open.pop();
+  while (pending.length > 0) {
+    const value = pending.pop();
     sum += bytes.field;
     if (typeof value === 'string') sum += bytes.text + value.length;
     if (typeof value !== 'object' || value === null) continue;
     sum += bytes.object;
-    for (const part of Object.values(value)) open.push(part);
+    for (const part of Object.values(value)) pending.push(part);
   }
   return sum;
 }

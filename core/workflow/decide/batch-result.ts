@@ -4,11 +4,11 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
 import { itemCount } from '#core/celery/list-parts.ts';
 import { failedAs } from '../evaluate/element-state.ts';
-import type { Recorded } from '../state/advance.ts';
+import type { SlotRecord } from '../state/advance.ts';
 import { encodeFailure, engineFailure } from '../state/failure.ts';
 import { TextsLeft } from '../state/left-texts.ts';
 import type { RunState } from '../state/run-state.ts';
-import { kindOfText } from '../values/kind-of-text.ts';
+import { describeJsonType } from '../values/kind-of-text.ts';
 import { failureOfValue } from '../values/value-failure.ts';
 import { itemsOfMember, mapAt } from '../values/value.ts';
 import type { Observation } from './observation.ts';
@@ -17,7 +17,7 @@ import type { Observation } from './observation.ts';
  * Turns the success of a batch into a failure unless it has one result for each item. Other records are returned
  * unchanged. Returns `TextsLeft` if the items must be fetched and counted first.
  */
-export function checkedBatch(plan: Plan, state: RunState, seen: Observation, record: Recorded): Recorded | TextsLeft {
+export function checkedBatch(plan: Plan, state: RunState, seen: Observation, record: SlotRecord): SlotRecord | TextsLeft {
   const step = plan.steps[seen.step];
   if (step?.kind !== 'Task' || step.batch === undefined) return record;
   if (seen.seen !== 'Succeeded' || record.slot.state !== 'Succeeded') return record;
@@ -43,7 +43,7 @@ function itemsSent(plan: Plan, state: RunState, step: TaskStep, member: number):
 
 function mismatch(result: JsonText, items: number | undefined): string | undefined {
   const results = itemCount(result);
-  if (results === undefined) return `it returned ${kindOfText(result)} and no list`;
+  if (results === undefined) return `it returned ${describeJsonType(result)} and no list`;
   if (items === undefined || results === items) return undefined;
   return `it got ${items} ${items === 1 ? 'item' : 'items'} and returned a list of ${results}`;
 }

@@ -5,10 +5,10 @@ import { maxMember } from '#core/base/task-id.ts';
 import type { MapStep, Plan } from '#core/canvas/plan.ts';
 import { countsItems } from '#core/resources/max-failures.ts';
 import { failedAs } from '../evaluate/element-state.ts';
-import { lackOf, type Lack } from '../evaluate/run-again.ts';
+import { missingInputOf, type MissingInput } from '../evaluate/run-again.ts';
 import { maxFetchesPerEvaluation } from '../evaluate/walk.ts';
-import type { Expansion, Recorded } from '../state/advance.ts';
-import { begunMapAt } from '../state/begun-map.ts';
+import type { Expansion, SlotRecord } from '../state/advance.ts';
+import { mapInstanceAt } from '../state/begun-map.ts';
 import { endOf, expandedOf, stepMemberOfSlot, type ExpandedMap, type ExpandedMaps } from '../state/expanded-map.ts';
 import { encodeFailure, engineFailure, type Failure } from '../state/failure.ts';
 import { decodeGroups, Grouping, groupsInOrder } from '../state/item-groups.ts';
@@ -20,14 +20,14 @@ import { failureOfValue } from '../values/value-failure.ts';
 import { itemsOfMap, mapAt } from '../values/value.ts';
 
 /** The outcome of expanding some maps. */
-export interface Beginnings {
+export interface ExpansionResult {
   /** All expanded maps of the run, including the new ones. */
   readonly maps: ExpandedMaps;
   readonly expansions: readonly Expansion[];
   /** The records of maps that failed. */
-  readonly failed: readonly Recorded[];
+  readonly failed: readonly SlotRecord[];
   /** The inputs that are missing for maps that cannot be expanded yet. */
-  readonly lacks: readonly Lack[];
+  readonly lacks: readonly MissingInput[];
 }
 
 /**
@@ -36,7 +36,7 @@ export interface Beginnings {
  */
 export type GroupsOf = (slot: number, step: number) => Pick<ExpandedMap, 'groups'> | undefined;
 
-export interface BeginContext {
+export interface ExpansionContext {
   readonly nowTicks: number;
   /** By default, the items are assigned to members in the order of the list. */
   readonly groupsOf?: GroupsOf | undefined;
@@ -45,20 +45,20 @@ export interface BeginContext {
 type Members = Pick<ExpandedMap, 'count' | 'groups'>;
 
 /** Determines the members of the maps in these slots. A map for which that is impossible fails. */
-export function beginMaps(
+export function expandMaps(
   plan: Plan,
   state: RunState,
   slots: readonly number[],
-  { nowTicks, groupsOf = () => ({}) }: BeginContext,
-): Beginnings {
+  { nowTicks, groupsOf = () => ({}) }: ExpansionContext,
+): ExpansionResult {
   const allocator = new SlotAllocator(plan, state.maps);
-  const [failed, lacks]: [Recorded[], Lack[]] = [[], []];
+  const [failed, lacks]: [SlotRecord[], MissingInput[]] = [[], []];
   for (const at of slots) {
     const { step, member } = stepMemberOfSlot(state.maps, at);
     const map = mapAt(plan, step);
     const count = itemCountOf(plan, state, map, member);
     const members = typeof count === 'number' ? membersOf(map, count, groupsOf(at, step)) : undefined;
-    const found = typeof count === 'number' ? members && allocator.take(map, { at, member }, members) : count;
+    const found = typeof count === 'number' ? members && allocator.allocate(map, { at, member }, members) : count;
     if (found === undefined) continue;
     if ('exc' in found) {
       const slot = { ...readSlot(state.slots, at), state: failedAs(map), atTicks: nowTicks };
@@ -77,18 +77,18 @@ function membersOf(map: MapStep, items: number, grouped: ReturnType<GroupsOf>): 
   return { count: new Grouping(decodeGroups(groups), chunk).count, groups };
 }
 
-function itemCountOf(plan: Plan, state: RunState, map: MapStep, member: number): number | Lack | Failure {
+function itemCountOf(plan: Plan, state: RunState, map: MapStep, member: number): number | MissingInput | Failure {
   try {
     return itemsOfMap(plan, state, map, member).count;
   } catch (error) {
-    const found = lackOf(plan, state, error) ?? failureOfValue(error);
+    const found = missingInputOf(plan, state, error) ?? failureOfValue(error);
     if (found === undefined) throw error;
     return found;
   }
 }
 
 /** Memoizes the number of members that a run has with these maps, as `limits.canvasMembers` counts them. */
-const knownMembers = new WeakMap<ExpandedMaps, number>();
+const memberCounts = new WeakMap<ExpandedMaps, number>();
 
 /** Allocates state slots for the members of maps, after all existing slots. Enforces the limits on nested maps. */
 class SlotAllocator {
@@ -108,20 +108,20 @@ class SlotAllocator {
     this.#before = before;
     for (const { map } of plan.steps) this.#widths.set(map, this.#widthOf(map) + 1);
     this.#slots = slotCount(plan, before);
-    this.#members = knownMembers.get(before) ?? this.#counted();
+    this.#members = memberCounts.get(before) ?? this.#countMembers();
   }
 
   /** Allocates the slots of one map. Returns a failure instead if it has too many members. */
-  take(map: MapStep, { at, member }: { at: number; member: number }, own: Members): Failure | undefined {
-    const { count } = own;
-    const expanded = { base: this.#slots, width: map.width, ...own };
+  allocate(map: MapStep, { at, member }: { at: number; member: number }, ownMembers: Members): Failure | undefined {
+    const { count } = ownMembers;
+    const expanded = { base: this.#slots, width: map.width, ...ownMembers };
     const members = this.#members + count * this.#widthOf(map.index);
     const isNested = map.map !== -1 || map.width > this.#widthOf(map.index);
     const excess =
-      isNested && count > 0 ? excessOf(members, this.#strideOf(map, member) * count, endOf(expanded)) : undefined;
+      isNested && count > 0 ? describeExceededLimit(members, this.#strideOf(map, member) * count, endOf(expanded)) : undefined;
     if (excess !== undefined) {
-      const wayOut = 'use chunk or batch in the innermost map, or divide the outer list among several Workflows';
-      return engineFailure('TooManyMembers', `${map.path}: with its ${count} members, ${excess}; ${wayOut}`);
+      const remedy = 'use chunk or batch in the innermost map, or divide the outer list among several Workflows';
+      return engineFailure('TooManyMembers', `${map.path}: with its ${count} members, ${excess}; ${remedy}`);
     }
     this.expansions.push({ step: at, ...expanded, ...(map.map === -1 ? {} : { isInner: true }) });
     [this.#slots, this.#members] = [endOf(expanded), members];
@@ -132,7 +132,7 @@ class SlotAllocator {
     if (this.expansions.length === 0) return this.#before;
     const maps = new Map(this.#before);
     for (const each of this.expansions) maps.set(each.step, expandedOf(each));
-    knownMembers.set(maps, this.#members);
+    memberCounts.set(maps, this.#members);
     return maps;
   }
 
@@ -141,11 +141,11 @@ class SlotAllocator {
   }
 
   #strideOf({ map }: MapStep, member: number): number {
-    const outer = map === -1 ? undefined : begunMapAt(this.#plan, this.#before, { step: map, member });
+    const outer = map === -1 ? undefined : mapInstanceAt(this.#plan, this.#before, { step: map, member });
     return outer === undefined ? 1 : outer.stride * outer.count;
   }
 
-  #counted(): number {
+  #countMembers(): number {
     let members = this.#widthOf(-1);
     for (const [at, { count }] of this.#before) members += count * this.#widthOf(stepMemberOfSlot(this.#before, at).step);
     return members;
@@ -153,7 +153,7 @@ class SlotAllocator {
 }
 
 /** Describes the limit that a map exceeds, if any. `numbers` is the range of member numbers that its task ids need. */
-function excessOf(members: number, numbers: number, slots: number): string | undefined {
+function describeExceededLimit(members: number, numbers: number, slots: number): string | undefined {
   if (members > limits.canvasMembers)
     return `the workflow would have ${members}, and ${limits.canvasMembers} are allowed`;
   if (numbers > maxMember + 1)

@@ -2,22 +2,22 @@
 // `self.request.callbacks`. The cleared steps are marked PassedOver.
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
-import { whatFollows } from '#core/canvas/what-follows.ts';
-import type { Recorded } from '../state/advance.ts';
+import { continuationOf } from '#core/canvas/what-follows.ts';
+import type { SlotRecord } from '../state/advance.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { readSlot } from '../state/slots.ts';
 import type { Observation } from './observation.ts';
 
-type Known = Pick<RunState, 'slots' | 'maps'>;
+type SlotsAndMaps = Pick<RunState, 'slots' | 'maps'>;
 
 /**
  * Returns the records that mark the cleared steps. They are stored together with the task's success, so no checkpoint
  * has one without the other.
  */
-export function clearedByTask(plan: Plan, state: Known, seen: Observation, success: Recorded): readonly Recorded[] {
+export function clearedByTask(plan: Plan, state: SlotsAndMaps, seen: Observation, success: SlotRecord): readonly SlotRecord[] {
   if (seen.seen !== 'Succeeded' || seen.cleared === undefined || success.slot.state !== 'Succeeded') return [];
-  const { rest, links, laterLinks } = whatFollows(plan, stepAt(plan, seen.step));
+  const { rest, links, laterLinks } = continuationOf(plan, stepAt(plan, seen.step));
   // Celery attaches the callbacks of a chain to its last task, so they are cleared with it.
   const ofChain = plan.sent?.asCelery === true ? [...rest, ...laterLinks] : rest;
   const cleared = seen.cleared.flatMap((what) => (what === 'chain' ? ofChain : links));
@@ -30,7 +30,7 @@ export function clearedByTask(plan: Plan, state: Known, seen: Observation, succe
 }
 
 /** Whether any slot within an element has left its initial state. */
-export function hasBegun(plan: Plan, state: Known, index: number, member: number): boolean {
+export function hasBegun(plan: Plan, state: SlotsAndMaps, index: number, member: number): boolean {
   const step = stepAt(plan, index);
   const slot = readSlot(state.slots, slotOf(plan, state.maps, index, member));
   if (slot.state !== 'Waiting' || slot.attempt > 0) return true;

@@ -2,23 +2,23 @@
 // a run, and returns the slot changes to store and the tasks that are now due. It does no I/O. `operator/runs` calls it
 // once in each pass.
 import type { Plan } from '#core/canvas/plan.ts';
-import type { Recorded, Expansion } from '../state/advance.ts';
-import type { Blocks } from '../evaluate/blocks.ts';
+import type { SlotRecord, Expansion } from '../state/advance.ts';
+import type { EvaluationCache } from '../evaluate/blocks.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
 import type { Change, Evaluation } from '../evaluate/evaluation.ts';
-import { briefFailure, decodeFailure, encodeFailure, engineFailure, isOfEngine } from '../state/failure.ts';
+import { briefFailure, decodeFailure, encodeFailure, engineFailure, isEngineFailure } from '../state/failure.ts';
 import { checkedBatch } from './batch-result.ts';
-import { beginMaps, type BeginContext } from './begin-maps.ts';
+import { expandMaps, type ExpansionContext } from './begin-maps.ts';
 import { clearedByTask } from './cleared-by-task.ts';
 import { abortRecord } from './give-up.ts';
-import { judgeOf, type RunFacts } from './judge-conditions.ts';
+import { conditionEvaluatorOf, type RunFacts } from './judge-conditions.ts';
 import type { Observation } from './observation.ts';
-import { overflowRecord, longListBy, type LongList } from './overflow.ts';
+import { overflowRecord, trackListLength, type LongList } from './overflow.ts';
 import { recordOf, type QueueRetry } from './record.ts';
 import type { ResultLimits } from './result-limit.ts';
-import { TextsLeft, type KeptText, type LeftTexts } from '../state/left-texts.ts';
-import type { Lack } from '../evaluate/run-again.ts';
-import type { Kept, RunState } from '../state/run-state.ts';
+import { TextsLeft, type RetainedText, type UnfetchedTexts } from '../state/left-texts.ts';
+import type { MissingInput } from '../evaluate/run-again.ts';
+import type { RetainedTextLookup, RunState } from '../state/run-state.ts';
 import {
   isInFlight,
   readSlot,
@@ -31,7 +31,7 @@ import {
 } from '../state/slots.ts';
 import { slotCount } from '../state/layout.ts';
 
-export interface DecisionContext extends Moment, BeginContext {
+export interface DecisionContext extends Moment, ExpansionContext {
   readonly run48: string;
   readonly run: RunFacts;
   readonly payloadLimits: ResultLimits;
@@ -42,14 +42,14 @@ export interface DecisionContext extends Moment, BeginContext {
    */
   readonly areFailuresMany?: boolean;
   /** The evaluation cache for these slots. If absent, all slots are evaluated. */
-  readonly blocks?: Blocks;
+  readonly blocks?: EvaluationCache;
 }
 
 export interface Decision {
   /** The state after these records and expansions. */
   readonly state: RunState;
   /** Changed slots, to be stored together with what follows from them. Only the latest record of each slot. */
-  readonly records: readonly Recorded[];
+  readonly records: readonly SlotRecord[];
   readonly expansions: readonly Expansion[];
   /**
    * The previous bytes of each changed slot, which remain the stored value until the store acknowledges the decision.
@@ -64,7 +64,7 @@ export interface Decision {
   /** Slots of tasks that must run again first, because later steps need their results and these are lost. */
   readonly runAgain: ReadonlySet<number>;
   /** Results that must be fetched from the store first, because later steps need them. */
-  readonly fetch: readonly LeftTexts[];
+  readonly fetch: readonly UnfetchedTexts[];
   /** Observations that cannot be applied until those results are fetched. Pass them to the next decision again. */
   readonly deferred: readonly Observation[];
   /** True if the evaluation is incomplete, so the caller must decide again. */
@@ -78,23 +78,23 @@ const maxRecords = 2_000;
  * Applies observations to the state of a run, and finds what follows. Level-triggered: `due` depends on the state
  * alone, so a task that was not published because of a crash is due again.
  */
-export function decide(plan: Plan, known: RunState, seen: readonly Observation[], context: DecisionContext): Decision {
-  return decideHere(plan, { ...known, slots: known.slots.slice() }, seen, context);
+export function decide(plan: Plan, current: RunState, seen: readonly Observation[], context: DecisionContext): Decision {
+  return decideInPlace(plan, { ...current, slots: current.slots.slice() }, seen, context);
 }
 
 /** Like `decide`, but mutates the caller's array of slots, unless that has to grow because maps are expanded. */
-export function decideHere(
+export function decideInPlace(
   plan: Plan,
-  known: RunState,
+  current: RunState,
   seen: readonly Observation[],
   context: DecisionContext,
 ): Decision {
-  const draft = draftOf(plan, known, context.blocks);
+  const draft = draftOf(plan, current, context.blocks);
   for (const observation of seen) applyObservation(draft, plan, observation, context);
   for (;;) {
-    const judge = judgeOf(plan, draft.state, context.run);
+    const judge = conditionEvaluatorOf(plan, draft.state, context.run);
     const evaluation = evaluate(plan, draft.state, { ...context, judge });
-    if (giveUp(draft, plan, evaluation, context.nowTicks)) continue;
+    if (recordAborts(draft, plan, evaluation, context.nowTicks)) continue;
     for (const change of evaluation.changes)
       if (change.to !== 'GivenUp') write(draft, recordOfChange(draft.state, change, context.nowTicks));
     const isSettled = !expand(draft, plan, evaluation.toExpand, context) && evaluation.changes.length === 0;
@@ -107,15 +107,15 @@ export function decideHere(
  * Records the elements that abort, and returns whether there are any. If so, the rest of the evaluation is stale and
  * must not be used.
  */
-function giveUp(draft: Draft, plan: Plan, evaluation: Evaluation, nowTicks: number): boolean {
-  if (plan.hasFailureBounds !== true) return stopOverflows(draft, plan, evaluation, nowTicks);
+function recordAborts(draft: Draft, plan: Plan, evaluation: Evaluation, nowTicks: number): boolean {
+  if (plan.hasFailureLimits !== true) return abortOverflowingLists(draft, plan, evaluation, nowTicks);
   const changes = evaluation.changes.filter((change) => change.to === 'GivenUp');
   for (const { excess } of changes)
     write(draft, abortRecord({ plan, state: draft.state, evaluation }, excess, nowTicks));
-  return changes.length > 0 || stopOverflows(draft, plan, evaluation, nowTicks);
+  return changes.length > 0 || abortOverflowingLists(draft, plan, evaluation, nowTicks);
 }
 
-function stopOverflows(draft: Draft, plan: Plan, evaluation: Evaluation, nowTicks: number): boolean {
+function abortOverflowingLists(draft: Draft, plan: Plan, evaluation: Evaluation, nowTicks: number): boolean {
   let hasStopped = false;
   for (const [at, long] of draft.longLists) {
     draft.longLists.delete(at);
@@ -143,24 +143,24 @@ function decisionOf(draft: Draft, evaluation: Evaluation, hasMore: boolean): Dec
 /** A decision under construction. Nobody else reads its state before the call returns. */
 interface Draft {
   state: RunState;
-  readonly records: Map<number, Recorded>;
+  readonly records: Map<number, SlotRecord>;
   readonly before: Map<number, Uint8Array>;
   readonly expansions: Expansion[];
   /** The inputs that are missing for maps that cannot be expanded yet. */
-  lacking: readonly Lack[];
-  readonly deferred: { readonly seen: Observation; readonly fetch: LeftTexts }[];
+  lacking: readonly MissingInput[];
+  readonly deferred: { readonly seen: Observation; readonly fetch: UnfetchedTexts }[];
   /** Changed slots that were in flight before. */
   readonly inFlight: number[];
   readonly unanswered: Set<number>;
   /** Result lists that these observations may have made too long, by slot. */
   readonly longLists: Map<number, LongList>;
-  readonly blocks: Blocks | undefined;
+  readonly blocks: EvaluationCache | undefined;
 }
 
-function draftOf(plan: Plan, known: RunState, blocks: Blocks | undefined): Draft {
-  const slots = withCapacity(known.slots, slotCount(plan, known.maps));
-  const records = new Map<number, Recorded>();
-  const state = { ...known, slots, kept: keptWith(known.kept, records) };
+function draftOf(plan: Plan, current: RunState, blocks: EvaluationCache | undefined): Draft {
+  const slots = withCapacity(current.slots, slotCount(plan, current.maps));
+  const records = new Map<number, SlotRecord>();
+  const state = { ...current, slots, kept: retainedWith(current.kept, records) };
   const unanswered = new Set<number>();
   const found = { records, before: new Map<number, Uint8Array>(), expansions: [], lacking: [], inFlight: [] };
   return { state, ...found, deferred: [], longLists: new Map(), unanswered, blocks };
@@ -178,30 +178,30 @@ function applyObservation(draft: Draft, plan: Plan, seen: Observation, context: 
   if (unchecked === undefined) return;
   const record = checkedBatch(plan, draft.state, seen, unchecked);
   if (record instanceof TextsLeft) draft.deferred.push({ seen, fetch: record });
-  else writeSeen(draft, plan, { seen, record }, context);
+  else writeObserved(draft, plan, { seen, record }, context);
 }
 
-function writeSeen(
+function writeObserved(
   draft: Draft,
   plan: Plan,
-  { seen, record }: { readonly seen: Observation; readonly record: Recorded },
+  { seen, record }: { readonly seen: Observation; readonly record: SlotRecord },
   context: DecisionContext,
 ): void {
-  if ('failure' in seen && isOfEngine(seen.failure)) draft.unanswered.add(record.at);
+  if ('failure' in seen && isEngineFailure(seen.failure)) draft.unanswered.add(record.at);
   else draft.unanswered.delete(record.at);
   const isBrief = context.areFailuresMany === true && 'failure' in seen && record.keep !== undefined;
   write(draft, isBrief ? { ...record, keep: encodeFailure(briefFailure(decodeFailure(record.keep))) } : record);
-  const long = longListBy(plan, draft.state, record);
+  const long = trackListLength(plan, draft.state, record);
   if (long !== undefined) draft.longLists.set(long.at, long);
   for (const passedOver of clearedByTask(plan, draft.state, seen, record)) write(draft, passedOver);
 }
 
 /** Overlays the texts of the new records on the texts retained so far. */
-function keptWith(kept: Kept, records: ReadonlyMap<number, Recorded>): Kept {
-  return { get: (slot): KeptText | undefined => records.get(slot)?.keep ?? kept.get(slot) };
+function retainedWith(kept: RetainedTextLookup, records: ReadonlyMap<number, SlotRecord>): RetainedTextLookup {
+  return { get: (slot): RetainedText | undefined => records.get(slot)?.keep ?? kept.get(slot) };
 }
 
-function write({ state, records, before, inFlight, blocks }: Draft, record: Recorded): void {
+function write({ state, records, before, inFlight, blocks }: Draft, record: SlotRecord): void {
   const first = record.at * slotBytes;
   if (!records.has(record.at)) {
     before.set(record.at, state.slots.slice(first, first + slotBytes));
@@ -212,7 +212,7 @@ function write({ state, records, before, inFlight, blocks }: Draft, record: Reco
   records.set(record.at, record);
 }
 
-function recordOfChange(state: RunState, change: Exclude<Change, { to: 'GivenUp' }>, nowTicks: number): Recorded {
+function recordOfChange(state: RunState, change: Exclude<Change, { to: 'GivenUp' }>, nowTicks: number): SlotRecord {
   const before = readSlot(state.slots, change.at);
   if (change.to === 'Scheduled')
     return { at: change.at, slot: { ...before, state: 'Scheduled', atTicks: change.dueTicks } };
@@ -222,9 +222,9 @@ function recordOfChange(state: RunState, change: Exclude<Change, { to: 'GivenUp'
 }
 
 /** Expands the maps in these slots. Returns whether any of them was expanded or failed. */
-function expand(draft: Draft, plan: Plan, slots: readonly number[], context: BeginContext): boolean {
+function expand(draft: Draft, plan: Plan, slots: readonly number[], context: ExpansionContext): boolean {
   if (slots.length === 0) return false;
-  const { maps, expansions, failed, lacks } = beginMaps(plan, draft.state, slots, context);
+  const { maps, expansions, failed, lacks } = expandMaps(plan, draft.state, slots, context);
   draft.state = { ...draft.state, maps, slots: withCapacity(draft.state.slots, slotCount(plan, maps)) };
   draft.lacking = lacks;
   draft.expansions.push(...expansions);

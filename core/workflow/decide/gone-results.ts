@@ -1,4 +1,4 @@
-import { goneResults } from '#core/connection/value-store-refusals.ts';
+import { missingResultsMessage } from '#core/connection/value-store-refusals.ts';
 import { readError } from '../state/failure.ts';
 import type { Observation } from './observation.ts';
 
@@ -8,6 +8,6 @@ import type { Observation } from './observation.ts';
  * once the results are recomputed, and undefined for anything else.
  */
 export function lostWithResults(seen: Observation): Observation | undefined {
-  if (seen.seen !== 'Failed' || !seen.failure.exc.includes(goneResults)) return undefined;
+  if (seen.seen !== 'Failed' || !seen.failure.exc.includes(missingResultsMessage)) return undefined;
   return readError(seen.failure.exc).type === 'ValueUnavailable' ? { ...seen, seen: 'Lost' } : undefined;
 }

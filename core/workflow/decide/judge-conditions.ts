@@ -2,14 +2,14 @@
 // them.
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { conditionHolds } from '#core/expressions/condition.ts';
+import { evaluateCondition } from '#core/expressions/condition.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { hasReference } from '#core/celery/large-value.ts';
 import { isDone } from '../evaluate/element-state.ts';
-import type { Judge, Judgement } from '../evaluate/evaluation.ts';
+import type { ConditionEvaluator, ConditionResult } from '../evaluate/evaluation.ts';
 import { slotOf } from '../state/layout.ts';
 import { TextsLeft } from '../state/left-texts.ts';
-import { lackOf } from '../evaluate/run-again.ts';
+import { missingInputOf } from '../evaluate/run-again.ts';
 import type { RunState } from '../state/run-state.ts';
 import { failureOfValue } from '../values/value-failure.ts';
 import { inputOf, valueOf } from '../values/value.ts';
@@ -22,14 +22,14 @@ export interface RunFacts {
 }
 
 /** Returns the condition evaluator for the current state of a run. */
-export function judgeOf(plan: Plan, state: RunState, run: RunFacts): Judge {
-  return (step, member, states): Judgement => {
+export function conditionEvaluatorOf(plan: Plan, state: RunState, run: RunFacts): ConditionEvaluator {
+  return (step, member, states): ConditionResult => {
     const { when } = step;
     if (when === undefined) return 'Holds';
     const stateOf = (name: string) =>
       states[slotOf(plan, state.maps, stepNamed(when.steps, name), member)] ?? 'Waiting';
     try {
-      const judged = conditionHolds(when.condition, {
+      const evaluated = evaluateCondition(when.condition, {
         result: when.condition.usesResult
           ? readForCondition(() => inputOf(plan, state, { step: step.index, member }))
           : undefined,
@@ -41,11 +41,11 @@ export function judgeOf(plan: Plan, state: RunState, run: RunFacts): Judge {
             : undefined,
         run,
       });
-      if (!judged.ok) return { error: judged.error };
-      return judged.value ? 'Holds' : 'Fails';
+      if (!evaluated.ok) return { error: evaluated.error };
+      return evaluated.value ? 'Holds' : 'Fails';
     } catch (error) {
-      const lack = lackOf(plan, state, error);
-      if (lack !== undefined) return lack;
+      const missing = missingInputOf(plan, state, error);
+      if (missing !== undefined) return missing;
       if (failureOfValue(error) === undefined) throw error;
       return { error: (error as Error).message };
     }

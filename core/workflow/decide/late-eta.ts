@@ -8,7 +8,7 @@ const maxRunMs = maxTicks * tickMs;
 const maxRunDays = Math.floor(maxRunMs / 86_400_000);
 
 /** Returns the error message for the first such `eta`, or undefined if there is none. */
-export function lateEta({ steps }: Plan, createdAtMs: number): string | undefined {
+export function lateEtaError({ steps }: Plan, createdAtMs: number): string | undefined {
   for (const step of steps) {
     if (step.kind !== 'Task' || step.etaMs === undefined || step.etaMs - createdAtMs <= maxRunMs) continue;
     const eta = `${isoOf(step.etaMs).slice(0, 19)}Z`;

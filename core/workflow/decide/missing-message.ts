@@ -2,7 +2,7 @@
 // worker, it ended without storing a result, or an unresponsive worker may still be running it.
 
 /** The last worker known to have held a message. */
-export interface Holder {
+export interface MessageHolder {
   readonly nodename: string;
   /** When it held the message. Another process may have the same nodename later. */
   readonly atMs: number;
@@ -10,7 +10,7 @@ export interface Holder {
 
 /** A message that is in no queue, is not in flight, and is held by no worker that replied. */
 export interface UnheldMessage {
-  readonly holder: Holder | undefined;
+  readonly holder: MessageHolder | undefined;
   /**
    * The latest time at which the task was certainly not started: when its run began, it was sent, or it was seen
    * waiting.
@@ -21,7 +21,7 @@ export interface UnheldMessage {
 }
 
 /** All workers of the broker. The list is complete, because all of them have replied. */
-export interface Workers {
+export interface WorkerCensus {
   /** When their processes started, by nodename. */
   readonly startedAtMs: ReadonlyMap<string, number>;
   /**
@@ -47,10 +47,10 @@ export interface Workers {
  *
  * `Unknown`: a worker that does not reply may still have it.
  */
-export type Fate = 'Unknown' | 'Lost' | 'NoResult';
+export type MissingMessageVerdict = 'Unknown' | 'Lost' | 'NoResult';
 
-export function fateOfMissing({ holder, ...unheld }: UnheldMessage, workers: Workers): Fate {
-  if (holder === undefined) return fateOfUnheld(unheld, workers);
+export function classifyMissingMessage({ holder, ...unheld }: UnheldMessage, workers: WorkerCensus): MissingMessageVerdict {
+  if (holder === undefined) return classifyWithoutHolder(unheld, workers);
   const { startedAtMs, leftAtMs, unheardUntilMs = -Infinity } = workers;
   if (leftAtMs.has(holder.nodename)) return 'Unknown';
   const startedMs = startedAtMs.get(holder.nodename);
@@ -60,10 +60,10 @@ export function fateOfMissing({ holder, ...unheld }: UnheldMessage, workers: Wor
 }
 
 /** Without a known holder, a first loss counts as `Lost`, because somebody may have removed the message. */
-function fateOfUnheld(
+function classifyWithoutHolder(
   { notStartedAtMs, wasLost }: Omit<UnheldMessage, 'holder'>,
-  { leftAtMs, unheardUntilMs = -Infinity, sameSinceMs }: Omit<Workers, 'startedAtMs'>,
-): Fate {
+  { leftAtMs, unheardUntilMs = -Infinity, sameSinceMs }: Omit<WorkerCensus, 'startedAtMs'>,
+): MissingMessageVerdict {
   const mayHaveIt =
     [...leftAtMs.values()].some((leftMs) => leftMs >= notStartedAtMs) || notStartedAtMs < unheardUntilMs;
   if (mayHaveIt) return 'Unknown';

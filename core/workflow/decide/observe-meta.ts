@@ -6,7 +6,7 @@ import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { isLongerThan, utf8Length } from '#core/base/utf8-length.ts';
-import { largeListsTask, largeValuesTask, keptResult } from '#core/celery/large-value.ts';
+import { largeListsTask, largeValuesTask, toRunStateText } from '#core/celery/large-value.ts';
 import type { StoredResult } from '#core/celery/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { cutFailure, engineFailure, type Failure } from '../state/failure.ts';
@@ -20,7 +20,7 @@ export interface ObservedResult {
 }
 
 /** The exceptions with which Celery reports that a task's process died (billiard/exceptions.py, 4.3). */
-export const lostWith: ReadonlySet<string> = new Set(['WorkerLostError', 'Terminated']);
+export const workerLostExceptions: ReadonlySet<string> = new Set(['WorkerLostError', 'Terminated']);
 
 /**
  * Returns undefined for ids that the engine did not encode, for carriers, and for states that change nothing. Of a
@@ -67,7 +67,7 @@ function observationOf(
         return { ...at, seen: 'TooLarge', bytes: utf8Length(stored.resultText) };
       return { ...at, seen: 'Succeeded', ...successOf(stored) };
     case 'FAILURE':
-      return { ...at, seen: lostWith.has(stored.excType ?? '') ? 'Lost' : 'Failed', failure: failureOf(stored) };
+      return { ...at, seen: workerLostExceptions.has(stored.excType ?? '') ? 'Lost' : 'Failed', failure: failureOf(stored) };
     case 'REVOKED':
       return { ...at, seen: 'Revoked', failure: failureOf(stored) };
     case 'RETRY':
@@ -84,9 +84,9 @@ function attemptFieldsOf({ step, member, attempt }: TaskIdFields, worker: string
 }
 
 function successOf({ resultText, isReference, cleared, addedText }: StoredResult) {
-  const result = keptResult(resultText, isReference);
+  const result = toRunStateText(resultText, isReference);
   if (cleared === undefined && addedText === undefined) return { result };
-  return { result, ...defined({ cleared, added: addedText === undefined ? undefined : keptResult(addedText, false) }) };
+  return { result, ...defined({ cleared, added: addedText === undefined ? undefined : toRunStateText(addedText, false) }) };
 }
 
 /** The names of custom states that status can show. Other states are ignored. */
@@ -109,16 +109,16 @@ function countOf(text: string | undefined): number | undefined {
 
 function failureOf(stored: StoredResult): Failure {
   const unknown = stored.excType === 'NotRegistered' ? (stored.excMessageText ?? '') : '';
-  if (unknown.includes(largeValuesTask)) return engineFailure('ValueUnavailable', cannotResolve);
-  if (unknown.includes(largeListsTask)) return engineFailure('ValueUnavailable', cannotReadLists);
+  if (unknown.includes(largeValuesTask)) return engineFailure('ValueUnavailable', largeValuesUnsupportedMessage);
+  if (unknown.includes(largeListsTask)) return engineFailure('ValueUnavailable', longListsUnsupportedMessage);
   const traceback = stored.traceback === null ? nullText : stringifyJson(stored.traceback);
   return cutFailure({ exc: stored.resultText, traceback, worker: workerOf(stored) });
 }
 
-const cannotResolve =
+const largeValuesUnsupportedMessage =
   'its arguments have large values, which only workers of a WorkerPool can read; serve its queue with a pool whose image is not older than largeValues, or take largeValues from the queue of the tasks that return them';
 
-const cannotReadLists =
+const longListsUnsupportedMessage =
   'it gets a list that is too long for a message, or uses stream or binary, and its worker cannot read such values; serve its queue with a WorkerPool whose image is of Arpeggio 0.4.0 or later';
 
 /**

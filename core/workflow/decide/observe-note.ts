@@ -5,9 +5,9 @@ import { stringifyJson, nullText } from '#core/base/json-text.ts';
 import { engineFailure, type Failure } from '../state/failure.ts';
 import type { Observation } from './observation.ts';
 
-type At = Pick<Observation, 'step' | 'member' | 'attempt'>;
+type AttemptAddress = Pick<Observation, 'step' | 'member' | 'attempt'>;
 
-const withoutResult: Partial<Record<AttemptState, string>> = {
+const noResultMessages: Partial<Record<AttemptState, string>> = {
   Ignored: 'the task raised Ignore, and so it stored no result',
   Rejected: 'the task raised Reject, and so it stored no result',
   Broken: 'a task of its replacement failed, and Celery stored no result for the step',
@@ -18,22 +18,22 @@ const withoutResult: Partial<Record<AttemptState, string>> = {
  * Whether the attempt is still active, whatever queues and other workers say: its worker runs it, or has replaced the
  * task.
  */
-export function goesOn(event: AttemptEvent | undefined): boolean {
+export function isAttemptActive(event: AttemptEvent | undefined): boolean {
   return event?.attempt === 'Begun' || event?.attempt === 'Replaced';
 }
 
 /** Whether the attempt is over although it may have no result. If it has one, that takes precedence over the event. */
 export function endsStep(event: AttemptEvent | undefined): boolean {
-  return event !== undefined && (event.attempt === 'Stopped' || event.attempt in withoutResult);
+  return event !== undefined && (event.attempt === 'Stopped' || event.attempt in noResultMessages);
 }
 
 /** Returns the observation for an attempt event, or undefined where the stored result says more. */
-export function observeAttemptEvent({ step, member, attempt }: At, event: AttemptEvent): Observation | undefined {
+export function observeAttemptEvent({ step, member, attempt }: AttemptAddress, event: AttemptEvent): Observation | undefined {
   const at = { step, member, attempt, worker: event.worker };
-  if (goesOn(event)) return { ...at, seen: 'Started' };
+  if (isAttemptActive(event)) return { ...at, seen: 'Started' };
   if (event.attempt === 'Retrying') return { ...at, seen: 'Retrying' };
   if (event.attempt === 'Stopped') return { ...at, seen: 'Revoked', failure: revocationOf(event) };
-  const why = withoutResult[event.attempt];
+  const why = noResultMessages[event.attempt];
   if (why === undefined) return undefined;
   const error = event.error === undefined ? '' : `: ${event.error}`;
   return { ...at, seen: 'Failed', failure: engineFailure('NoResult', why, error) };

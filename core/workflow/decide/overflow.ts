@@ -1,18 +1,18 @@
 // Aborts a group or map early once its collected results are too large for the step that will receive them. The run
 // would fail at that step anyway, so the remaining members need not run. This applies only without a value store.
-import { wayToRaise, wayToStore } from '#core/base/payload-limits.ts';
+import { raiseLimitHint, valueStoreHint } from '#core/base/payload-limits.ts';
 import { certainJoinsOf } from '#core/canvas/certain-joins.ts';
 import { maxJoinBytes, type PlannedJoin } from '#core/canvas/joins.ts';
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { limits } from '#core/base/limits.ts';
-import { sideBySideOf } from '#core/canvas/members.ts';
+import { parallelMembersOf } from '#core/canvas/members.ts';
 import { failedAs, isOver } from '../evaluate/element-state.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import type { Recorded } from '../state/advance.ts';
+import type { SlotRecord } from '../state/advance.ts';
 import { membersAt } from '../state/begun-map.ts';
 import { stepMemberOfSlot, type StepMember } from '../state/expanded-map.ts';
 import { encodeFailure, engineFailure } from '../state/failure.ts';
-import { abortedSlot, isCalledOff } from '../state/given-up.ts';
+import { abortedSlot, isCancelledOrAborted } from '../state/given-up.ts';
 import { slotCount, slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
@@ -31,12 +31,12 @@ export interface LongList {
 const tallies = new WeakMap<RunState['items'], Map<number, number>>();
 
 /** Adds a new result to the length of its list, and returns the list if it may be too long now. */
-export function longListBy(plan: Plan, state: RunState, { at: own, slot, keep }: Recorded): LongList | undefined {
+export function trackListLength(plan: Plan, state: RunState, { at: taskSlot, slot, keep }: SlotRecord): LongList | undefined {
   if (state.hasValueStore === true || slot.state !== 'Succeeded' || keep === undefined) return undefined;
   const length = keep.length + ', '.length;
   // Fast path: in most runs, the list would fit even if every slot had a result of this length.
   if (!tallies.has(state.items) && length * slotCount(plan, state.maps) <= listLimitOf(state)) return undefined;
-  const { step, member } = stepMemberOfSlot(state.maps, own);
+  const { step, member } = stepMemberOfSlot(state.maps, taskSlot);
   const join = certainJoinsOf(plan).get(step);
   if (join === undefined) return undefined;
   const at = slotOf(plan, state.maps, join.list, member);
@@ -82,21 +82,21 @@ type View = Pick<RunView, 'plan' | 'state' | 'evaluation'>;
  * Returns the record that aborts a list which is too long for the step that receives it. Returns undefined if it still
  * fits, or if no member is left to stop, in which case that step fails.
  */
-export function overflowRecord(view: View, { join, member, at }: LongList, nowTicks: number): Recorded | undefined {
+export function overflowRecord(view: View, { join, member, at }: LongList, nowTicks: number): SlotRecord | undefined {
   const { plan, state } = view;
   const [list, element] = [stepAt(plan, join.list), { step: join.list, member }];
-  if (!isUnderWay(view, list, member) || isCalledOff(plan, state, element)) return undefined;
+  if (!isInProgress(view, list, member) || isCancelledOrAborted(plan, state, element)) return undefined;
   const [length, capacity] = [lengthWithin(plan, state, join, element), maxJoinBytes(join, listLimitOf(state))];
   talliesOf(state).set(at, length);
   if (length <= capacity) return undefined;
   const size = `its results have ${length} bytes so far, and ${stepAt(plan, join.taker).path} can get ${capacity}`;
-  const wayOut = join.isWhole ? `${wayToStore}, or ${wayToRaise('listBytes')}` : wayToStore;
-  const keep = encodeFailure(engineFailure('ResultTooLarge', `${list.path}: ${size}; ${wayOut}`));
+  const remedy = join.isWhole ? `${valueStoreHint}, or ${raiseLimitHint('listBytes')}` : valueStoreHint;
+  const keep = encodeFailure(engineFailure('ResultTooLarge', `${list.path}: ${size}; ${remedy}`));
   return { at, slot: abortedSlot(failedAs(list), nowTicks), keep };
 }
 
-function isUnderWay({ plan, state, evaluation }: View, list: PlanStep, member: number): boolean {
+function isInProgress({ plan, state, evaluation }: View, list: PlanStep, member: number): boolean {
   if (hasEnded(slotStateAt(state.slots, slotOf(plan, state.maps, list.index, member)))) return false;
-  const steps = list.kind === 'Chord' ? sideBySideOf(list) : [list.index];
+  const steps = list.kind === 'Chord' ? parallelMembersOf(list) : [list.index];
   return steps.some((step) => !isOver(evaluation.states[slotOf(plan, state.maps, step, member)] ?? 'Waiting'));
 }

@@ -1,24 +1,24 @@
 // The state machine of one task in a run: turns an observation (started, succeeded, failed, revoked, lost) into the new
 // value of the task's state slot. It applies the retry policy, and ignores observations that are duplicated or stale.
 import { backoffMs } from '#core/base/backoff.ts';
-import { chanceOf } from '#core/base/chance.ts';
+import { hashFraction } from '#core/base/chance.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { wayToRaise } from '#core/base/payload-limits.ts';
+import { raiseLimitHint } from '#core/base/payload-limits.ts';
 import { isLongerThan, utf8Length } from '#core/base/utf8-length.ts';
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import { isLoneErrback } from '#core/canvas/members.ts';
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
-import type { Recorded } from '../state/advance.ts';
+import type { SlotRecord } from '../state/advance.ts';
 import { encodeFailure, engineFailure, readError, readFailure, type Failure } from '../state/failure.ts';
-import { isCalledOff } from '../state/given-up.ts';
+import { isCancelledOrAborted } from '../state/given-up.ts';
 import { taskSlotOf } from '../state/layout.ts';
 import type { Observation } from './observation.ts';
 import { resultLimitOf, type ResultLimits } from './result-limit.ts';
 import type { RunState } from '../state/run-state.ts';
 import { runsOnce } from '../state/runs-once.ts';
 import { withAdded } from '../values/added-members.ts';
-import { deadlyFailure, escalatesAfterDeath, isTriedAgain } from './tried-again.ts';
+import { poisonFailure, escalatesAfterDeath, shouldRetry } from './tried-again.ts';
 import { hasEnded, isInFlight, readSlot, ticksAfter, type Moment, type Slot, type SlotState } from '../state/slots.ts';
 
 /** Returns the default retry policy of the queue that an attempt was sent to. */
@@ -41,14 +41,14 @@ export function recordOf(
   state: Pick<RunState, 'slots' | 'maps' | 'cancelled'>,
   seen: Observation,
   context: RecordContext,
-): Recorded | undefined {
+): SlotRecord | undefined {
   const step = plan.steps[seen.step];
   const at = taskSlotOf(plan, state.maps, seen);
   if (step?.kind !== 'Task' || at === undefined) return undefined;
   const slot = readSlot(state.slots, at);
-  const mayTryAgain = !isCalledOff(plan, state, seen);
+  const mayTryAgain = !isCancelledOrAborted(plan, state, seen);
   // A task that was not in flight when it was cancelled stays cancelled. An older attempt cannot change that.
-  if (!counts(slot, seen) || !(mayTryAgain || isInFlight(slot.state))) return undefined;
+  if (!isRelevant(slot, seen) || !(mayTryAgain || isInFlight(slot.state))) return undefined;
   const outcome = outcomeOf({ plan, step, slot, at, mayTryAgain }, seen, context);
   if (outcome === undefined) return undefined;
   const { keep, ...changes } = outcome;
@@ -61,7 +61,7 @@ function markedIfHit(slot: Slot, seen: Observation): Slot {
   return seen.isOfOtherImage === true ? { ...slot, cached: true, ofOtherImage: true } : { ...slot, cached: true };
 }
 
-function counts(slot: Slot, seen: Observation): boolean {
+function isRelevant(slot: Slot, seen: Observation): boolean {
   return !hasEnded(slot.state) && (succeeds(seen) || seen.attempt === slot.attempt);
 }
 
@@ -121,11 +121,11 @@ function retrying({ state }: Slot): Outcome | undefined {
 /** The result of a task that ended its chain early is always retained, because it becomes the result of the chain. */
 function succeeded(
   attempt: Attempt,
-  { result: own, added, cleared }: Extract<Observation, { seen: 'Succeeded' }>,
+  { result: ownResult, added, cleared }: Extract<Observation, { seen: 'Succeeded' }>,
   payloadLimits: RecordContext['payloadLimits'],
 ): Outcome {
   const { plan, step } = attempt;
-  const result = added === undefined ? own : withAdded(own, added);
+  const result = added === undefined ? ownResult : withAdded(ownResult, added);
   if (isLongerThan(result, resultLimitOf(plan, step.index, payloadLimits)))
     return tooLarge(attempt, utf8Length(result), payloadLimits);
   return step.valueWanted || cleared !== undefined ? { state: 'Succeeded', keep: result } : { state: 'Succeeded' };
@@ -134,11 +134,11 @@ function succeeded(
 function tooLarge({ plan, step }: Attempt, bytes: number, payloadLimits: RecordContext['payloadLimits']): Outcome {
   const limit = resultLimitOf(plan, step.index, payloadLimits);
   const size = `the result is ${bytes} bytes, more than the ${limit} that a run keeps; `;
-  const wayOut =
+  const remedy =
     step.batch === undefined
-      ? `set largeValues of its TaskQueue, or store it elsewhere and return a reference to it; ${wayToRaise(plan.sent === undefined ? 'resultBytes' : 'listBytes')}`
-      : `a batch's results go to a value store only for a later step; use a smaller batch, or return references; ${wayToRaise(limit === payloadLimits.listBytes ? 'listBytes' : 'resultBytes')}`;
-  return ended(step, 'Failed', engineFailure('ResultTooLarge', `${step.path}: ${size}${wayOut}`));
+      ? `set largeValues of its TaskQueue, or store it elsewhere and return a reference to it; ${raiseLimitHint(plan.sent === undefined ? 'resultBytes' : 'listBytes')}`
+      : `a batch's results go to a value store only for a later step; use a smaller batch, or return references; ${raiseLimitHint(limit === payloadLimits.listBytes ? 'listBytes' : 'resultBytes')}`;
+  return ended(step, 'Failed', engineFailure('ResultTooLarge', `${step.path}: ${size}${remedy}`));
 }
 
 /** Celery reports expired tasks as REVOKED too (celery/worker/request.py, 5.7.0). For users that is a failure. */
@@ -181,16 +181,16 @@ function retried(
   const retry = step.retry ?? context.retryOf?.(step, slot);
   const retries = slot.attempt - slot.lost;
   if (retry === undefined || !mayTryAgain || retries >= retry.maxRetries) return undefined;
-  const again = isTriedAgain(retry, failure, { attempt: slot.attempt, retries });
-  if (!again.ok) return ended(step, 'Failed', unjudged(step, failure, again.error));
+  const again = shouldRetry(retry, failure, { attempt: slot.attempt, retries });
+  if (!again.ok) return ended(step, 'Failed', retryConditionFailure(step, failure, again.error));
   if (!again.value) return undefined;
-  const chance = retry.jitter ? chanceOf(`${context.run48}/${at}/${slot.attempt}`) : 1;
+  const chance = retry.jitter ? hashFraction(`${context.run48}/${at}/${slot.attempt}`) : 1;
   const waitMs = backoffMs({ baseMs: retry.backoffMs, capMs: retry.maxBackoffMs }, retries + 1, chance);
   return { state: 'Scheduled', attempt: slot.attempt + 1, carried: false, atTicks: ticksAfter(context, waitMs) };
 }
 
 /** Builds the failure of a task whose `retry.when` cannot be evaluated. It names that error and the task's own. */
-function unjudged({ path }: TaskStep, failure: Failure, why: string): Failure {
+function retryConditionFailure({ path }: TaskStep, failure: Failure, why: string): Failure {
   const { type, message } = readFailure(failure);
   return engineFailure('ConditionFailed', `${path}: retry.when: ${why}`, `; the task failed with ${type}: ${message}`);
 }
@@ -205,15 +205,15 @@ function escalated(attempt: Attempt, failure: Failure, context: RecordContext): 
   const { message } = readError(failure.exc);
   // The error of a task that `onLost` has ended may name the signal that killed the whole worker.
   const wasKilled = message.includes('SIGKILL') && !message.includes('retry.onLost is Fail');
-  return wasKilled && escalatesAfterDeath(step.retry, tries) ? retried(attempt, deadlyFailure, context) : undefined;
+  return wasKilled && escalatesAfterDeath(step.retry, tries) ? retried(attempt, poisonFailure, context) : undefined;
 }
 
 /** After a lost attempt the step is due again, as a new attempt with a new id, at most `limits.lostAttempts` times. */
 function afterLostAttempt(attempt: Attempt, failure: Failure, context: RecordContext): Outcome {
   const { step, slot, mayTryAgain } = attempt;
   if (!mayTryAgain) return ended(step, 'Revoked', failure);
-  const elsewhere = escalated(attempt, failure, context);
-  if (elsewhere !== undefined) return elsewhere;
+  const escalation = escalated(attempt, failure, context);
+  if (escalation !== undefined) return escalation;
   if (slot.lost >= limits.lostAttempts || runsOnce(step)) return ended(step, 'Lost', failure);
   return { state: 'Waiting', lost: slot.lost + 1, attempt: slot.attempt + 1, carried: false };
 }

@@ -9,7 +9,7 @@ export interface BackpressureFacts {
   /** Messages that the engine has published and whose end is not known yet. */
   readonly inFlight: number;
   /** The engine's tasks that ended within the last 100 ms. Workers that are this fast need as many waiting messages. */
-  readonly endedLately: number;
+  readonly recentlyEnded: number;
   /**
    * An upper bound on the engine's messages that are still waiting, according to the broker. Undefined if it was not
    * queried.
@@ -19,14 +19,14 @@ export interface BackpressureFacts {
 
 /** The limit is `messagesPerSlot` for each worker slot, plus `extraMessages`. */
 const messagesPerSlot = 2;
-const messagesBeside = 16;
+const extraMessages = 16;
 /** The limit while no worker is known, so that the first worker has something to do at once. */
-const messagesUnserved = 64;
+const messagesWithoutWorkers = 64;
 
 /** Returns the maximum number of unclaimed messages in a queue. */
-export function allowedUnclaimed({ slots = 0, endedLately }: BackpressureFacts): number {
-  const usual = slots === 0 ? messagesUnserved : messagesPerSlot * slots + messagesBeside;
-  return Math.max(usual, endedLately);
+export function allowedUnclaimed({ slots = 0, recentlyEnded }: BackpressureFacts): number {
+  const baseLimit = slots === 0 ? messagesWithoutWorkers : messagesPerSlot * slots + extraMessages;
+  return Math.max(baseLimit, recentlyEnded);
 }
 
 /**
@@ -81,7 +81,7 @@ export function keyedPublishCapacityOf(facts: BackpressureFacts, { takesTurns, i
 }
 
 /** One party's demand for publishing capacity. */
-export interface Claim {
+export interface CapacityDemand {
   /** What it already has: messages that are waiting or running, and capacity that it was granted. */
   readonly held: number;
   readonly wanted: number;
@@ -92,21 +92,21 @@ export interface Claim {
  * hold the same. So nobody occupies all workers with long tasks while others wait. What one does not need goes to the
  * others, and a remainder to those that come first in the list. No capacity is left over while anybody wants it.
  */
-export function shareFairly(capacity: number, claims: readonly Claim[]): readonly number[] {
-  const shareAt = (level: number, { held, wanted }: Claim): number => Math.min(wanted, Math.max(0, level - held));
-  const sumAt = (level: number): number => claims.reduce((sum, claim) => sum + shareAt(level, claim), 0);
+export function shareFairly(capacity: number, demands: readonly CapacityDemand[]): readonly number[] {
+  const shareAt = (level: number, { held, wanted }: CapacityDemand): number => Math.min(wanted, Math.max(0, level - held));
+  const sumAt = (level: number): number => demands.reduce((sum, demand) => sum + shareAt(level, demand), 0);
   // Binary search for the highest level to which the capacity can raise everybody.
-  let [level, tooHigh] = [0, Math.max(0, ...claims.map(({ held }) => held)) + capacity + 1];
+  let [level, tooHigh] = [0, Math.max(0, ...demands.map(({ held }) => held)) + capacity + 1];
   while (tooHigh - level > 1) {
     const middle = Math.floor((level + tooHigh) / 2);
     if (sumAt(middle) <= capacity) level = middle;
     else tooHigh = middle;
   }
-  let left = capacity - sumAt(level);
-  return claims.map((claim) => {
-    const share = shareAt(level, claim);
-    const isNext = left > 0 && shareAt(level + 1, claim) > share;
-    if (isNext) left -= 1;
+  let remainder = capacity - sumAt(level);
+  return demands.map((demand) => {
+    const share = shareAt(level, demand);
+    const isNext = remainder > 0 && shareAt(level + 1, demand) > share;
+    if (isNext) remainder -= 1;
     return isNext ? share + 1 : share;
   });
 }
@@ -115,7 +115,7 @@ export function shareFairly(capacity: number, claims: readonly Claim[]): readonl
  * Returns how many expedited messages, which go to the front of the queue, a queue may have at one time. Without them,
  * each step of a chain would wait behind all that a wide run has sent, and short tasks behind long ones.
  */
-export function allowedAhead(slots = 0): number {
+export function maxExpeditedMessages(slots = 0): number {
   return slots === 0 ? 0 : Math.max(1, Math.floor(slots / 2));
 }
 
@@ -123,6 +123,6 @@ export function allowedAhead(slots = 0): number {
  * Returns how many worker slots the expedited tasks may occupy together, however long they take. Runs with a single
  * task may use another quarter, so that long tasks of wide runs do not keep every chain from being expedited.
  */
-export function slotsForAhead(slots = 0, isSingle = false): number {
-  return Math.max(allowedAhead(slots), isSingle ? Math.floor((slots * 3) / 4) : 0);
+export function maxExpeditedSlots(slots = 0, isSingle = false): number {
+  return Math.max(maxExpeditedMessages(slots), isSingle ? Math.floor((slots * 3) / 4) : 0);
 }

@@ -3,27 +3,27 @@
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import { nullText } from '#core/base/json-text.ts';
 import { celeryException, encodeException } from '#core/celery/exception.ts';
-import { poisonText } from '#core/celery/poison.ts';
+import { describePoison } from '#core/celery/poison.ts';
 import type { FailureType } from '#core/resources/reasons.ts';
 import { isDerivedFrom } from '#core/celery/exception-classes.ts';
-import { parseRetryCondition, retryHolds } from '#core/expressions/retry-condition.ts';
+import { parseRetryCondition, evaluateRetryCondition } from '#core/expressions/retry-condition.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { isOfEngine, readFailure, type Failure } from '../state/failure.ts';
+import { isEngineFailure, readFailure, type Failure } from '../state/failure.ts';
 
 /** Python's base classes for everything that a task may raise. */
-const everything: ReadonlySet<string> = new Set(['Exception', 'BaseException']);
+const catchAllExceptions: ReadonlySet<string> = new Set(['Exception', 'BaseException']);
 
 /** The engine's own failure types that are transient: workers or the value store were unavailable. */
-const passing: ReadonlySet<string> = new Set<FailureType>(['WaitLimitExceeded', 'ValueNotStored', 'ValueUnavailable']);
+const transientFailures: ReadonlySet<string> = new Set<FailureType>(['WaitLimitExceeded', 'ValueNotStored', 'ValueUnavailable']);
 
 /** The failure of a task that killed a worker and is retried in another queue. */
-export const deadlyFailure: Failure = {
-  exc: encodeException(celeryException('PoisonMessage', poisonText({ deaths: 1, isTriedElsewhere: true }))),
+export const poisonFailure: Failure = {
+  exc: encodeException(celeryException('PoisonMessage', describePoison({ deaths: 1, isTriedElsewhere: true }))),
   traceback: nullText,
 };
 
 /** How often a task was tried before the failure in question. */
-export interface Tries {
+export interface AttemptCounts {
   /** The number of this attempt, counting all attempts from 0. */
   readonly attempt: number;
   /** The same count without the attempts that were lost. */
@@ -34,13 +34,13 @@ export interface Tries {
  * Whether a task that was running alone when its worker died goes to the `escalateTo` queue at once, so that it does
  * not kill a second worker. Otherwise it stays in its queue.
  */
-export function escalatesAfterDeath(retry: RetryPolicy | undefined, tries: Tries): boolean {
+export function escalatesAfterDeath(retry: RetryPolicy | undefined, tries: AttemptCounts): boolean {
   if (retry === undefined || !hasOtherQueue(retry, tries) || retry.maxRetries === 0) return false;
-  const again = isTriedAgain(retry, deadlyFailure, tries);
+  const again = shouldRetry(retry, poisonFailure, tries);
   return again.ok && again.value;
 }
 
-function hasOtherQueue({ escalateTo }: Pick<RetryPolicy, 'escalateTo'>, { retries }: Tries): boolean {
+function hasOtherQueue({ escalateTo }: Pick<RetryPolicy, 'escalateTo'>, { retries }: AttemptCounts): boolean {
   return escalateTo !== undefined && retries === 0;
 }
 
@@ -49,17 +49,17 @@ function hasOtherQueue({ escalateTo }: Pick<RetryPolicy, 'escalateTo'>, { retrie
  * of the task allows one, but of the engine's own failures only the transient ones do. A task that kills its workers is
  * retried only if `escalateTo` names another queue for it. The error says why `when` could not be evaluated.
  */
-export function isTriedAgain(
+export function shouldRetry(
   retry: Pick<RetryPolicy, 'for' | 'when' | 'escalateTo'>,
   failure: Failure,
-  tries: Tries,
+  tries: AttemptCounts,
 ): Result<boolean, string> {
   const { for: names, when } = retry;
   const error = readFailure(failure);
-  const isUsual =
-    !isOfEngine(failure) || passing.has(error.type) || (error.type === 'PoisonMessage' && hasOtherQueue(retry, tries));
-  const isMeant = names?.some((name) => (everything.has(name) && isUsual) || isDerivedFrom(error, name)) ?? isUsual;
-  if (!isMeant || when === undefined) return ok(isMeant);
+  const isRetriedByDefault =
+    !isEngineFailure(failure) || transientFailures.has(error.type) || (error.type === 'PoisonMessage' && hasOtherQueue(retry, tries));
+  const matchesFor = names?.some((name) => (catchAllExceptions.has(name) && isRetriedByDefault) || isDerivedFrom(error, name)) ?? isRetriedByDefault;
+  if (!matchesFor || when === undefined) return ok(matchesFor);
   const condition = parseRetryCondition(when);
-  return condition.ok ? retryHolds(condition.value, { error, attempt: tries.attempt }) : fail(condition.error);
+  return condition.ok ? evaluateRetryCondition(condition.value, { error, attempt: tries.attempt }) : fail(condition.error);
 }

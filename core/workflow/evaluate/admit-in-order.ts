@@ -1,13 +1,13 @@
 // Enforces the `maxParallel` of a map while a run is evaluated: only the first members that have not ended may be in
 // progress.
-import type { Admission } from './admission.ts';
+import type { Readiness } from './admission.ts';
 import { mergeSummary, newMemberSummary, type MemberSummary } from './element-state.ts';
 
 /** The members of a map from `first` up to, not including, `end`. */
-export interface Items {
+export interface MemberRange {
   readonly first: number;
   readonly end: number;
-  readonly admission: Admission;
+  readonly admission: Readiness;
 }
 
 /**
@@ -15,7 +15,7 @@ export interface Items {
  * `Closed`, so they are not due and do not count as demand. Members start in order, so one that has started is never
  * among those.
  */
-export function admitInOrder(items: Items, permits: number, evaluateRange: (items: Items) => MemberSummary): MemberSummary {
+export function admitInOrder(items: MemberRange, permits: number, evaluateRange: (items: MemberRange) => MemberSummary): MemberSummary {
   const { end, admission } = items;
   if (admission !== 'Open' || permits >= end - items.first) return evaluateRange(items);
   const summary = newMemberSummary();

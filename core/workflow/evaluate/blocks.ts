@@ -1,18 +1,18 @@
 // Makes the evaluation of wide runs incremental. The parallel members of a group or map are evaluated in blocks, and
 // the result of a block is reused until one of its state slots changes.
-import { hasInnerMaps, holderOf, type ExpandedMaps } from '../state/expanded-map.ts';
-import type { Admission } from './admission.ts';
+import { hasInnerMaps, enclosingMapOf, type ExpandedMaps } from '../state/expanded-map.ts';
+import type { Readiness } from './admission.ts';
 import type { DueTasks } from './due-tasks.ts';
 import type { ElementState, MemberSummary } from './element-state.ts';
-import { Stretches } from './stretches.ts';
+import { SlotRangeCache } from './stretches.ts';
 
 /** The result of evaluating a block: adjacent members of one element that run in parallel. */
-export interface Block {
+export interface EvaluatedBlock {
   readonly fold: MemberSummary;
   /** Absent if nothing is due. */
   readonly due?: DueTasks;
   readonly openHandlers: number;
-  readonly admission: Admission;
+  readonly admission: Readiness;
   readonly isCancelled: boolean;
   readonly givenUp: number | undefined;
   readonly stopping: number;
@@ -24,7 +24,7 @@ export interface Block {
 }
 
 /** When the tasks in a range of slots exceed their limits on waiting or running time. */
-export interface Bounds {
+export interface BlockDeadlines {
   readonly isCancelled: boolean;
   /** Valid from this tick on, and before `againTicks`. */
   readonly sinceTicks: number;
@@ -33,24 +33,24 @@ export interface Bounds {
   readonly nextTicks: number;
 }
 
-const usualMembers = 256;
+const defaultBlockSize = 256;
 
 /**
  * Caches what was computed from ranges of a run's slots. The cost of a pass then depends on what changed and what is
  * due, not on the size of the run. An instance belongs to one array of slots, and every write to that array must be
  * reported with `touch`.
  */
-export class Blocks {
+export class EvaluationCache {
   /** The number of members in a block. */
   readonly members: number;
-  readonly evaluated = new Stretches<Block>(this);
-  readonly bounds = new Stretches<Bounds>(this);
+  readonly evaluated = new SlotRangeCache<EvaluatedBlock>(this);
+  readonly deadlines = new SlotRangeCache<BlockDeadlines>(this);
   /** The number of the last change in each page. A page has as many slots as a block has members. */
   readonly #touched: number[] = [];
   #changes = 0;
   #states: ElementState[] = [];
 
-  constructor(members = usualMembers) {
+  constructor(members = defaultBlockSize) {
     this.members = members;
   }
 
@@ -65,8 +65,8 @@ export class Blocks {
   touch(at: number, maps: ExpandedMaps): void {
     this.#changes += 1;
     this.#touched[this.#pageOf(at)] = this.#changes;
-    const holder = hasInnerMaps(maps) ? holderOf(maps, at) : undefined;
-    if (holder !== undefined) this.touch(holder, maps);
+    const enclosingMap = hasInnerMaps(maps) ? enclosingMapOf(maps, at) : undefined;
+    if (enclosingMap !== undefined) this.touch(enclosingMap, maps);
   }
 
   /** Whether no slot from `from` up to, not including, `to` was written after change number `since`. */
@@ -86,7 +86,7 @@ export class Blocks {
     if (this.#states.length === slots) return this.#states;
     this.#states = new Array<ElementState>(slots);
     this.evaluated.clear();
-    this.bounds.clear();
+    this.deadlines.clear();
     return this.#states;
   }
 

@@ -9,37 +9,37 @@ export class DueTasks {
   /** The slots of the listed tasks, in the order in which they were found. */
   readonly slots: number[] = [];
   /** The routing class of each slot in `slots`. */
-  readonly #ways: number[] = [];
+  readonly #routingClasses: number[] = [];
   readonly #counts = new Map<number, number>();
   /**
    * The class that was added last, and its count so far. Kept outside the map, because adjacent tasks mostly have the
    * same class.
    */
-  #way = -1;
+  #currentClass = -1;
   #count = 0;
 
   /** Adds a due task. `routingClass` comes from `routingClassOf`. */
-  add(way: number, slot: number): void {
-    if (way !== this.#way) this.#switchTo(way);
+  add(routingClass: number, slot: number): void {
+    if (routingClass !== this.#currentClass) this.#switchTo(routingClass);
     this.#count += 1;
-    if (this.#count <= maxListedDue) this.#name(way, slot);
+    if (this.#count <= maxListedDue) this.#list(routingClass, slot);
   }
 
   /** Appends what another collector found. */
   addAll(other: DueTasks): void {
     const free = new Map<number, number>();
     const before = this.counts();
-    for (const [way, count] of other.counts()) {
-      const known = before.get(way) ?? 0;
-      this.#counts.set(way, known + count);
-      if (known < maxListedDue) free.set(way, maxListedDue - known);
+    for (const [routingClass, count] of other.counts()) {
+      const known = before.get(routingClass) ?? 0;
+      this.#counts.set(routingClass, known + count);
+      if (known < maxListedDue) free.set(routingClass, maxListedDue - known);
     }
     if (free.size === 0) return;
     for (const [index, slot] of other.slots.entries()) {
-      const way = other.#ways[index] ?? -1;
-      const left = free.get(way) ?? 0;
-      if (left > 0) this.#name(way, slot);
-      free.set(way, left - 1);
+      const routingClass = other.#routingClasses[index] ?? -1;
+      const remaining = free.get(routingClass) ?? 0;
+      if (remaining > 0) this.#list(routingClass, slot);
+      free.set(routingClass, remaining - 1);
     }
   }
 
@@ -49,14 +49,14 @@ export class DueTasks {
     return this.#counts;
   }
 
-  #name(way: number, slot: number): void {
+  #list(routingClass: number, slot: number): void {
     this.slots.push(slot);
-    this.#ways.push(way);
+    this.#routingClasses.push(routingClass);
   }
 
-  #switchTo(way: number): void {
-    if (this.#count > 0) this.#counts.set(this.#way, this.#count);
-    this.#way = way;
-    this.#count = this.#counts.get(way) ?? 0;
+  #switchTo(routingClass: number): void {
+    if (this.#count > 0) this.#counts.set(this.#currentClass, this.#count);
+    this.#currentClass = routingClass;
+    this.#count = this.#counts.get(routingClass) ?? 0;
   }
 }

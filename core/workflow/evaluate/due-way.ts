@@ -12,17 +12,17 @@ export function isEscalated({ retry }: TaskStep, retries: number): boolean {
  * Returns the routing class of a due task as a number: the index of the first step that is routed alike (`alike`, see
  * `alikeOf`). An escalated attempt goes to another queue, so the number of steps is added to its class.
  */
-export function dueWay(alike: readonly number[], step: PlanStep, slots: Slots, at: number): number {
+export function routingClassOf(alike: readonly number[], step: PlanStep, slots: Slots, at: number): number {
   const first = alike[step.index] ?? -1;
   if (step.kind !== 'Task' || step.retry?.escalateTo === undefined) return first;
   return isEscalated(step, retriesAt(slots, at)) ? first + alike.length : first;
 }
 
 /** Inverse of `dueWay`. */
-export function stepOfWay(
+export function stepOfRoutingClass(
   alike: readonly number[],
-  way: number,
+  routingClass: number,
 ): { readonly step: number; readonly escalated: boolean } {
-  const escalated = way >= alike.length;
-  return { step: escalated ? way - alike.length : way, escalated };
+  const escalated = routingClass >= alike.length;
+  return { step: escalated ? routingClass - alike.length : routingClass, escalated };
 }

@@ -47,9 +47,9 @@ export function endedState(state: SlotState): ElementState {
 
 /** Element states by the numeric code of a slot's state. Undefined where the slot alone does not determine it. */
 const settledStates: readonly (ElementState | undefined)[] = Array.from({ length: 256 }, (_, code) => {
-  const own = (Object.keys(slotStates) as SlotState[]).find((name) => slotStates[name] === code);
-  if (own === undefined || own === 'Waiting' || own === 'Scheduled') return undefined;
-  return isInFlight(own) ? 'Active' : endedState(own);
+  const slotState = (Object.keys(slotStates) as SlotState[]).find((name) => slotStates[name] === code);
+  if (slotState === undefined || slotState === 'Waiting' || slotState === 'Scheduled') return undefined;
+  return isInFlight(slotState) ? 'Active' : endedState(slotState);
 });
 
 /** The state of a task if its slot alone decides it. Undefined if it also depends on earlier steps or on the time. */

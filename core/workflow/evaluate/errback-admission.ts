@@ -2,14 +2,14 @@
 // Celery's narrower rules.
 import { stepAt } from '#core/canvas/plan.ts';
 import type { StepMember } from '../state/expanded-map.ts';
-import { isOfEngine, readError } from '../state/failure.ts';
+import { isEngineFailure, readError } from '../state/failure.ts';
 import { failureAt, reportedWithin } from './failed-member.ts';
-import type { Admission } from './admission.ts';
+import type { Readiness } from './admission.ts';
 import { isOver, type ElementState } from './element-state.ts';
-import type { Walk } from './walk.ts';
+import type { EvaluationWalk } from './walk.ts';
 
 /** Errbacks run for elements that failed or were cancelled, never for those skipped because another one failed. */
-export function admissionOfErrbacks(walk: Walk, element: StepMember, state: ElementState): Admission {
+export function readinessOfErrbacks(walk: EvaluationWalk, element: StepMember, state: ElementState): Readiness {
   if (state !== 'Failed' && state !== 'Continued' && state !== 'Cancelled') return isOver(state) ? 'Barred' : 'Closed';
   return walk.plan.sent?.asCelery !== true || celeryCallsErrbacks(walk, element, state) ? 'Open' : 'Barred';
 }
@@ -19,12 +19,12 @@ export function admissionOfErrbacks(walk: Walk, element: StepMember, state: Elem
  * then the errbacks of its body are called (celery/backends/base.py, 5.7.0). Celery has no deadline, so an exceeded one
  * counts as a failure.
  */
-function celeryCallsErrbacks({ plan, state, states }: Walk, element: StepMember, stands: ElementState): boolean {
+function celeryCallsErrbacks({ plan, state, states }: EvaluationWalk, element: StepMember, elementState: ElementState): boolean {
   const view = { plan, state, evaluation: { states } };
   const failed = reportedWithin(view, element);
   if (failed === undefined) return false;
   if (stepAt(plan, element.step).kind !== 'Task') return true;
-  if (stands === 'Cancelled') return state.cancelled === 'DeadlineExceeded';
+  if (elementState === 'Cancelled') return state.cancelled === 'DeadlineExceeded';
   const failure = failureAt(view, failed);
-  return !isOfEngine(failure) || readError(failure.exc).type !== 'Expired';
+  return !isEngineFailure(failure) || readError(failure.exc).type !== 'Expired';
 }

@@ -1,23 +1,23 @@
 // The input and output types of `evaluate.ts`, which derives from a run's stored state the state of each element and
 // the tasks that are due.
 import type { PlanStep } from '#core/canvas/plan.ts';
-import type { Blocks } from './blocks.ts';
+import type { EvaluationCache } from './blocks.ts';
 import type { ElementState } from './element-state.ts';
 import type { StepMember } from '../state/expanded-map.ts';
-import type { LeftTexts } from '../state/left-texts.ts';
-import type { Lack } from './run-again.ts';
+import type { UnfetchedTexts } from '../state/left-texts.ts';
+import type { MissingInput } from './run-again.ts';
 import type { Moment } from '../state/slots.ts';
 
 /**
  * The result of a `when` condition, which is evaluated only when every step that it may read has ended. `MissingInput`
  * means that a value that it needs is not available yet.
  */
-export type Judgement = 'Holds' | 'Fails' | { readonly error: string } | Lack;
+export type ConditionResult = 'Holds' | 'Fails' | { readonly error: string } | MissingInput;
 /** Evaluates the condition of a step. `states` has the states of the elements before it, by slot. */
-export type Judge = (step: PlanStep, member: number, states: readonly ElementState[]) => Judgement;
+export type ConditionEvaluator = (step: PlanStep, member: number, states: readonly ElementState[]) => ConditionResult;
 
 /** More members of a composite have failed than its `maxFailures` allows. */
-export interface Excess extends StepMember {
+export interface FailureExcess extends StepMember {
   readonly failed: number;
   readonly members: number;
   /** Present if the limit counts items. */
@@ -28,7 +28,7 @@ export interface Excess extends StepMember {
 export type Change =
   | { readonly at: number; readonly to: 'PassedOver' }
   | { readonly at: number; readonly to: 'Failed' | 'Continued'; readonly error: string }
-  | { readonly at: number; readonly to: 'GivenUp'; readonly excess: Excess }
+  | { readonly at: number; readonly to: 'GivenUp'; readonly excess: FailureExcess }
   | { readonly at: number; readonly to: 'Scheduled'; readonly dueTicks: number };
 
 /** Everything that can be derived from the slots of a run. Computed each time, never stored. */
@@ -51,7 +51,7 @@ export interface Evaluation {
    * Results that conditions need and that must be fetched from the store, for the first `maxFetchesPerEvaluation`
    * conditions.
    */
-  readonly fetch: readonly LeftTexts[];
+  readonly fetch: readonly UnfetchedTexts[];
   /** When the next scheduled task is due, in ticks; undefined when none is scheduled. */
   readonly nextDueTicks: number | undefined;
   /** An element has aborted, and tasks within it are still in flight. */
@@ -61,7 +61,7 @@ export interface Evaluation {
 }
 
 export interface EvaluationContext extends Moment {
-  readonly judge: Judge;
+  readonly judge: ConditionEvaluator;
   /** The cache for these slots. With it, `states` is the same array each time. Without it, everything is evaluated. */
-  readonly blocks?: Blocks;
+  readonly blocks?: EvaluationCache;
 }

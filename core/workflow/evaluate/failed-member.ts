@@ -1,13 +1,13 @@
 // Finds the task that caused a chain, group, chord or map to fail, and reads its error. Errbacks and status report that
 // error as the element's own.
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
-import { wayToStore } from '#core/base/payload-limits.ts';
+import { valueStoreHint } from '#core/base/payload-limits.ts';
 import { maxFailuresOf } from '#core/canvas/counted-members.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
 import type { Evaluation } from './evaluation.ts';
 import type { RunView } from './run-view.ts';
 import { membersAt } from '../state/begun-map.ts';
-import { decodeFailure, engineFailure, isOfEngine, readError, type Failure } from '../state/failure.ts';
+import { decodeFailure, engineFailure, isEngineFailure, readError, type Failure } from '../state/failure.ts';
 import { hasAborted } from '../state/given-up.ts';
 import { slotOf } from '../state/layout.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
@@ -19,7 +19,7 @@ interface EndedView extends Pick<RunView, 'plan' | 'state'> {
 }
 
 /** `Reported`: failed, and not merely because it left no result. */
-type Sought = 'Failed' | 'Reported' | 'Cancelled';
+type SoughtState = 'Failed' | 'Reported' | 'Cancelled';
 
 /**
  * Returns the first task within an element that failed, in the order of the spec, or else the first that was cancelled.
@@ -41,7 +41,7 @@ export function reportedWithin(view: EndedView, element: StepMember): StepMember
  * Searches an element that is known to have failed. Whether it is `Continued` does not matter here, because that
  * concerns only what follows it.
  */
-function firstIn(view: EndedView, at: StepMember, wanted: Sought): StepMember | undefined {
+function firstIn(view: EndedView, at: StepMember, wanted: SoughtState): StepMember | undefined {
   const { plan, state, evaluation } = view;
   const slot = slotOf(plan, state.maps, at.step, at.member);
   const step = stepAt(plan, at.step);
@@ -53,23 +53,23 @@ function firstIn(view: EndedView, at: StepMember, wanted: Sought): StepMember | 
 }
 
 function leftNoResult(failure: Failure): boolean {
-  return isOfEngine(failure) && readError(failure.exc).type === 'NoResult';
+  return isEngineFailure(failure) && readError(failure.exc).type === 'NoResult';
 }
 
 /** Like `firstIn`, for a member of an element that failed. A `Continued` member is not the reason for that failure. */
-function firstOf(view: EndedView, at: StepMember, wanted: Sought): StepMember | undefined {
+function firstOf(view: EndedView, at: StepMember, wanted: SoughtState): StepMember | undefined {
   const { plan, state, evaluation } = view;
-  const stands = evaluation.states[slotOf(plan, state.maps, at.step, at.member)] ?? 'Waiting';
-  if (stands !== 'Failed' && !(wanted === 'Cancelled' && stands === 'Cancelled')) return undefined;
+  const memberState = evaluation.states[slotOf(plan, state.maps, at.step, at.member)] ?? 'Waiting';
+  if (memberState !== 'Failed' && !(wanted === 'Cancelled' && memberState === 'Cancelled')) return undefined;
   return firstIn(view, at, wanted);
 }
 
-interface Wanted {
+interface SearchTarget {
   readonly member: number;
-  readonly wanted: Sought;
+  readonly wanted: SoughtState;
 }
 
-function firstWithin(view: EndedView, step: PlanStep, { member, wanted }: Wanted): StepMember | undefined {
+function firstWithin(view: EndedView, step: PlanStep, { member, wanted }: SearchTarget): StepMember | undefined {
   const { count, at } = membersAt(view.plan, view.state.maps, { step: step.index, member });
   for (let nth = 0; nth < count; nth += 1) {
     const found = firstOf(view, at(nth), wanted);
@@ -81,8 +81,8 @@ function firstWithin(view: EndedView, step: PlanStep, { member, wanted }: Wanted
 /** Returns the failure of a task. A task that was cancelled before it was sent has a TaskRevokedError. */
 export function failureAt({ plan, state }: Pick<RunView, 'plan' | 'state'>, { step, member }: StepMember): Failure {
   const slot = slotOf(plan, state.maps, step, member);
-  const kept = state.kept.get(slot);
-  if (kept !== undefined && slotStateAt(state.slots, slot) !== 'Succeeded') return decodeFailure(kept);
+  const retained = state.kept.get(slot);
+  if (retained !== undefined && slotStateAt(state.slots, slot) !== 'Succeeded') return decodeFailure(retained);
   const element = stepAt(plan, step);
   // The original failure can be missing, because a checkpoint does not store it.
   if (element.kind !== 'Task' && hasAborted(state.slots, slot)) return genericAbortFailure(element);
@@ -94,6 +94,6 @@ export function failureAt({ plan, state }: Pick<RunView, 'plan' | 'state'>, { st
 
 function genericAbortFailure(element: PlanStep): Failure {
   return maxFailuresOf(element) === undefined
-    ? engineFailure('ResultTooLarge', `${element.path}: its results are more than a later step can get; ${wayToStore}`)
+    ? engineFailure('ResultTooLarge', `${element.path}: its results are more than a later step can get; ${valueStoreHint}`)
     : engineFailure('TooManyFailures', `${element.path}: more of its members failed than maxFailures allows`);
 }

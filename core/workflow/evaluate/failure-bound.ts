@@ -1,38 +1,38 @@
 // Enforces `maxFailures` while a run is evaluated: detects a group, chord or map with too many failed members, and
 // derives the states within an element that has aborted.
 import { defined } from '#core/base/defined.ts';
-import { membersOf, sideBySideOf } from '#core/canvas/members.ts';
+import { membersOf, parallelMembersOf } from '#core/canvas/members.ts';
 import { stepAt, type ChordStep, type GroupStep, type MapStep, type PlanStep } from '#core/canvas/plan.ts';
 import { allowedFailures, countsItems } from '#core/resources/max-failures.ts';
 import { groupingOf } from '../state/item-groups.ts';
 import { slotStateAt } from '../state/slots.ts';
 import { failedAs, isOver, type ElementState, type MemberSummary } from './element-state.ts';
-import type { Excess } from './evaluation.ts';
-import type { Spot, Walk } from './walk.ts';
+import type { FailureExcess } from './evaluation.ts';
+import type { MemberPosition, EvaluationWalk } from './walk.ts';
 
-type Bounded = GroupStep | ChordStep | MapStep;
+type StepWithMaxFailures = GroupStep | ChordStep | MapStep;
 
 /**
  * Whether more members of a group or header have failed than allowed. The element must then abort. Until that is
  * recorded it counts as active, so that nothing after it starts.
  */
-export function exceedsInGroup(walk: Walk, step: GroupStep | ChordStep, spot: Spot): boolean {
+export function exceedsInGroup(walk: EvaluationWalk, step: GroupStep | ChordStep, spot: MemberPosition): boolean {
   if (step.maxFailures === undefined) return false;
-  const members = sideBySideOf(step);
+  const members = parallelMembersOf(step);
   const hasFailed = (index: number): boolean =>
     walk.states[index + spot.offset] === 'Continued' && stepAt(walk.plan, index).isCounted === true;
   return exceeds(walk, step, spot, { failed: members.filter(hasFailed).length, members: members.length });
 }
 
 /** Like `exceedsInGroup`, from the summary of a map's members. */
-export function exceedsInMap(walk: Walk, step: MapStep, spot: Spot, { continued, members }: MemberSummary): boolean {
+export function exceedsInMap(walk: EvaluationWalk, step: MapStep, spot: MemberPosition, { continued, members }: MemberSummary): boolean {
   if (stepAt(walk.plan, step.each).isCounted !== true) return false;
-  const items = continued > 0 && countsItems(step.maxFailures) ? itemsOf(walk, step, spot, continued) : undefined;
+  const items = continued > 0 && countsItems(step.maxFailures) ? countItems(walk, step, spot, continued) : undefined;
   return exceeds(walk, step, spot, { failed: continued, members, ...defined({ items }) });
 }
 
 /** Counts the items of a map, and those of its failed members. Without groups, every member has a full chunk. */
-function itemsOf({ state }: Walk, step: MapStep, { offset }: Spot, failedMembers: number): Excess['items'] {
+function countItems({ state }: EvaluationWalk, step: MapStep, { offset }: MemberPosition, failedMembers: number): FailureExcess['items'] {
   const { chunk = 1 } = step;
   const expanded = state.maps.get(step.index + offset);
   if (expanded === undefined) return undefined;
@@ -45,10 +45,10 @@ function itemsOf({ state }: Walk, step: MapStep, { offset }: Spot, failedMembers
 }
 
 function exceeds(
-  walk: Walk,
-  { index, maxFailures = Infinity }: Bounded,
-  { offset, member }: Spot,
-  counts: Pick<Excess, 'failed' | 'members' | 'items'>,
+  walk: EvaluationWalk,
+  { index, maxFailures = Infinity }: StepWithMaxFailures,
+  { offset, member }: MemberPosition,
+  counts: Pick<FailureExcess, 'failed' | 'members' | 'items'>,
 ): boolean {
   const { failed, all } = counts.items ?? { failed: counts.failed, all: counts.members };
   if (failed <= allowedFailures(maxFailures, all)) return false;
@@ -57,7 +57,7 @@ function exceeds(
 }
 
 /** Visits the members of an element that aborted. It fails once none of them can act any more. */
-export function visitAborted(walk: Walk, step: PlanStep, visitMembers: () => ElementState): ElementState {
+export function visitAborted(walk: EvaluationWalk, step: PlanStep, visitMembers: () => ElementState): ElementState {
   const outer = walk.givenUp;
   walk.givenUp = step.index;
   const hasStopped = isOver(visitMembers());
@@ -68,12 +68,12 @@ export function visitAborted(walk: Walk, step: PlanStep, visitMembers: () => Ele
 }
 
 /** The failure of a member that counts towards `maxFailures` is no longer tolerated once its element has aborted. */
-export function countedState({ givenUp }: Walk, step: PlanStep, state: ElementState): ElementState {
+export function countedState({ givenUp }: EvaluationWalk, step: PlanStep, state: ElementState): ElementState {
   return givenUp === step.parent && state === 'Continued' && step.isCounted === true ? 'Failed' : state;
 }
 
 /** The state of a member as its dependents see it. They may have started while its failure was still tolerated. */
-export function stateAsParent({ plan, states }: Walk, index: number, { offset }: Spot): ElementState {
+export function stateAsParent({ plan, states }: EvaluationWalk, index: number, { offset }: MemberPosition): ElementState {
   const state = states[index + offset] ?? 'Waiting';
   return state === 'Failed' && stepAt(plan, index).isCounted === true ? 'Continued' : state;
 }
@@ -82,12 +82,12 @@ export function stateAsParent({ plan, states }: Walk, index: number, { offset }:
  * Within an element that aborted, a chain or group that was left half done is cancelled. Its errbacks then run, unlike
  * those of a member that never began.
  */
-export function stoppedState(walk: Walk, step: PlanStep, { offset }: Spot, state: ElementState): ElementState {
+export function stoppedState(walk: EvaluationWalk, step: PlanStep, { offset }: MemberPosition, state: ElementState): ElementState {
   if (walk.givenUp === undefined || state !== 'Skipped' || step.kind === 'Map') return state;
   return membersOf(step).some((index) => walk.states[index + offset] !== 'Skipped') ? 'Cancelled' : state;
 }
 
 /** Like `stoppedState`, from the summary of a map's members. */
-export function stoppedMapState({ givenUp }: Walk, { skipped, members }: MemberSummary, state: ElementState): ElementState {
+export function stoppedMapState({ givenUp }: EvaluationWalk, { skipped, members }: MemberSummary, state: ElementState): ElementState {
   return givenUp !== undefined && state === 'Skipped' && skipped < members ? 'Cancelled' : state;
 }

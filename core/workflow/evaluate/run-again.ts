@@ -6,7 +6,7 @@ import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { feedsRunOnceMap, runsOnce } from '../state/runs-once.ts';
 import { readSlot } from '../state/slots.ts';
-import { TextsLeft, type LeftTexts } from '../state/left-texts.ts';
+import { TextsLeft, type UnfetchedTexts } from '../state/left-texts.ts';
 import { ResultLost } from '../state/value-errors.ts';
 
 /**
@@ -28,16 +28,16 @@ function slotToRunAgain(
 }
 
 /** What must happen before a value can be built: a task must run again, or results must be fetched from the store. */
-export type Lack = { readonly runAgain: number } | { readonly fetch: LeftTexts };
+export type MissingInput = { readonly runAgain: number } | { readonly fetch: UnfetchedTexts };
 
 /**
  * Classifies an error from building a value. Returns undefined for other errors, and if `slotToRunAgain` finds no task.
  */
-export function lackOf(
+export function missingInputOf(
   plan: Plan,
   state: Pick<RunState, 'slots' | 'maps' | 'cancelled'>,
   error: unknown,
-): Lack | undefined {
+): MissingInput | undefined {
   if (error instanceof TextsLeft) return { fetch: error };
   const runAgain = slotToRunAgain(plan, state, error);
   return runAgain === undefined ? undefined : { runAgain };

@@ -1,9 +1,9 @@
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import type { Blocks } from './blocks.ts';
+import type { EvaluationCache } from './blocks.ts';
 import type { Evaluation } from './evaluation.ts';
 import type { RunState } from '../state/run-state.ts';
-import type { ShownErrors } from '../state/shown-error.ts';
+import type { ErrorVisibility } from '../state/shown-error.ts';
 
 /**
  * A read-only snapshot of a run: its plan, its stored state, and what evaluation derived from them. The functions that
@@ -15,8 +15,8 @@ export interface RunView {
   readonly evaluation: Evaluation;
   readonly payloadLimits: PayloadLimits;
   /** The cache for the slots of `state`. Without it, searches scan all slots. */
-  readonly blocks?: Blocks;
+  readonly blocks?: EvaluationCache;
 }
 
 /** A snapshot with the setting that says how much of the run's errors may be shown. */
-export interface ShownView extends RunView, ShownErrors {}
+export interface RunDisplayView extends RunView, ErrorVisibility {}

@@ -9,34 +9,34 @@ export interface SlotChanges {
   isUntouched(from: number, to: number, since: number): boolean;
 }
 
-interface Kept<T> {
+interface CacheEntry<T> {
   readonly value: T;
   readonly to: number;
   readonly madeAt: number;
 }
 
 /** Entries are keyed by the start of their range, which runs from `from` up to, not including, `to`. */
-export class Stretches<T> {
+export class SlotRangeCache<T> {
   readonly #slots: SlotChanges;
   /** Created on first use, because most runs have no wide element. */
-  #kept: Map<number, Kept<T>> | undefined;
+  #entries: Map<number, CacheEntry<T>> | undefined;
 
   constructor(slots: SlotChanges) {
     this.#slots = slots;
   }
 
   find(from: number, to: number): T | undefined {
-    const kept = this.#kept?.get(from);
-    if (kept?.to !== to || !this.#slots.isUntouched(from, to, kept.madeAt)) return undefined;
-    return kept.value;
+    const entry = this.#entries?.get(from);
+    if (entry?.to !== to || !this.#slots.isUntouched(from, to, entry.madeAt)) return undefined;
+    return entry.value;
   }
 
-  keep(from: number, to: number, value: T): void {
-    this.#kept ??= new Map();
-    this.#kept.set(from, { value, to, madeAt: this.#slots.changes });
+  store(from: number, to: number, value: T): void {
+    this.#entries ??= new Map();
+    this.#entries.set(from, { value, to, madeAt: this.#slots.changes });
   }
 
   clear(): void {
-    this.#kept = undefined;
+    this.#entries = undefined;
   }
 }

@@ -2,27 +2,27 @@
 // applies `maxParallel` and `maxFailures`.
 import { stepAt, type MapStep } from '#core/canvas/plan.ts';
 import { memberOffset, type ExpandedMap } from '../state/expanded-map.ts';
-import { emptyState, type Admission } from './admission.ts';
-import { admitInOrder, type Items } from './admit-in-order.ts';
+import { emptyState, type Readiness } from './admission.ts';
+import { admitInOrder, type MemberRange } from './admit-in-order.ts';
 import { addToSummary, combinedState, newMemberSummary, type ElementState, type MemberSummary } from './element-state.ts';
 import { exceedsInMap, stoppedMapState } from './failure-bound.ts';
-import { visitRow, type Row } from './visit-row.ts';
+import { visitParallelMembers, type ParallelMembers } from './visit-row.ts';
 import { visitPlainMembers, isPlain } from './visit-task.ts';
-import { maxChangesPerEvaluation, type Spot, type Walk } from './walk.ts';
+import { maxChangesPerEvaluation, type MemberPosition, type EvaluationWalk } from './walk.ts';
 
 interface MapVisit {
-  readonly spot: Spot;
-  readonly admission: Admission;
+  readonly spot: MemberPosition;
+  readonly admission: Readiness;
   /** Visits any element. */
-  readonly visit: (walk: Walk, index: number, spot: Spot, admission: Admission) => ElementState;
+  readonly visit: (walk: EvaluationWalk, index: number, spot: MemberPosition, admission: Readiness) => ElementState;
 }
 
 /** Returns the state of a map. A map that is ready but has no members yet is queued for expansion. */
-export function visitMap(walk: Walk, step: MapStep, { spot, admission, visit }: MapVisit): ElementState {
+export function visitMap(walk: EvaluationWalk, step: MapStep, { spot, admission, visit }: MapVisit): ElementState {
   const expanded = walk.state.maps.get(step.index + spot.offset);
   if (expanded === undefined) return visitUnexpanded(walk, step, spot, admission);
   const { base, count, width } = expanded;
-  const row: Row = {
+  const row: ParallelMembers = {
     count,
     slotOf: (member) => base + member * width,
     places: walk.givenUp === undefined ? step.maxParallel : undefined,
@@ -32,12 +32,12 @@ export function visitMap(walk: Walk, step: MapStep, { spot, admission, visit }: 
         visitItems(within, { step, expanded, spot, visit }, items),
       ),
   };
-  const summary = visitRow(walk, row, admission);
+  const summary = visitParallelMembers(walk, row, admission);
   if (exceedsInMap(walk, step, spot, summary)) return 'Active';
   return stoppedMapState(walk, summary, combinedState(summary) ?? emptyState(admission));
 }
 
-function visitUnexpanded(walk: Walk, step: MapStep, { offset }: Spot, admission: Admission): ElementState {
+function visitUnexpanded(walk: EvaluationWalk, step: MapStep, { offset }: MemberPosition, admission: Readiness): ElementState {
   if (admission !== 'Open') return admission === 'Closed' ? 'Waiting' : 'Skipped';
   if (walk.givenUp !== undefined) return 'Skipped';
   if (walk.state.cancelled !== '' && step.role === 'Member') return 'Cancelled';
@@ -45,19 +45,19 @@ function visitUnexpanded(walk: Walk, step: MapStep, { offset }: Spot, admission:
   return 'Active';
 }
 
-interface Begun extends Pick<MapVisit, 'spot' | 'visit'> {
+interface ExpandedMapVisit extends Pick<MapVisit, 'spot' | 'visit'> {
   readonly step: MapStep;
   readonly expanded: ExpandedMap;
 }
 
-function visitItems(walk: Walk, { step, expanded, spot, visit }: Begun, { first, end, admission }: Items): MemberSummary {
+function visitItems(walk: EvaluationWalk, { step, expanded, spot, visit }: ExpandedMapVisit, { first, end, admission }: MemberRange): MemberSummary {
   const each = stepAt(walk.plan, step.each);
   if (isPlain(each)) return visitPlainMembers(walk, each, { base: expanded.base + first, count: end - first, admission });
   const summary = newMemberSummary();
   const stride = spot.stride * expanded.count;
   for (let nth = first; nth < end; nth += 1) {
-    const own = { offset: memberOffset(step.index, expanded, nth), member: spot.member + nth * spot.stride, stride };
-    addToSummary(summary, visit(walk, step.each, own, admission));
+    const memberPosition = { offset: memberOffset(step.index, expanded, nth), member: spot.member + nth * spot.stride, stride };
+    addToSummary(summary, visit(walk, step.each, memberPosition, admission));
   }
   return summary;
 }

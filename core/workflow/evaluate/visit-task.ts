@@ -1,14 +1,14 @@
 // Evaluates a single task of a run, as part of the tree walk in `evaluate.ts`: derives its state from its slot, and
 // collects it if it is due.
 import type { PlanStep, TaskStep } from '#core/canvas/plan.ts';
-import type { Admission } from './admission.ts';
+import type { Readiness } from './admission.ts';
 import { countsFromDue } from './counts-from-due.ts';
-import { dueWay } from './due-way.ts';
+import { routingClassOf } from './due-way.ts';
 import { addToSummary, newMemberSummary, settledState, type ElementState, type MemberSummary } from './element-state.ts';
 import { countedState } from './failure-bound.ts';
 import { dueTicks, readSlot, slotBytes, slotStateAt, slotStates, ticksAfter, ticksAt } from '../state/slots.ts';
 import type { ExpandedMap } from '../state/expanded-map.ts';
-import { maxChangesPerEvaluation, type Walk } from './walk.ts';
+import { maxChangesPerEvaluation, type EvaluationWalk } from './walk.ts';
 
 /** Whether a step is a regular task without condition and handlers. Most steps of a wide canvas are. */
 export function isPlain(step: PlanStep): step is TaskStep {
@@ -17,20 +17,20 @@ export function isPlain(step: PlanStep): step is TaskStep {
 }
 
 /** Returns the state of a task. Also adds it to the due tasks, or requests that it be scheduled for its time. */
-export function visitTask(walk: Walk, step: TaskStep, at: number, admission: Admission): ElementState {
+export function visitTask(walk: EvaluationWalk, step: TaskStep, at: number, admission: Readiness): ElementState {
   const settled = settledState(walk.state.slots, at);
   if (settled !== undefined) return countedState(walk, step, settled);
-  if (walk.givenUp !== undefined) return stateAfterGivingUp(walk, at);
+  if (walk.givenUp !== undefined) return stateAfterAbort(walk, at);
   const isWaiting = slotStateAt(walk.state.slots, at) === 'Waiting';
   return isWaiting ? visitWaiting(walk, step, at, admission) : visitScheduled(walk, step, at);
 }
 
 /** Within an element that aborted, a task that was never sent is skipped. One that is awaiting a retry is cancelled. */
-function stateAfterGivingUp({ state }: Walk, at: number): ElementState {
+function stateAfterAbort({ state }: EvaluationWalk, at: number): ElementState {
   return readSlot(state.slots, at).attempt === 0 ? 'Skipped' : 'Cancelled';
 }
 
-function visitWaiting(walk: Walk, step: TaskStep, at: number, admission: Admission): ElementState {
+function visitWaiting(walk: EvaluationWalk, step: TaskStep, at: number, admission: Readiness): ElementState {
   if (admission === 'Barred') return 'Skipped';
   if (admission === 'Closed') return 'Waiting';
   if (walk.state.cancelled !== '' && step.role === 'Member') return 'Cancelled';
@@ -40,12 +40,12 @@ function visitWaiting(walk: Walk, step: TaskStep, at: number, admission: Admissi
     if (walk.changes.length < maxChangesPerEvaluation) walk.changes.push(change);
     return 'Active';
   }
-  walk.due.add(dueWay(walk.alike, step, walk.state.slots, at), at);
+  walk.due.add(routingClassOf(walk.alike, step, walk.state.slots, at), at);
   return 'Active';
 }
 
 /** `countdown` and `eta` apply to the first attempt in a round. Later attempts have waited already. */
-function firstDueTicks(walk: Walk, { countdownMs, etaMs }: TaskStep, at: number): number {
+function firstDueTicks(walk: EvaluationWalk, { countdownMs, etaMs }: TaskStep, at: number): number {
   if (countdownMs === undefined && etaMs === undefined) return 0;
   const { state } = walk;
   const hasBegun = (state.slots[at * slotBytes + 2] ?? 0) + (state.slots[at * slotBytes + 3] ?? 0) > 0;
@@ -54,47 +54,47 @@ function firstDueTicks(walk: Walk, { countdownMs, etaMs }: TaskStep, at: number)
   return etaMs === undefined ? 0 : dueTicks(state.begunAtMs, etaMs);
 }
 
-function visitScheduled(walk: Walk, step: TaskStep, at: number): ElementState {
+function visitScheduled(walk: EvaluationWalk, step: TaskStep, at: number): ElementState {
   if (walk.state.cancelled !== '' && step.role === 'Member') return 'Cancelled';
   const due = ticksAt(walk.state.slots, at);
-  if (due <= walk.nowTicks) walk.due.add(dueWay(walk.alike, step, walk.state.slots, at), at);
+  if (due <= walk.nowTicks) walk.due.add(routingClassOf(walk.alike, step, walk.state.slots, at), at);
   else walk.nextDueTicks = Math.min(walk.nextDueTicks ?? due, due);
   return 'Active';
 }
 
 /** Members of a map that have one slot each, from slot `base` on. */
 interface PlainMembers extends Pick<ExpandedMap, 'base' | 'count'> {
-  readonly admission: Admission;
+  readonly admission: Readiness;
 }
 
 /**
  * The fast path for members of a map that are plain tasks. Their slots are adjacent, so 100,000 take one short loop.
  */
-export function visitPlainMembers(walk: Walk, step: TaskStep, { base, count, admission }: PlainMembers): MemberSummary {
+export function visitPlainMembers(walk: EvaluationWalk, step: TaskStep, { base, count, admission }: PlainMembers): MemberSummary {
   const { states, due } = walk;
   const { slots } = walk.state;
   const summary = newMemberSummary();
-  const way = isDueAtOnce(walk, step, admission) ? (walk.alike[step.index] ?? -1) : undefined;
+  const routingClass = isDueAtOnce(walk, step, admission) ? (walk.alike[step.index] ?? -1) : undefined;
   let last: ElementState = 'Succeeded';
-  let alike = 0;
+  let streak = 0;
   for (let at = base; at < base + count; at += 1) {
     let state: ElementState = 'Active';
-    if (way !== undefined && slots[at * slotBytes] === slotStates.Waiting) due.add(way, at);
+    if (routingClass !== undefined && slots[at * slotBytes] === slotStates.Waiting) due.add(routingClass, at);
     else state = visitTask(walk, step, at, admission);
     states[at] = state;
     if (state !== last) {
-      addToSummary(summary, last, alike);
+      addToSummary(summary, last, streak);
       last = state;
-      alike = 0;
+      streak = 0;
     }
-    alike += 1;
+    streak += 1;
   }
-  addToSummary(summary, last, alike);
+  addToSummary(summary, last, streak);
   return summary;
 }
 
 /** Whether every waiting member is due now, and all have the same routing class. */
-function isDueAtOnce({ state, givenUp }: Walk, step: TaskStep, admission: Admission): boolean {
+function isDueAtOnce({ state, givenUp }: EvaluationWalk, step: TaskStep, admission: Readiness): boolean {
   if (admission !== 'Open' || state.cancelled !== '' || givenUp !== undefined || countsFromDue(step)) return false;
   return step.countdownMs === undefined && step.etaMs === undefined && step.retry?.escalateTo === undefined;
 }

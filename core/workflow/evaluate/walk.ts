@@ -4,7 +4,7 @@ import type { Plan } from '#core/canvas/plan.ts';
 import type { DueTasks } from './due-tasks.ts';
 import type { ElementState } from './element-state.ts';
 import type { Change, EvaluationContext } from './evaluation.ts';
-import type { LeftTexts } from '../state/left-texts.ts';
+import type { UnfetchedTexts } from '../state/left-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 
 /** Maximum number of slot changes in one evaluation, and of maps to expand. The rest follows in the next one. */
@@ -15,7 +15,7 @@ export const maxChangesPerEvaluation = 2_000;
 export const maxFetchesPerEvaluation = 200;
 
 /** The input of an evaluation, and what it has found so far. */
-export interface Walk extends EvaluationContext {
+export interface EvaluationWalk extends EvaluationContext {
   readonly plan: Plan;
   readonly state: RunState;
   readonly states: ElementState[];
@@ -25,7 +25,7 @@ export interface Walk extends EvaluationContext {
   readonly changes: Change[];
   readonly toExpand: number[];
   readonly runAgain: number[];
-  readonly fetch: LeftTexts[];
+  readonly fetch: UnfetchedTexts[];
   nextDueTicks: number | undefined;
   /** Handlers that have not ended. */
   openHandlers: number;
@@ -36,7 +36,7 @@ export interface Walk extends EvaluationContext {
 }
 
 /** The map member that is being visited. `offset` is added to a step's index to find its slot. It is 0 outside maps. */
-export interface Spot {
+export interface MemberPosition {
   readonly offset: number;
   readonly member: number;
   /** The product of the member counts of the enclosing maps. */

@@ -3,10 +3,10 @@
 // the call.
 import { nullText, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { wayOutOfList, wayToRaise } from '#core/base/payload-limits.ts';
+import { listTooLargeHint, raiseLimitHint } from '#core/base/payload-limits.ts';
 import { isLongerThan, utf8Length } from '#core/base/utf8-length.ts';
-import { describedReferences } from '#core/celery/large-value.ts';
-import { joinedItems } from '#core/celery/list-parts.ts';
+import { neutralizeReferences } from '#core/celery/large-value.ts';
+import { joinListItems } from '#core/celery/list-parts.ts';
 import { mapCall } from '#core/celery/map-call.ts';
 import {
   ownArgumentsOf,
@@ -102,7 +102,7 @@ function ownCall(view: RunView, step: TaskStep, member: number): Call {
 }
 
 function chunkCall(view: RunView, step: TaskStep, member: number): Call {
-  return callWithItems(view, step, member, joinedItems(itemTextsOf(view, mapAt(view.plan, step.map), member)));
+  return callWithItems(view, step, member, joinListItems(itemTextsOf(view, mapAt(view.plan, step.map), member)));
 }
 
 /**
@@ -110,14 +110,14 @@ function chunkCall(view: RunView, step: TaskStep, member: number): Call {
  */
 export function callWithItems(view: RunView, step: TaskStep, member: number, list: JsonText): Call {
   const map = mapAt(view.plan, step.map);
-  const items = bounded(view, step, list);
+  const items = checkSize(view, step, list);
   if (step.batch !== undefined) return withInput(view, step, member, [items]);
   const { task, kwargsText } = mapCall(step.task, items, { unpack: map.unpack });
   return { task, args: [], kwargs: kwargsText };
 }
 
 function withInput(view: RunView, step: TaskStep, member: number, input: readonly JsonText[]): Call {
-  const first = step.immutable ? [] : input.map((text) => bounded(view, step, text));
+  const first = step.immutable ? [] : input.map((text) => checkSize(view, step, text));
   const { messageBytes = limits.argumentBytes } = view.payloadLimits;
   let length = first.reduce((sum, text) => sum + text.length, 0);
   const own = (argument: Argument): JsonText => {
@@ -126,7 +126,7 @@ function withInput(view: RunView, step: TaskStep, member: number, input: readonl
     if (length <= messageBytes) return text;
     const size = `its arguments are more than ${messageBytes} bytes together`;
     throw new ResultTooLarge(
-      `${step.path}: ${size}; return references instead of values; ${wayToRaise('messageBytes')}`,
+      `${step.path}: ${size}; return references instead of values; ${raiseLimitHint('messageBytes')}`,
     );
   };
   const { args, kwargs } = ownArgumentsOf(step, member);
@@ -146,15 +146,15 @@ function argumentText(view: RunView, step: TaskStep, argument: Argument, member:
     // Checked before the parts are joined: many large results may together exceed the longest possible string.
     if (length > messageBytes) throw tooLarge(view, step, `what it names is ${length} bytes or more`);
   }
-  return bounded(view, step, parts.join('') as JsonText, 'an argument that names results');
+  return checkSize(view, step, parts.join('') as JsonText, 'an argument that names results');
 }
 
 function namedValue({ plan, state, evaluation }: RunView, named: NamedValue, by: StepMember): JsonText {
-  const stands = evaluation.states[slotOf(plan, state.maps, named.step, by.member)] ?? 'Waiting';
-  return isDone(stands) ? namedValueOf(plan, state, named, by) : nullText;
+  const elementState = evaluation.states[slotOf(plan, state.maps, named.step, by.member)] ?? 'Waiting';
+  return isDone(elementState) ? namedValueOf(plan, state, named, by) : nullText;
 }
 
-function bounded(view: RunView, step: TaskStep, text: JsonText, what = 'what comes in'): JsonText {
+function checkSize(view: RunView, step: TaskStep, text: JsonText, what = 'what comes in'): JsonText {
   if (!isLongerThan(text, view.payloadLimits.listBytes)) return text;
   throw tooLarge(view, step, `${what} is ${utf8Length(text)} bytes`);
 }
@@ -164,8 +164,8 @@ function tooLarge(
   { path }: TaskStep,
   size: string,
 ): ResultTooLarge {
-  const wayOut = wayOutOfList(byReference !== undefined);
-  return new ResultTooLarge(`${path}: ${size}, more than the ${listBytes} that one message carries; ${wayOut}`);
+  const remedy = listTooLargeHint(byReference !== undefined);
+  return new ResultTooLarge(`${path}: ${size}, more than the ${listBytes} that one message carries; ${remedy}`);
 }
 
 /** An errback gets a description of where the large values of the failed call are, not the values themselves. */
@@ -173,7 +173,7 @@ function failedCall(view: RunView, element: StepMember): FailedCall {
   const reported = view.plan.sent?.asCelery === true ? reportedWithin(view, element) : undefined;
   const failed = reported ?? failedWithin(view, element);
   const { task, args, kwargs } = calledWith(view, failed);
-  const call = { task, args: args.map(describedReferences), kwargs: describedReferences(kwargs) };
+  const call = { task, args: args.map(neutralizeReferences), kwargs: neutralizeReferences(kwargs) };
   return { ...failed, call, failure: failureAt(view, failed) };
 }
 

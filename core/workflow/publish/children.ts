@@ -23,10 +23,10 @@ export function childrenOf(plan: Plan, started: readonly number[], member: numbe
   const place = { plan, member };
   const steps = started.map((index) => stepAt(plan, index));
   const [only] = steps;
-  if (only !== undefined && steps.length === 1) return whole([firstOf(only, place)]);
+  if (only !== undefined && steps.length === 1) return allOrNone([firstOf(only, place)]);
   const isGroup = ({ kind }: PlanStep): boolean => kind === 'Group';
-  const others = whole(steps.filter((step) => !isGroup(step)).map((step) => resultOf(step, place)));
-  const groups = whole(steps.filter(isGroup).map((step) => resultOf(step, place)));
+  const others = allOrNone(steps.filter((step) => !isGroup(step)).map((step) => resultOf(step, place)));
+  const groups = allOrNone(steps.filter(isGroup).map((step) => resultOf(step, place)));
   return others && groups && (others.length === 0 ? groups : [...groups, [[null, null], others]]);
 }
 
@@ -104,7 +104,7 @@ function membersOf(steps: readonly number[], place: MemberContext): readonly Mem
 }
 
 function groupOf(members: readonly Member[], parent: ResultTuple | null): ResultTuple | undefined {
-  const results = whole(members.map(({ step, place }) => resultOf(step, place)));
+  const results = allOrNone(members.map(({ step, place }) => resultOf(step, place)));
   const [first] = members;
   return results && first && [[groupIdOf(first), parent], results];
 }
@@ -118,6 +118,6 @@ function groupIdOf({ step, place }: Member): string | null {
   return text?.startsWith('"') === true ? (JSON.parse(text) as string) : null;
 }
 
-function whole(results: readonly (ResultTuple | undefined)[]): readonly ResultTuple[] | undefined {
+function allOrNone(results: readonly (ResultTuple | undefined)[]): readonly ResultTuple[] | undefined {
   return results.every((each) => each !== undefined) ? results : undefined;
 }

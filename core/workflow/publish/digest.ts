@@ -8,9 +8,9 @@ import { mutableSpecKeys, runFields } from '#core/resources/workflow.ts';
  * The steps of a sent canvas follow from `celeryCanvas`. They are left out, so that the digest is the same before and
  * after the API server has reformatted their numbers.
  */
-export function frozenText(spec: object): JsonText {
+export function frozenSpecText(spec: object): JsonText {
   const isSent = typeof Reflect.get(spec, 'celeryCanvas') === 'string';
   const isStep = (key: string): boolean => key === 'finally' || !Object.hasOwn(runFields, key);
-  const counts = (key: string): boolean => !mutableSpecKeys.includes(key) && !(isSent && isStep(key));
-  return canonicalJson(Object.fromEntries(Object.entries(spec).filter(([key]) => counts(key))));
+  const isIncluded = (key: string): boolean => !mutableSpecKeys.includes(key) && !(isSent && isStep(key));
+  return canonicalJson(Object.fromEntries(Object.entries(spec).filter(([key]) => isIncluded(key))));
 }

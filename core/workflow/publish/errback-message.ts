@@ -102,12 +102,12 @@ function requestText(errback: Errback): JsonText {
 }
 
 /** Headers that Celery itself knows. It leaves them out of `request.headers`. */
-const celerysHeaders: ReadonlySet<string> = new Set(
+const celeryHeaders: ReadonlySet<string> = new Set(
   'stamps stamped_headers group group_index shadow argsrepr kwargsrepr'.split(' '),
 );
 
 /** Fields of the request that a client's header of the same name must not override. */
-const ownFields: ReadonlySet<string> = new Set(
+const reservedFields: ReadonlySet<string> = new Set(
   'id task task_id task_name args kwargs options subtask_type immutable errbacks delivery_info retries root_id'.split(
     ' ',
   ),
@@ -119,9 +119,9 @@ const ownFields: ReadonlySet<string> = new Set(
  */
 function sentRequest({ plan, failed }: Errback): ReadonlyMap<string, JsonText> {
   const all = [...clientHeadersOf(plan, failed)];
-  const own = all.filter(([name]) => !celerysHeaders.has(name));
-  const fields = new Map(all.filter(([name]) => !ownFields.has(name)));
-  return own.length === 0 ? fields : fields.set('headers', objectText(new Map(own)));
+  const custom = all.filter(([name]) => !celeryHeaders.has(name));
+  const fields = new Map(all.filter(([name]) => !reservedFields.has(name)));
+  return custom.length === 0 ? fields : fields.set('headers', objectText(new Map(custom)));
 }
 
 /** Celery sends an errback with one argument as a message of its own, with the options of its signature. */

@@ -5,7 +5,7 @@ import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import { stepAt, type Plan, type TaskStep } from '#core/canvas/plan.ts';
-import { whatFollows } from '#core/canvas/what-follows.ts';
+import { continuationOf } from '#core/canvas/what-follows.ts';
 import { followsHeader } from '#core/celery/stand-ins.ts';
 import { mayAddToChord } from '../values/added-members.ts';
 import { childrenOf, isEmptyGroup, resultIdOf } from './children.ts';
@@ -24,7 +24,7 @@ interface Follows {
 const maxListedSteps = 100;
 
 /** Memoized by step, which all members of a map share. */
-const known = new WeakMap<TaskStep, Follows>();
+const followsByStep = new WeakMap<TaskStep, Follows>();
 
 /** Returns no header for a task that nothing follows. Children that need more than `maxChildrenBytes` are left out. */
 export function followsHeaderOf(
@@ -32,8 +32,8 @@ export function followsHeaderOf(
   { step, member }: { readonly step: TaskStep; readonly member: number },
   maxChildrenBytes = 0,
 ): Headers {
-  const { counts, next, links, named } = known.get(step) ?? followsOf(plan, step);
-  known.set(step, { counts, next, links, named });
+  const { counts, next, links, named } = followsByStep.get(step) ?? followsOf(plan, step);
+  followsByStep.set(step, { counts, next, links, named });
   if (Object.keys(counts).length === 0) return [];
   // Encoded as one string, because each level of a nested list costs more in an AMQP header.
   const textOf = (started: readonly number[]): string | undefined => {
@@ -49,7 +49,7 @@ export function followsHeaderOf(
 }
 
 function followsOf(plan: Plan, step: TaskStep): Follows {
-  const { rest, links } = whatFollows(plan, step);
+  const { rest, links } = continuationOf(plan, step);
   const counts = {
     ...(rest.length === 0 ? {} : { chain: rest.length }),
     ...(links.length === 0 ? {} : { callbacks: links.length }),

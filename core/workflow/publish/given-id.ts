@@ -38,6 +38,6 @@ function sentMembersOf(plan: Plan, { map, byMember }: TaskStep): number {
 }
 
 /** Whether the task's worker has stored a SUCCESS under the client id. */
-export function isUsualEnd({ state, given, attempt }: Slot): boolean {
+export function succeededUnderClientId({ state, given, attempt }: Slot): boolean {
   return state === 'Succeeded' && given === true && attempt === 0;
 }

@@ -1,7 +1,7 @@
 // Builds the headers of a step's task message: those of the Celery client, Arpeggio's own, and the trace context.
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { sentMessageOf, type Plan, type TaskStep } from '#core/canvas/plan.ts';
-import { headerFields, joinedHeaders, type HeaderFields } from '#core/celery/client-headers.ts';
+import { headerFields, mergeClientHeaders, type HeaderFields } from '#core/celery/client-headers.ts';
 import { joinHeader, type Join } from '#core/celery/join-header.ts';
 import { cacheFolderOf, valuesAboveHeader, valuesInHeader } from '#core/celery/large-value.ts';
 import { keyHeader, maxDeathsHeader, nameWorkerHeader, onLostHeader } from '#core/celery/task-message.ts';
@@ -31,7 +31,7 @@ export function headersOf(
   const headers = new Map([...more, [keyHeader, stringifyJson(`${uid}/${index}/${member}`)]]);
   if (retry?.onLost === 'Fail') headers.set(onLostHeader, stringifyJson('Fail'));
   if (escalatesAfterDeath(retry, { attempt, retries: attempt - lost })) headers.set(maxDeathsHeader, stringifyJson(1));
-  setStoring(headers, { valuesAbove, join, binary }, cache && cacheFolderOf(uid, index, member));
+  setValueStoreHeaders(headers, { valuesAbove, join, binary }, cache && cacheFolderOf(uid, index, member));
   if (cache !== undefined) headers.set(nameWorkerHeader, stringifyJson(true));
   if (trace !== undefined) addTrace(headers, trace);
   if ((plan.sent ?? plan.caller) === undefined) return { headers };
@@ -39,7 +39,7 @@ export function headersOf(
 }
 
 /** Sets the headers that say which results go to the value store, and into which folder if not that of the run. */
-function setStoring(
+function setValueStoreHeaders(
   headers: Map<string, JsonText>,
   { valuesAbove, join, binary }: Pick<Attempt, 'valuesAbove' | 'join'> & { readonly binary: true | undefined },
   folder: string | undefined,
@@ -56,5 +56,5 @@ function addTrace(headers: Map<string, JsonText>, trace: TraceHeaders): void {
 
 /** Returns the headers that a Celery client set for one member of a step, including those of the whole canvas. */
 export function clientHeadersOf(plan: Plan, at: StepMember): ReadonlyMap<string, JsonText> {
-  return joinedHeaders((plan.sent ?? plan.caller)?.headers, sentMessageOf(plan, at)?.headers);
+  return mergeClientHeaders((plan.sent ?? plan.caller)?.headers, sentMessageOf(plan, at)?.headers);
 }

@@ -2,9 +2,9 @@
 // worker the size budget of the list, so that results go to the value store once the list would be too large for a
 // message.
 import { limits } from '#core/base/limits.ts';
-import { defaultCacheBounds } from '#core/cache/cache-entry.ts';
+import { defaultCacheLimits } from '#core/cache/cache-entry.ts';
 import { joinsOf, maxJoinBytes } from '#core/canvas/joins.ts';
-import { tasksReadByConditions, tasksSplitHere } from '#core/canvas/read-values.ts';
+import { tasksReadByConditions, tasksSplitByOperator } from '#core/canvas/read-values.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import type { Join } from '#core/celery/join-header.ts';
 import { resultLimitOf } from '../decide/result-limit.ts';
@@ -19,7 +19,7 @@ const shortBytes = 256;
  * entries.
  */
 function maxListCapacityOf({ cache }: TaskStep): number {
-  return cache === undefined ? Infinity : defaultCacheBounds.maxBytes / 2;
+  return cache === undefined ? Infinity : defaultCacheLimits.maxBytes / 2;
 }
 
 /** Returns undefined if the result always goes through Redis. */
@@ -29,7 +29,7 @@ export function joinFor(
   member: number,
 ): Join | undefined {
   const planned = payloadLimits.byReference === undefined ? undefined : joinsOf(plan).get(step.index);
-  if (planned === undefined || tasksSplitHere(plan).has(step.index)) return undefined;
+  if (planned === undefined || tasksSplitByOperator(plan).has(step.index)) return undefined;
   const map = plan.steps[step.parent];
   const isList = map?.kind === 'Map' && map.chunk !== undefined && map.each === step.index;
   const isRead = tasksReadByConditions(plan).has(step.index);

@@ -21,7 +21,7 @@ import { senderOf, sentRootIdOf } from './lineage.ts';
 import { headersOf } from './headers.ts';
 import { needsNewWorker, valueHeadersOf } from './value-headers.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { isOfEngine, type Failure } from '../state/failure.ts';
+import { isEngineFailure, type Failure } from '../state/failure.ts';
 import { slotOf } from '../state/layout.ts';
 import { hasEnded, readSlot, tickMs, type Slot, type SlotState } from '../state/slots.ts';
 import type { StepMember } from '../state/expanded-map.ts';
@@ -92,7 +92,7 @@ export function hasClientId(run: RunIdentity, { given, attempt, state, atTicks }
  * Like `endedTaskId`, but returns the id that the attempt has in the broker and in logs, unless that is too long for
  * status.
  */
-export function shownIdOf(run: RunIdentity, plan: Plan, at: StepMember, slot: Slot): string {
+export function displayedTaskIdOf(run: RunIdentity, plan: Plan, at: StepMember, slot: Slot): string {
   const givenId = hasClientId(run, slot) ? clientIdOf(plan, at) : undefined;
   return givenId !== undefined && givenId.length <= 255 ? givenId : endedTaskId(run, at, slot);
 }
@@ -145,7 +145,7 @@ export function messageFor(
   const { step, member, call } = due;
   const { attempt } = readSlot(view.state.slots, slotOf(view.plan, view.state.maps, step.index, member));
   const own: AttemptRef = { step: step.index, member, attempt };
-  const common = commonOf(run, view, due, form);
+  const common = commonFieldsOf(run, view, due, form);
   if (call.form === 'Plain') return plain(taskIdOf(run, own), call.call, common, due.givenId);
   const { failed } = call;
   const slot = readSlot(view.state.slots, slotOf(view.plan, view.state.maps, failed.step, failed.member));
@@ -165,12 +165,12 @@ export function messageFor(
   return { ...carried(run, { errback, own, storedId: id }, common), prerequisite: { id, failure: failed.failure } };
 }
 
-function commonOf(
+function commonFieldsOf(
   run: RunIdentity,
   { plan, state }: Pick<RunView, 'plan' | 'state'>,
   due: DueMessage,
   form: MessageForm & { readonly deliveryTag: string },
-): Common {
+): CommonFields {
   const { step, member, nowMs } = due;
   const { timeLimitMs, softTimeLimitMs, priority } = step;
   const slot = readSlot(state.slots, slotOf(plan, state.maps, step.index, member));
@@ -206,7 +206,7 @@ function secondsOf(ms: number | undefined): number | null {
  * it, there is nothing under that id, or a SUCCESS.
  */
 export function isStoredByWorker(state: SlotState, failure: Failure): boolean {
-  return (state === 'Failed' || state === 'Continued' || state === 'Cancelled') && !isOfEngine(failure);
+  return (state === 'Failed' || state === 'Continued' || state === 'Cancelled') && !isEngineFailure(failure);
 }
 
 /**
@@ -223,12 +223,12 @@ function staysStored(state: SlotState, failure: Failure): boolean {
  * worker or with a result that was too large, would make the carrier publish the failed task again.
  */
 
-type Common = Omit<TaskMessageDraft, 'id' | 'task' | 'argsText' | 'kwargsText'> & {
+type CommonFields = Omit<TaskMessageDraft, 'id' | 'task' | 'argsText' | 'kwargsText'> & {
   /** Workers of 0.3.0 must reject the message. */
   readonly isNew: boolean;
 };
 
-function plain(id: TaskId, { task, args, kwargs }: Call, common: Common, givenId?: string): StepMessage {
+function plain(id: TaskId, { task, args, kwargs }: Call, common: CommonFields, givenId?: string): StepMessage {
   const draft = { ...common, id: givenId ?? id, task, argsText: listText(args), kwargsText: kwargs };
   if (givenId !== undefined) draft.headers = new Map(common.headers).set(stepIdHeader, encodeStepIdHeader(id, givenId));
   return { message: encodeTaskMessage(withMarkedValues(draft, common)), carried: false };
@@ -240,7 +240,7 @@ interface Carried {
   readonly storedId: TaskId;
 }
 
-function carried(run: RunIdentity, { errback, own, storedId }: Carried, common: Common): StepMessage {
+function carried(run: RunIdentity, { errback, own, storedId }: Carried, common: CommonFields): StepMessage {
   const call = carriedErrback(errback, { storedId, handlerId: taskIdOf(run, own), queue: common.queue });
   // A carrier has no `expires`: a worker would report its expiry under an id that nobody reads. The engine withdraws
   // the message in time instead.

@@ -24,11 +24,11 @@ export function needsNewWorker(plan: Plan, step: TaskStep, { args, kwargs }: Cal
   return hasBinaryStep(plan) && [kwargs, ...args].some(hasReference);
 }
 
-const knownBinary = new WeakMap<Plan, boolean>();
+const hasBinaryByPlan = new WeakMap<Plan, boolean>();
 
 function hasBinaryStep(plan: Plan): boolean {
-  const has = knownBinary.get(plan) ?? plan.steps.some((step) => step.kind === 'Task' && step.binary === true);
-  knownBinary.set(plan, has);
+  const has = hasBinaryByPlan.get(plan) ?? plan.steps.some((step) => step.kind === 'Task' && step.binary === true);
+  hasBinaryByPlan.set(plan, has);
   return has;
 }
 
@@ -36,7 +36,7 @@ function hasBinaryStep(plan: Plan): boolean {
  * A placeholder for a `$result` reference. It is unambiguous, because no JSON from a user has a tab outside its
  * strings.
  */
-const result = '[\t]';
+const resultPlaceholder = '[\t]';
 
 /**
  * Returns the positions and names of the streamed arguments: the input, unless it is unpacked, and each argument that
@@ -47,15 +47,15 @@ function streamedArguments(plan: Plan, step: TaskStep, call: Call): readonly (nu
   const map = input.from === 'Item' ? plan.steps[input.map] : undefined;
   const hasInput = !immutable && input.from !== 'Nothing' && !(map?.kind === 'Map' && map.unpack);
   const firstOwn = call.args.length - args.length;
-  const named = [...(entries(outlined(kwargs)) ?? [])];
+  const named = [...(entries(withPlaceholders(kwargs)) ?? [])];
   return [
     ...(hasInput && (byMember !== undefined || firstOwn > 0) ? [0] : []),
-    ...args.flatMap((argument, at) => (outlined(argument) === result ? [firstOwn + at] : [])),
-    ...named.flatMap(([name, text]) => (text === result ? [name] : [])),
+    ...args.flatMap((argument, at) => (withPlaceholders(argument) === resultPlaceholder ? [firstOwn + at] : [])),
+    ...named.flatMap(([name, text]) => (text === resultPlaceholder ? [name] : [])),
   ];
 }
 
-function outlined(argument: Argument): string {
+function withPlaceholders(argument: Argument): string {
   if (typeof argument === 'string') return '{}';
-  return argument.map((part) => (typeof part === 'string' ? part : result)).join('');
+  return argument.map((part) => (typeof part === 'string' ? part : resultPlaceholder)).join('');
 }

@@ -2,7 +2,7 @@
 // results. The operator resumes from it if Redis has lost the run.
 import { decodeBase64Url, encodeBase64Url } from '#core/base/base64url.ts';
 import { limits } from '#core/base/limits.ts';
-import { PackedNumbers, UnpackedNumbers, UnpackError } from '#core/base/packed-numbers.ts';
+import { VarintWriter, VarintReader, UnpackError } from '#core/base/packed-numbers.ts';
 import type { Cancelled } from '../state/advance.ts';
 import { cachedFlag, isCachedAt, slotBytes, slotStates, ticksAt, type Slots } from '../state/slots.ts';
 import { packCodes, unpackCodes } from '../state/packed-codes.ts';
@@ -48,10 +48,10 @@ export interface CheckpointSource extends Omit<Checkpoint, 'digestStart'> {
  * Only a run with inner maps, or with item groups, needs a later format version. Releases that do not know those reject
  * it.
  */
-const [usualVersion, nestedVersion, groupedVersion] = [2, 3, 4];
+const [baseVersion, nestedVersion, groupedVersion] = [2, 3, 4];
 const maxBytes = Math.floor((limits.checkpointBytes * 3) / 4);
 const maxRounds = 4096;
-const cancelWords: readonly Cancelled[] = ['', 'Cancelled', 'DeadlineExceeded'];
+const cancelReasons: readonly Cancelled[] = ['', 'Cancelled', 'DeadlineExceeded'];
 
 /**
  * The lowest number of an ended state. The end code of a slot is its state's number minus 15, so that it fits in three
@@ -59,9 +59,9 @@ const cancelWords: readonly Cancelled[] = ['', 'Cancelled', 'DeadlineExceeded'];
  */
 const firstEndedState = 16;
 /** The number of end codes for each round. A slot is written as `round * codesPerRound + endCode`. */
-const words = 8;
+const codesPerRound = 8;
 /** The end code of a cache hit. Releases that reject it also reject a spec with `cache`. */
-const hitWord = 7;
+const cacheHitCode = 7;
 const checksumBytes = 4;
 
 /** Returns undefined if the checkpoint would be larger than `limits.checkpointBytes`. */
@@ -77,7 +77,7 @@ function hasHits(slots: Slots): boolean {
 }
 
 function encoded(run: CheckpointSource, keepsHits: boolean): string | undefined {
-  const numbers = new PackedNumbers();
+  const numbers = new VarintWriter();
   const { cancelled, roundsAt } = run;
   const version = versionFor(run.maps);
   const head = [
@@ -85,12 +85,12 @@ function encoded(run: CheckpointSource, keepsHits: boolean): string | undefined 
     run.round,
     run.retried,
     run.planVersion,
-    cancelWords.indexOf(cancelled),
+    cancelReasons.indexOf(cancelled),
     run.begunAtMs,
     roundsAt.length,
   ];
   for (const each of [version, Number.parseInt(run.digest.slice(0, 8), 16), ...head, ...roundsAt]) numbers.add(each);
-  (version === usualVersion ? packMaps : packManyMaps)(numbers, run.maps);
+  (version === baseVersion ? packMaps : packManyMaps)(numbers, run.maps);
   if (version === groupedVersion) packGroups(numbers, run.maps);
   addSlots(numbers, run, keepsHits);
   numbers.bytes.push(...checksumOf(run.uid, numbers.bytes));
@@ -99,17 +99,17 @@ function encoded(run: CheckpointSource, keepsHits: boolean): string | undefined 
 
 function versionFor(maps: ExpandedMaps): number {
   if ([...maps.values()].some(({ groups }) => groups !== undefined)) return groupedVersion;
-  return hasInnerMaps(maps) ? nestedVersion : usualVersion;
+  return hasInnerMaps(maps) ? nestedVersion : baseVersion;
 }
 
 /** Writes how and in which round each slot ended, then at which attempt. */
-function addSlots(numbers: PackedNumbers, run: CheckpointSource, keepsHits: boolean): void {
+function addSlots(numbers: VarintWriter, run: CheckpointSource, keepsHits: boolean): void {
   const ends = new Uint16Array(Math.floor(run.slots.length / slotBytes));
   const attempts = new Uint16Array(ends.length);
   for (let at = 0; at < ends.length; at += 1) {
-    const word = wordAt(run.slots, at);
-    if (word === 0) continue;
-    ends[at] = roundAt(run, at) * words + (keepsHits && isCachedAt(run.slots, at) ? hitWord : word);
+    const endCode = endCodeAt(run.slots, at);
+    if (endCode === 0) continue;
+    ends[at] = roundAt(run, at) * codesPerRound + (keepsHits && isCachedAt(run.slots, at) ? cacheHitCode : endCode);
     attempts[at] = attemptAt(run.slots, at);
   }
   packCodes(numbers, ends);
@@ -132,41 +132,41 @@ export function decodeCheckpoint(text: string, uid: string): Checkpoint | undefi
 }
 
 function readCheckpoint(bytes: Uint8Array, uid: string): Checkpoint | undefined {
-  const numbers = new UnpackedNumbers(withoutChecksum(bytes, uid));
+  const numbers = new VarintReader(withoutChecksum(bytes, uid));
   const version = numbers.take();
-  if (version < usualVersion || version > groupedVersion) return undefined;
+  if (version < baseVersion || version > groupedVersion) return undefined;
   const digestStart = numbers.take(0xffffffff).toString(16).padStart(8, '0');
   const rev = numbers.take();
   const round = numbers.take(maxRounds);
   const retried = numbers.take(maxRounds);
   const planVersion = numbers.take(0xffff);
-  const cancelled = cancelWords[numbers.take(cancelWords.length - 1)] ?? '';
+  const cancelled = cancelReasons[numbers.take(cancelReasons.length - 1)] ?? '';
   const begunAtMs = numbers.take();
   const roundsAt = Array.from({ length: numbers.take(maxRounds) }, () => numbers.take(0xffffffff));
-  const plain = version === usualVersion ? unpackMaps(numbers) : unpackManyMaps(numbers);
+  const plain = version === baseVersion ? unpackMaps(numbers) : unpackManyMaps(numbers);
   const maps = version === groupedVersion ? unpackGroups(numbers, plain) : plain;
   const slots = takeSlots(numbers, roundsAt);
   return { rev, round, roundsAt, retried, planVersion, digestStart, cancelled, begunAtMs, maps, slots };
 }
 
-function takeSlots(numbers: UnpackedNumbers, roundsAt: readonly number[]): Slots {
-  const ends = unpackCodes(numbers, maxCheckpointSlots, roundsAt.length * words + words - 1);
+function takeSlots(numbers: VarintReader, roundsAt: readonly number[]): Slots {
+  const ends = unpackCodes(numbers, maxCheckpointSlots, roundsAt.length * codesPerRound + codesPerRound - 1);
   const attempts = unpackCodes(numbers, maxCheckpointSlots, 0xffff);
   if (attempts.length !== ends.length || !numbers.isAtEnd) throw new UnpackError('the slots are not as many as said');
   const slots = new Uint8Array(ends.length * slotBytes);
   const view = new DataView(slots.buffer);
   for (const [at, end] of ends.entries()) {
-    const word = end % words;
-    if (word === 0) continue;
-    view.setUint8(at * slotBytes, word === hitWord ? slotStates.Succeeded : word + firstEndedState - 1);
-    if (word === hitWord) view.setUint8(at * slotBytes + 1, cachedFlag);
+    const endCode = end % codesPerRound;
+    if (endCode === 0) continue;
+    view.setUint8(at * slotBytes, endCode === cacheHitCode ? slotStates.Succeeded : endCode + firstEndedState - 1);
+    if (endCode === cacheHitCode) view.setUint8(at * slotBytes + 1, cachedFlag);
     view.setUint16(at * slotBytes + 2, attempts[at] ?? 0);
-    view.setUint32(at * slotBytes + 4, startOf(roundsAt, Math.floor(end / words)));
+    view.setUint32(at * slotBytes + 4, startOf(roundsAt, Math.floor(end / codesPerRound)));
   }
   return slots;
 }
 
-function wordAt(slots: Slots, at: number): number {
+function endCodeAt(slots: Slots, at: number): number {
   const code = slots[at * slotBytes] ?? 0;
   return code < firstEndedState ? 0 : code - firstEndedState + 1;
 }

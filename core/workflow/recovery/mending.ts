@@ -3,31 +3,31 @@
 import type { Plan } from '#core/canvas/plan.ts';
 import type { RunHead, StoredRun } from '../state/advance.ts';
 import { slotCount } from '../state/layout.ts';
-import type { KeptText } from '../state/left-texts.ts';
+import type { RetainedText } from '../state/left-texts.ts';
 import { missingValues, type MissingValues } from './missing-values.ts';
 import type { RunState } from '../state/run-state.ts';
 import { encodeSlot, hasEnded, readSlot, slotBytes, slotStateAt, type Slots } from '../state/slots.ts';
 import { endOf, mapsWithin, type ExpandedMap } from '../state/expanded-map.ts';
 
 /** A mutable copy of a run's stored data, for use while it is repaired. */
-export interface Draft {
+export interface RepairDraft {
   slots: Slots;
-  readonly kept: Map<number, KeptText>;
+  readonly kept: Map<number, RetainedText>;
   readonly maps: Map<number, ExpandedMap>;
 }
 
-export function draftOf(plan: Plan, run: StoredRun): Draft {
-  return { slots: wholeSlots(plan, run), kept: new Map(run.kept), maps: new Map(run.maps) };
+export function repairDraftOf(plan: Plan, run: StoredRun): RepairDraft {
+  return { slots: paddedSlots(plan, run), kept: new Map(run.kept), maps: new Map(run.maps) };
 }
 
 /** Returns the slots of a run, padded with zeros to their full length. */
-export function wholeSlots(plan: Plan, { slots, maps }: Pick<StoredRun, 'slots' | 'maps'>): Slots {
-  const whole = new Uint8Array(slotCount(plan, maps) * slotBytes);
-  whole.set(slots.subarray(0, whole.length));
-  return whole;
+export function paddedSlots(plan: Plan, { slots, maps }: Pick<StoredRun, 'slots' | 'maps'>): Slots {
+  const padded = new Uint8Array(slotCount(plan, maps) * slotBytes);
+  padded.set(slots.subarray(0, padded.length));
+  return padded;
 }
 
-export interface Again extends Pick<RunHead, 'cancelled' | 'begunAtMs'> {
+export interface RerunOptions extends Pick<RunHead, 'cancelled' | 'begunAtMs'> {
   /** Whether the run stays in its round. Then a task that runs again needs a new attempt to get a new id. */
   readonly isSameRound: boolean;
   readonly nowTicks: number;
@@ -39,7 +39,7 @@ export interface Again extends Pick<RunHead, 'cancelled' | 'begunAtMs'> {
  * Resets finished tasks until every needed value is present or will be recomputed. Returns how many were reset. In a
  * cancelled run nothing runs again, so none is reset.
  */
-export function runMissingAgain(plan: Plan, draft: Draft, again: Again): number {
+export function resetTasksWithMissingResults(plan: Plan, draft: RepairDraft, again: RerunOptions): number {
   if (again.cancelled !== '') return 0;
   let count = resetTasks(draft, again.lost, again.isSameRound);
   for (;;) {
@@ -51,7 +51,7 @@ export function runMissingAgain(plan: Plan, draft: Draft, again: Again): number 
   }
 }
 
-function reset(plan: Plan, draft: Draft, { again, folded, callLost }: MissingValues, { isSameRound }: Again): number {
+function reset(plan: Plan, draft: RepairDraft, { again, folded, callLost }: MissingValues, { isSameRound }: RerunOptions): number {
   const count = unexpandMaps(plan, draft, folded) + resetTasks(draft, again, isSameRound);
   for (const at of callLost) {
     if (at * slotBytes >= draft.slots.length) continue;
@@ -60,7 +60,7 @@ function reset(plan: Plan, draft: Draft, { again, folded, callLost }: MissingVal
   return count;
 }
 
-function resetTasks(draft: Draft, finished: Iterable<number>, isSameRound: boolean): number {
+function resetTasks(draft: RepairDraft, finished: Iterable<number>, isSameRound: boolean): number {
   let count = 0;
   for (const at of finished) {
     const { state, attempt, lost } = readSlot(draft.slots, at);
@@ -77,7 +77,7 @@ function resetTasks(draft: Draft, finished: Iterable<number>, isSameRound: boole
 /**
  * Deletes the members of maps, so that they are expanded again later. Returns how many of their tasks had succeeded.
  */
-export function unexpandMaps(plan: Plan, draft: Draft, folded: ReadonlySet<number>): number {
+export function unexpandMaps(plan: Plan, draft: RepairDraft, folded: ReadonlySet<number>): number {
   if (folded.size === 0) return 0;
   let count = 0;
   for (const map of mapsWithin(draft.maps, folded)) {

@@ -14,7 +14,7 @@ import {
 import { isOver } from '../evaluate/element-state.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
 import type { Evaluation } from '../evaluate/evaluation.ts';
-import { begunMapAt, memberAt } from '../state/begun-map.ts';
+import { mapInstanceAt, memberAt } from '../state/begun-map.ts';
 import { forEachSlotOf, forEachTaskSlot, slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { containsRunOnceTask, runsOnce } from '../state/runs-once.ts';
@@ -69,18 +69,18 @@ export function missingValues(plan: Plan, state: RunState, { nowTicks, isSameRou
   if (stage !== 'Ended') hasValue(search, 0, 0);
   forEachTaskSlot(plan, state.maps, (step, member, at) => {
     const own = slotStateAt(state.slots, at);
-    if (isOver(states[at] ?? 'Waiting') || (isSameRound && isInFlight(own)) || hasCall(search, step, member)) return;
+    if (isOver(states[at] ?? 'Waiting') || (isSameRound && isInFlight(own)) || hasArguments(search, step, member)) return;
     if (own !== 'Waiting') callLost.add(at);
   });
   for (const step of plan.steps) {
     if (step.kind === 'Task') continue;
-    forEachSlotOf(plan, state.maps, step, (_step, member, at) => askElement(search, step, { member, at }));
+    forEachSlotOf(plan, state.maps, step, (_step, member, at) => checkCompositeInputs(search, step, { member, at }));
   }
   return { again: search.again, folded: search.folded, callLost };
 }
 
 /** Checks what an unfinished composite needs: the values for its condition, and for a map its list. */
-function askElement(search: Search, step: PlanStep, { member, at }: { member: number; at: number }): void {
+function checkCompositeInputs(search: Search, step: PlanStep, { member, at }: { member: number; at: number }): void {
   if (isOver(search.states[at] ?? 'Waiting')) return;
   hasCondition(search, step, member);
   if (step.kind !== 'Map' || search.state.maps.has(at)) return;
@@ -123,12 +123,12 @@ function hasValue(search: Search, index: number, member: number): boolean {
 
 /** An element that failed, was cancelled or was skipped never has a value, so nothing is missing. */
 function findValue(search: Search, step: PlanStep, { member, at }: { member: number; at: number }): boolean {
-  const stands = search.states[at] ?? 'Waiting';
-  if (stands === 'PassedOver') return hasInput(search, step, member);
-  if (isOver(stands) && stands !== 'Succeeded') return true;
+  const elementState = search.states[at] ?? 'Waiting';
+  if (elementState === 'PassedOver') return hasInput(search, step, member);
+  if (isOver(elementState) && elementState !== 'Succeeded') return true;
   // An element that may still be passed over would have its input as value.
-  const inputThere = stands === 'Succeeded' || step.when === undefined || hasInput(search, step, member);
-  return hasOwnValue(search, step, member) && inputThere;
+  const isInputAvailable = elementState === 'Succeeded' || step.when === undefined || hasInput(search, step, member);
+  return hasOwnValue(search, step, member) && isInputAvailable;
 }
 
 function hasOwnValue(search: Search, step: PlanStep, member: number): boolean {
@@ -142,7 +142,7 @@ function hasOwnValue(search: Search, step: PlanStep, member: number): boolean {
     case 'Chord':
       return hasValue(search, step.body, member);
     case 'Group':
-      return areThere(membersOf(step), (each) => hasValue(search, each, member));
+      return areAllAvailable(membersOf(step), (each) => hasValue(search, each, member));
     case 'Map':
       return hasMapValue(search, step, member);
   }
@@ -156,12 +156,12 @@ function hasResult(search: Search, step: TaskStep, member: number): boolean {
   const isUnrecoverable = runsOnce(step) || (isSameRound && slot.lost >= limits.lostAttempts);
   if (state.kept.get(at) !== undefined || isUnrecoverable) return true;
   again.add(at);
-  hasCall(search, step, member);
+  hasArguments(search, step, member);
   return false;
 }
 
 function hasMapValue(search: Search, map: MapStep, member: number): boolean {
-  const expanded = begunMapAt(search.plan, search.state.maps, { step: map.index, member });
+  const expanded = mapInstanceAt(search.plan, search.state.maps, { step: map.index, member });
   if (expanded === undefined) return false;
   let lacking = 0;
   for (let nth = 0; nth < expanded.count; nth += 1)
@@ -175,11 +175,11 @@ function hasMapValue(search: Search, map: MapStep, member: number): boolean {
  * Whether everything is there that a task is called with. An errback gets a failure, whatever became of the values. A
  * `finally` task gets the outcome of the run, which nobody knows while parts of the run still run again.
  */
-function hasCall(search: Search, step: TaskStep, member: number): boolean {
-  const endingThere = step.role !== 'Finally' || isOver(search.states[0] ?? 'Waiting');
-  const inputThere = !takesInput(step) || hasInput(search, step, member);
-  const namedThere = areThere(namedBy(step), (each) => hasValue(search, each, member));
-  return hasCondition(search, step, member) && inputThere && namedThere && endingThere;
+function hasArguments(search: Search, step: TaskStep, member: number): boolean {
+  const isOutcomeAvailable = step.role !== 'Finally' || isOver(search.states[0] ?? 'Waiting');
+  const isInputAvailable = !takesInput(step) || hasInput(search, step, member);
+  const areReferencesAvailable = areAllAvailable(namedBy(step), (each) => hasValue(search, each, member));
+  return hasCondition(search, step, member) && isInputAvailable && areReferencesAvailable && isOutcomeAvailable;
 }
 
 function takesInput(step: TaskStep | MapStep): boolean {
@@ -190,8 +190,8 @@ function takesInput(step: TaskStep | MapStep): boolean {
 function hasCondition(search: Search, step: PlanStep, member: number): boolean {
   const { when } = step;
   if (when === undefined) return true;
-  const inputThere = !when.condition.usesResult || hasInput(search, step, member);
-  return areThere([...when.steps.values()], (each) => hasValue(search, each, member)) && inputThere;
+  const isInputAvailable = !when.condition.usesResult || hasInput(search, step, member);
+  return areAllAvailable([...when.steps.values()], (each) => hasValue(search, each, member)) && isInputAvailable;
 }
 
 function hasList(search: Search, map: MapStep, member: number): boolean {
@@ -207,10 +207,10 @@ function hasInput(search: Search, { input }: Pick<PlanStep, 'input'>, member: nu
     case 'Step':
       return hasValue(search, input.step, member);
     case 'Steps':
-      return areThere(input.steps, (each) => hasValue(search, each, member));
+      return areAllAvailable(input.steps, (each) => hasValue(search, each, member));
     case 'Header': {
       const chord = stepAt(plan, input.chord);
-      return chord.kind !== 'Chord' || areThere(chord.header, (each) => hasValue(search, each, member));
+      return chord.kind !== 'Chord' || areAllAvailable(chord.header, (each) => hasValue(search, each, member));
     }
     case 'Item':
       return hasItems(search, stepAt(plan, input.map), member);
@@ -225,6 +225,6 @@ function hasItems(search: Search, map: PlanStep, member: number): boolean {
 }
 
 /** Like `every`, but does not stop at the first missing value, so that all of them are collected. */
-function areThere<T>(all: readonly T[], isThere: (each: T) => boolean): boolean {
-  return all.filter((each) => !isThere(each)).length === 0;
+function areAllAvailable<T>(all: readonly T[], isAvailable: (each: T) => boolean): boolean {
+  return all.filter((each) => !isAvailable(each)).length === 0;
 }

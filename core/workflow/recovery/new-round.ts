@@ -1,6 +1,6 @@
 // Computes the state slots with which an ended run starts its next round after `retryFailed`: whatever did not succeed
 // is reset, and whatever succeeded is kept.
-import { sideBySideOf } from '#core/canvas/members.ts';
+import { parallelMembersOf } from '#core/canvas/members.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
 import { hasBegun } from '../decide/cleared-by-task.ts';
 import type { RunHead } from '../state/advance.ts';
@@ -45,13 +45,13 @@ interface Renewal {
 function renew(renewal: Renewal, at: StepMember, isUnsettled: boolean): void {
   const { view, slots } = renewal;
   const step = stepAt(view.plan, at.step);
-  const wasCancelled = view.state.cancelled !== '' && holdsCancelled(renewal, step, at.member);
-  const stands = stateAt(view, at);
-  const isCounted = isUnsettled && stands === 'Continued' && step.isCounted === true;
-  if (isDone(stands) && !wasCancelled && !isCounted) return;
+  const wasCancelled = view.state.cancelled !== '' && containsCancelled(renewal, step, at.member);
+  const elementState = stateAt(view, at);
+  const isCounted = isUnsettled && elementState === 'Continued' && step.isCounted === true;
+  if (isDone(elementState) && !wasCancelled && !isCounted) return;
   const own = slotStateAt(view.state.slots, slotOf(view.plan, view.state.maps, at.step, at.member));
   if (step.kind === 'Task' || hasEnded(own)) clear(view, slots, at);
-  for (const handler of handlersOf(step, at.member)) clearWhole(renewal, handler);
+  for (const handler of handlersOf(step, at.member)) clearSubtree(renewal, handler);
   renewMembers(renewal, step, at.member);
 }
 
@@ -62,11 +62,11 @@ function renew(renewal: Renewal, at: StepMember, isUnsettled: boolean): void {
 function renewMembers(renewal: Renewal, step: PlanStep, member: number): void {
   const { view } = renewal;
   const isSettled =
-    step.kind === 'Chord' && sideBySideOf(step).every((each) => isDone(stateAt(view, { step: each, member })));
+    step.kind === 'Chord' && parallelMembersOf(step).every((each) => isDone(stateAt(view, { step: each, member })));
   const used = usedMembers(view, step, member);
   for (const inner of innerOf(view, step, member)) {
-    const stands = stateAt(view, inner);
-    if (!used.has(inner.step) || (stands !== 'Failed' && stands !== 'Continued')) renew(renewal, inner, !isSettled);
+    const elementState = stateAt(view, inner);
+    if (!used.has(inner.step) || (elementState !== 'Failed' && elementState !== 'Continued')) renew(renewal, inner, !isSettled);
   }
 }
 
@@ -82,11 +82,11 @@ function usedMembers({ plan, state }: RunView, step: PlanStep, member: number): 
 }
 
 /** Resets a handler completely. It is called again from its first task on, whatever it did in the previous round. */
-function clearWhole(renewal: Renewal, at: StepMember): void {
+function clearSubtree(renewal: Renewal, at: StepMember): void {
   const { view, slots } = renewal;
   const step = stepAt(view.plan, at.step);
   clear(view, slots, at);
-  for (const inner of [...innerOf(view, step, at.member), ...handlersOf(step, at.member)]) clearWhole(renewal, inner);
+  for (const inner of [...innerOf(view, step, at.member), ...handlersOf(step, at.member)]) clearSubtree(renewal, inner);
 }
 
 function handlersOf({ links, linkErrors }: PlanStep, member: number): readonly StepMember[] {
@@ -97,7 +97,7 @@ function handlersOf({ links, linkErrors }: PlanStep, member: number): readonly S
  * Whether a cancel ended something within an element. The element itself may be done nevertheless, if it contains one
  * with `onFailure: Continue`.
  */
-function holdsCancelled(renewal: Renewal, step: PlanStep, member: number): boolean {
+function containsCancelled(renewal: Renewal, step: PlanStep, member: number): boolean {
   if (step.kind === 'Task') return false;
   const { view, held } = renewal;
   const at = slotOf(view.plan, view.state.maps, step.index, member);
@@ -105,12 +105,12 @@ function holdsCancelled(renewal: Renewal, step: PlanStep, member: number): boole
   if (hasAborted(view.state.slots, at)) return false;
   const known = held.get(at);
   if (known !== undefined) return known;
-  const holds = innerOf(view, step, member).some((inner) => {
-    const stands = stateAt(view, inner);
-    return stands === 'Cancelled' || holdsCancelled(renewal, stepAt(view.plan, inner.step), inner.member);
+  const contains = innerOf(view, step, member).some((inner) => {
+    const elementState = stateAt(view, inner);
+    return elementState === 'Cancelled' || containsCancelled(renewal, stepAt(view.plan, inner.step), inner.member);
   });
-  held.set(at, holds);
-  return holds;
+  held.set(at, contains);
+  return contains;
 }
 
 /** Returns the direct members of an element. An unexpanded map has none yet. */

@@ -1,7 +1,7 @@
 // Serializes the layout of a run's expanded maps (where their members have their state slots) for the checkpoint in a
 // Workflow's status.
 import { decodeBase64Url, encodeBase64Url } from '#core/base/base64url.ts';
-import { UnpackError, type PackedNumbers, type UnpackedNumbers } from '#core/base/packed-numbers.ts';
+import { UnpackError, type VarintWriter, type VarintReader } from '#core/base/packed-numbers.ts';
 import { endOf, mapsInOrder, type ExpandedMap, type ExpandedMaps } from '../state/expanded-map.ts';
 import { decodeGroups } from '../state/item-groups.ts';
 
@@ -9,14 +9,14 @@ import { decodeGroups } from '../state/item-groups.ts';
 export const maxCheckpointSlots = 2 ** 21;
 
 /** Writes each map as four numbers. */
-export function packMaps(numbers: PackedNumbers, maps: ExpandedMaps): void {
+export function packMaps(numbers: VarintWriter, maps: ExpandedMaps): void {
   numbers.add(maps.size);
   for (const [slot, { base, count, width }] of maps) for (const each of [slot, base, count, width]) numbers.add(each);
 }
 
-export function unpackMaps(numbers: UnpackedNumbers): ExpandedMaps {
+export function unpackMaps(numbers: VarintReader): ExpandedMaps {
   const maps = new Map<number, ExpandedMap>();
-  for (let left = numbers.take(maxCheckpointSlots); left > 0; left -= 1) {
+  for (let remaining = numbers.take(maxCheckpointSlots); remaining > 0; remaining -= 1) {
     const slot = numbers.take(maxCheckpointSlots);
     maps.set(slot, { base: numbers.take(maxCheckpointSlots), count: numbers.take(maxCheckpointSlots), width: numbers.take(maxCheckpointSlots) });
   }
@@ -24,18 +24,18 @@ export function unpackMaps(numbers: UnpackedNumbers): ExpandedMaps {
 }
 
 const [backwards, irregular, flags] = [1, 2, 4];
-const none: ExpandedMap = { base: 0, count: 0, width: 0 };
+const emptyMap: ExpandedMap = { base: 0, count: 0, width: 0 };
 
 /**
  * A more compact form for runs with inner maps, of which there may be thousands. Most take two bytes: the distance from
  * the slot of the previous map, and the count. Only an irregular map also has base and width, because its members do
  * not follow those of the previous one, or have another width.
  */
-export function packManyMaps(numbers: PackedNumbers, maps: ExpandedMaps): void {
+export function packManyMaps(numbers: VarintWriter, maps: ExpandedMaps): void {
   numbers.add(maps.size);
-  let [lastSlot, last] = [0, none];
+  let [lastSlot, last] = [0, emptyMap];
   for (const slot of mapsInOrder(maps)) {
-    const map = maps.get(slot) ?? none;
+    const map = maps.get(slot) ?? emptyMap;
     const isRegular = map.base === endOf(last) && map.width === last.width;
     numbers.add(Math.abs(slot - lastSlot) * flags + (slot < lastSlot ? backwards : 0) + (isRegular ? 0 : irregular));
     for (const each of isRegular ? [map.count] : [map.count, map.base, map.width]) numbers.add(each);
@@ -43,15 +43,15 @@ export function packManyMaps(numbers: PackedNumbers, maps: ExpandedMaps): void {
   }
 }
 
-export function unpackManyMaps(numbers: UnpackedNumbers): ExpandedMaps {
+export function unpackManyMaps(numbers: VarintReader): ExpandedMaps {
   const maps = new Map<number, ExpandedMap>();
-  let [slot, last] = [0, none];
-  for (let left = numbers.take(maxCheckpointSlots); left > 0; left -= 1) {
-    const word = numbers.take(maxCheckpointSlots * flags);
-    slot += Math.floor(word / flags) * ((word & backwards) === 0 ? 1 : -1);
+  let [slot, last] = [0, emptyMap];
+  for (let remaining = numbers.take(maxCheckpointSlots); remaining > 0; remaining -= 1) {
+    const header = numbers.take(maxCheckpointSlots * flags);
+    slot += Math.floor(header / flags) * ((header & backwards) === 0 ? 1 : -1);
     const count = numbers.take(maxCheckpointSlots);
     const [base, width] =
-      (word & irregular) === 0 ? [endOf(last), last.width] : [numbers.take(maxCheckpointSlots), numbers.take(maxCheckpointSlots)];
+      (header & irregular) === 0 ? [endOf(last), last.width] : [numbers.take(maxCheckpointSlots), numbers.take(maxCheckpointSlots)];
     last = { base, count, width };
     if (slot < 0 || endOf(last) > maxCheckpointSlots) throw new UnpackError(`map ${slot} lies outside of the slots`);
     maps.set(slot, last);
@@ -60,7 +60,7 @@ export function unpackManyMaps(numbers: UnpackedNumbers): ExpandedMaps {
 }
 
 /** Writes the item groups of each map with their length, which is 0 for a map without groups. */
-export function packGroups(numbers: PackedNumbers, maps: ExpandedMaps): void {
+export function packGroups(numbers: VarintWriter, maps: ExpandedMaps): void {
   for (const slot of mapsInOrder(maps)) {
     const bytes = decodeBase64Url(maps.get(slot)?.groups ?? '') ?? [];
     numbers.add(bytes.length);
@@ -69,7 +69,7 @@ export function packGroups(numbers: PackedNumbers, maps: ExpandedMaps): void {
 }
 
 /** Adds the item groups to the maps from `unpackManyMaps`. */
-export function unpackGroups(numbers: UnpackedNumbers, maps: ExpandedMaps): ExpandedMaps {
+export function unpackGroups(numbers: VarintReader, maps: ExpandedMaps): ExpandedMaps {
   const grouped = new Map(maps);
   for (const [slot, map] of maps) {
     const groups = encodeBase64Url(numbers.takeBytes(numbers.take()));

@@ -3,7 +3,7 @@
 import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
-import { draftOf, runMissingAgain, type Draft } from './mending.ts';
+import { repairDraftOf, resetTasksWithMissingResults, type RepairDraft } from './mending.ts';
 import { recoveredRun, type RecoveredRun } from './recover.ts';
 import { hasEnded, slotBytes, slotStateAt, type Slots } from '../state/slots.ts';
 import { isSameMember } from '../state/expanded-map.ts';
@@ -27,11 +27,11 @@ export function recoverValues(
   { nowTicks, remembered, lost = new Set() }: ValueLoss,
 ): RecoveredRun | undefined {
   if (lost.size === 0 && !lacksResults(plan, known)) return undefined;
-  const draft = draftOf(plan, known);
-  const putBack = remembered === undefined ? 0 : putResultsBack(draft, remembered);
+  const draft = repairDraftOf(plan, known);
+  const restoredCount = remembered === undefined ? 0 : restoreResults(draft, remembered);
   const kept = new Map(draft.kept);
-  const runAgain = runMissingAgain(plan, draft, { ...known.head, isSameRound: true, nowTicks, lost });
-  if (runAgain + putBack === 0) return undefined;
+  const runAgain = resetTasksWithMissingResults(plan, draft, { ...known.head, isSameRound: true, nowTicks, lost });
+  if (runAgain + restoredCount === 0) return undefined;
   if (draft.maps.size < known.maps.size) return recoveredRun(plan, { ...known, kept }, nowTicks, lost);
   const head = { ...known.head, rev: known.head.rev + 1 };
   return { run: { ...known, ...draft, head }, runAgain, sentAgain: 0 };
@@ -47,7 +47,7 @@ function lacksResults(plan: Plan, { slots, kept, maps }: StoredRun): boolean {
 }
 
 /** Writes back the in-memory results of tasks whose slots have not changed since. Returns how many. */
-function putResultsBack(draft: Draft, remembered: StoredRun): number {
+function restoreResults(draft: RepairDraft, remembered: StoredRun): number {
   let count = 0;
   for (const [at, text] of remembered.kept) {
     // A number is only the length of a text that was never fetched, so that text is lost with the store.
@@ -63,15 +63,15 @@ function putResultsBack(draft: Draft, remembered: StoredRun): number {
  * Merges the operator's in-memory copy of a run that lost data with what Redis still has. A text that was never fetched
  * survives only if the store still has it.
  */
-export function withWhatIsLeft(known: StoredRun, found: StoredRun | undefined): StoredRun {
+export function withSurvivingTexts(known: StoredRun, found: StoredRun | undefined): StoredRun {
   const kept = new Map(known.kept);
   for (const [at, text] of known.kept) {
     if (typeof text === 'string') continue;
-    const left = found?.kept.get(at);
+    const surviving = found?.kept.get(at);
     const isSame =
       found !== undefined && isSameSlot(known.slots, found.slots, at) && isSameMember(at, known.maps, found.maps);
-    if (left === undefined || !isSame) kept.delete(at);
-    else kept.set(at, left);
+    if (surviving === undefined || !isSame) kept.delete(at);
+    else kept.set(at, surviving);
   }
   return { ...known, kept };
 }

@@ -8,12 +8,12 @@ import type { Checkpoint } from './checkpoint.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
 import { groupingOf } from '../state/item-groups.ts';
 import { forEachTaskSlot, slotCount } from '../state/layout.ts';
-import { draftOf, runMissingAgain, wholeSlots, type Draft } from './mending.ts';
+import { repairDraftOf, resetTasksWithMissingResults, paddedSlots, type RepairDraft } from './mending.ts';
 import { nextRoundAt } from './new-round.ts';
 import type { RunState } from '../state/run-state.ts';
 import { encodeSlot, hasEnded, isInFlight, readSlot, slotBytes, slotStateAt } from '../state/slots.ts';
 import {
-  holderOf,
+  enclosingMapOf,
   isSameMember,
   mapsInOrder,
   stepMemberOfSlot,
@@ -46,15 +46,15 @@ export function recoveredRun(
   const { head } = remembered;
   if (head.round >= maxRound) return undefined;
   const atTicks = nextRoundAt(head, nowTicks);
-  const draft = draftOf(plan, remembered);
+  const draft = repairDraftOf(plan, remembered);
   const sentAgain = sendAgain(plan, draft, atTicks);
-  const runAgain = runMissingAgain(plan, draft, { ...head, isSameRound: false, nowTicks: atTicks, lost });
+  const runAgain = resetTasksWithMissingResults(plan, draft, { ...head, isSameRound: false, nowTicks: atTicks, lost });
   const next = { rev: head.rev + 1, round: head.round + 1, roundsAt: [...head.roundsAt, atTicks] };
   // Messages in the outbox belong to the previous round. Their tasks are sent again.
   return { run: { ...remembered, ...draft, head: { ...head, ...next }, outbox: [] }, sentAgain, runAgain };
 }
 
-export interface FromStatus {
+export interface StatusRecoveryInput {
   readonly uid: string;
   readonly digest: string;
   /** From status. */
@@ -73,7 +73,7 @@ export interface FromStatus {
  * Recovers a run that this operator never drove, from status and from what is left in Redis. A step has ended if either
  * of them says so. Returns undefined if neither has the run for this plan, or if no further round is possible.
  */
-export function recoverFromStatus(plan: Plan, from: FromStatus): RecoveredRun | undefined {
+export function recoverFromStatus(plan: Plan, from: StatusRecoveryInput): RecoveredRun | undefined {
   const known = knownFromStatus(plan, from);
   const recovered = known === undefined ? undefined : recoveredRun(plan, known, from.nowTicks);
   if (recovered === undefined || from.stored !== undefined) return recovered;
@@ -89,7 +89,7 @@ function countDue(plan: Plan, { head, slots, kept, maps }: StoredRun, nowTicks: 
   return [...dueCounts.values()].reduce((sum, each) => sum + each, 0);
 }
 
-function knownFromStatus(plan: Plan, from: FromStatus): StoredRun | undefined {
+function knownFromStatus(plan: Plan, from: StatusRecoveryInput): StoredRun | undefined {
   const { uid, digest, checkpoint, stored } = from;
   if (checkpoint === undefined || !isOfPlan(plan, checkpoint, digest)) {
     return stored === undefined ? undefined : { ...stored, head: raised(stored.head, from) };
@@ -108,7 +108,7 @@ function knownFromStatus(plan: Plan, from: FromStatus): StoredRun | undefined {
 }
 
 /** Raises revision and round to at least those in status, because ids of that round have been used. */
-function raised(head: RunHead, { rev, round, nowTicks }: FromStatus): RunHead {
+function raised(head: RunHead, { rev, round, nowTicks }: StatusRecoveryInput): RunHead {
   const more = Math.max(0, round - head.round);
   const roundsAt = [...head.roundsAt, ...Array.from({ length: more }, () => nowTicks)];
   return { ...head, rev: Math.max(head.rev, rev), round: head.round + more, roundsAt };
@@ -117,16 +117,16 @@ function raised(head: RunHead, { rev, round, nowTicks }: FromStatus): RunHead {
 function isOfPlan(plan: Plan, checkpoint: Checkpoint, digest: string): boolean {
   const { maps, slots, roundsAt, round } = checkpoint;
   if (checkpoint.planVersion !== planVersion || checkpoint.digestStart !== digest.slice(0, 8)) return false;
-  return roundsAt.length === round && areApart(plan, maps) && slots.length <= slotCount(plan, maps) * slotBytes;
+  return roundsAt.length === round && isValidLayout(plan, maps) && slots.length <= slotCount(plan, maps) * slotBytes;
 }
 
 /** Whether these maps match the plan, and none of their slots overlap. */
-function areApart(plan: Plan, maps: ExpandedMaps): boolean {
+function isValidLayout(plan: Plan, maps: ExpandedMaps): boolean {
   let free = plan.steps.length;
   for (const slot of mapsInOrder(maps)) {
     const { base, count, width } = maps.get(slot) ?? { base: 0, count: 0, width: 0 };
     const step = plan.steps[stepMemberOfSlot(maps, slot).step];
-    if (step?.kind !== 'Map' || step.width !== width || base < free || step.map !== stepAround(maps, slot))
+    if (step?.kind !== 'Map' || step.width !== width || base < free || step.map !== enclosingMapStep(maps, slot))
       return false;
     if (!fitsGroups(step, maps.get(slot))) return false;
     free = base + count * width;
@@ -139,9 +139,9 @@ function fitsGroups(step: MapStep, expanded: ExpandedMap | undefined): boolean {
   return grouping === undefined || grouping.count === expanded?.count;
 }
 
-function stepAround(maps: ExpandedMaps, slot: number): number {
-  const holder = holderOf(maps, slot);
-  return holder === undefined ? -1 : stepMemberOfSlot(maps, holder).step;
+function enclosingMapStep(maps: ExpandedMaps, slot: number): number {
+  const enclosingMap = enclosingMapOf(maps, slot);
+  return enclosingMap === undefined ? -1 : stepMemberOfSlot(maps, enclosingMap).step;
 }
 
 /** Marks slots of the stored run as ended if they had ended according to status. Only stored results are used. */
@@ -149,8 +149,8 @@ function merged(plan: Plan, stored: StoredRun, remembered: StoredRun): StoredRun
   const all = new Map([...remembered.maps, ...stored.maps]);
   // The slot of an inner map refers to another member if an enclosing map is laid out differently in the stored run.
   const both = new Map([...all].filter(([slot]) => stored.maps.has(slot) || isSameMember(slot, all, remembered.maps)));
-  const maps = areApart(plan, both) ? both : stored.maps;
-  const slots = wholeSlots(plan, { ...stored, maps });
+  const maps = isValidLayout(plan, both) ? both : stored.maps;
+  const slots = paddedSlots(plan, { ...stored, maps });
   for (let at = 0; at < remembered.slots.length / slotBytes; at += 1) {
     if (!hasEnded(slotStateAt(remembered.slots, at)) || hasEnded(slotStateAt(slots, at))) continue;
     if (!isSameMember(at, maps, remembered.maps)) continue;
@@ -172,7 +172,7 @@ function mergedHead(stored: RunHead, remembered: RunHead): RunHead {
  * Makes every task that was in flight due at once: it has waited for its countdown, and its condition was true. Returns
  * how many there are.
  */
-function sendAgain(plan: Plan, { slots, maps }: Draft, atTicks: number): number {
+function sendAgain(plan: Plan, { slots, maps }: RepairDraft, atTicks: number): number {
   let count = 0;
   forEachTaskSlot(plan, maps, (_step, _member, at) => {
     const slot = readSlot(slots, at);

@@ -1,14 +1,14 @@
 // The rules of `restore`, the run store's operation that writes a whole run back to a Redis that has lost it. It is
 // fenced, and never overwrites a run of the same or a newer revision.
 import type { StoredRun } from '../state/advance.ts';
-import type { KeptText } from '../state/left-texts.ts';
+import type { RetainedText } from '../state/left-texts.ts';
 
 /** The last acknowledged state of a run that an operator knows, with the operator's fence. */
 export interface RestoreRequest extends StoredRun {
   readonly fence: number;
 }
 
-export type RestoreAnswer =
+export type RestoreResponse =
   /** The run is stored again, at the given revision. */
   | { readonly ok: true; readonly rev: number }
   /** Another operator has taken over this shard. */
@@ -16,8 +16,8 @@ export type RestoreAnswer =
   /** The stored run is as new or newer: nothing was lost, or another operator has continued it. */
   | { readonly ok: false; readonly refusal: 'StaleRev'; readonly stored: StoredRun };
 
-export interface Restored {
-  readonly answer: RestoreAnswer;
+export interface RestoreResult {
+  readonly answer: RestoreResponse;
   /** Undefined when the request was rejected. Then nothing is written. */
   readonly next?: StoredRun;
 }
@@ -30,16 +30,16 @@ export function restore(
   stored: StoredRun | undefined,
   shardFence: number,
   { fence, ...known }: RestoreRequest,
-): Restored {
+): RestoreResult {
   if (fence < shardFence) return { answer: { ok: false, refusal: 'StaleFence', fence: shardFence } };
   if (stored !== undefined && stored.head.rev >= known.head.rev) {
     return { answer: { ok: false, refusal: 'StaleRev', stored } };
   }
   const { head, slots, maps, ledger, outbox } = known;
-  const kept = new Map<number, KeptText>();
+  const kept = new Map<number, RetainedText>();
   for (const [at, text] of known.kept) {
-    const stands = typeof text === 'string' ? text : stored?.kept.get(at);
-    if (stands !== undefined) kept.set(at, stands);
+    const retained = typeof text === 'string' ? text : stored?.kept.get(at);
+    if (retained !== undefined) kept.set(at, retained);
   }
   return { answer: { ok: true, rev: head.rev }, next: { head, slots, kept, maps, ledger, outbox } };
 }

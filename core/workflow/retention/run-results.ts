@@ -4,7 +4,7 @@
 import { endedTaskId, hasClientId, rootIdOf, taskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { stepMemberOfSlot } from '../state/expanded-map.ts';
-import { keptField } from '../state/kept-field.ts';
+import { retainedField } from '../state/kept-field.ts';
 import { readSlot, slotBytes, slotStateAt, type Slot } from '../state/slots.ts';
 
 export interface EndedRun extends Pick<StoredRun, 'head' | 'slots' | 'maps'> {
@@ -12,7 +12,7 @@ export interface EndedRun extends Pick<StoredRun, 'head' | 'slots' | 'maps'> {
 }
 
 /** A result of which the run may retain a copy. */
-export interface KeptResult {
+export interface RetainedResult {
   /** The hash field in which the run retains it (`retainedField`). */
   readonly field: string;
   readonly id: string;
@@ -40,11 +40,11 @@ export function hasOnlyFirstAttempts(run: EndedRun): boolean {
 }
 
 /** The results that can stand for the run's copies. Those of a Celery client cannot, because it may `forget()` them. */
-export function succeededResults(run: EndedRun): readonly KeptResult[] {
+export function succeededResults(run: EndedRun): readonly RetainedResult[] {
   const identity = identityOf(run);
   return startedTasks(run)
     .filter(({ slot }) => slot.state === 'Succeeded' && !hasClientId(identity, slot))
-    .map(({ at, id }) => ({ field: keptField(run.maps, at), id }));
+    .map(({ at, id }) => ({ field: retainedField(run.maps, at), id }));
 }
 
 /** The results that nobody reads once a run has ended: its status names them by the client's ids, and a retry has the run's copies. */

@@ -4,7 +4,7 @@
 import type { Destination } from './destination.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import type { KeptText } from './left-texts.ts';
+import type { RetainedText } from './left-texts.ts';
 import { hasEnded, slotBytes, slotStateAt, withSlots, type Slot, type Slots } from './slots.ts';
 import { expandedOf, type ExpandedMap, type ExpandedMaps } from './expanded-map.ts';
 
@@ -43,7 +43,7 @@ export interface StoredRun {
    * The retained results and failures, by slot index. For long texts, or if there are many, a store returns only their
    * lengths. Failures are always complete.
    */
-  readonly kept: ReadonlyMap<number, KeptText>;
+  readonly kept: ReadonlyMap<number, RetainedText>;
   readonly maps: ExpandedMaps;
   /**
    * The backlog count: how many due messages the engine holds back, by the queue's name in the broker, as last
@@ -55,7 +55,7 @@ export interface StoredRun {
 }
 
 /** A change of one slot, and the result or failure that is retained with it. */
-export interface Recorded {
+export interface SlotRecord {
   /** Slot index. */
   readonly at: number;
   readonly slot: Slot;
@@ -112,7 +112,7 @@ export interface AdvanceRequest {
   readonly fence: number;
   /** The revision on which this request was decided. */
   readonly rev: number;
-  readonly records: readonly Recorded[];
+  readonly records: readonly SlotRecord[];
   /** At most `limits.publishesPerCall`. */
   readonly publishes: readonly Publish[];
   readonly expansions: readonly Expansion[];
@@ -126,7 +126,7 @@ export interface AdvanceRequest {
   readonly newRound?: NewRound;
 }
 
-export type AdvanceAnswer =
+export type AdvanceResponse =
   | { readonly ok: true; readonly rev: number }
   /** The run's Redis lost data: the head is gone, or the slots are, and the head is useless without them. */
   | { readonly ok: false; readonly refusal: 'HeadMissing' }
@@ -137,14 +137,14 @@ export type AdvanceAnswer =
   /** The run is cancelled, so only clean-up may be published. */
   | { readonly ok: false; readonly refusal: 'Cancelled'; readonly stored: StoredRun };
 
-export interface Advanced {
-  readonly answer: AdvanceAnswer;
+export interface AdvanceResult {
+  readonly answer: AdvanceResponse;
   /** Undefined when the request was rejected. Then nothing is written. */
   readonly next?: StoredRun;
 }
 
 /** How changes are written: into a copy, or in place where nobody else holds the data. */
-export interface Writing {
+export interface WriteStrategy {
   slots(slots: Slots, changes: readonly SlotChange[]): Slots;
   kept(kept: StoredRun['kept'], texts: readonly NewText[]): StoredRun['kept'];
 }
@@ -152,7 +152,7 @@ export interface Writing {
 type SlotChange = readonly [index: number, slot: Slot];
 type NewText = readonly [index: number, text: JsonText];
 
-const copying: Writing = { slots: withSlots, kept: (kept, texts) => new Map<number, KeptText>([...kept, ...texts]) };
+const copying: WriteStrategy = { slots: withSlots, kept: (kept, texts) => new Map<number, RetainedText>([...kept, ...texts]) };
 
 /**
  * Applies a request to one run atomically, in this order: a new round's slots, expansions, records, publishes. `stored`
@@ -166,8 +166,8 @@ export function advance(
   stored: StoredRun | undefined,
   shardFence: number,
   request: AdvanceRequest,
-  writing: Writing = copying,
-): Advanced {
+  writing: WriteStrategy = copying,
+): AdvanceResult {
   checkRequest(request);
   if (stored === undefined) return { answer: { ok: false, refusal: 'HeadMissing' } };
   if (request.fence < shardFence) return { answer: { ok: false, refusal: 'StaleFence', fence: shardFence } };
@@ -183,7 +183,7 @@ export function advance(
   const next: StoredRun = {
     head,
     slots: changes.length === 0 ? slots : writing.slots(slots, changes),
-    kept: nextKept(stored, accepted, request, writing),
+    kept: nextRetained(stored, accepted, request, writing),
     maps,
     ledger: nextBacklogCounts(stored.ledger, request.ledger),
     outbox: nextOutbox(stored.outbox, outboxEntries(request.publishes)),
@@ -216,19 +216,19 @@ function expandedSlots(slots: Slots, expansions: readonly Expansion[]): Slots {
   return longer;
 }
 
-function nextKept(
+function nextRetained(
   { kept, maps }: StoredRun,
-  accepted: readonly Recorded[],
+  accepted: readonly SlotRecord[],
   { newRound, expansions }: AdvanceRequest,
-  writing: Writing,
+  writing: WriteStrategy,
 ): StoredRun['kept'] {
   const texts = accepted.flatMap(({ at, keep }) => (keep === undefined ? [] : [[at, keep] as const]));
-  const anew = expansions.flatMap(({ step }) => maps.get(step) ?? []);
-  if (newRound === undefined && anew.length === 0) return texts.length === 0 ? kept : writing.kept(kept, texts);
+  const reexpanded = expansions.flatMap(({ step }) => maps.get(step) ?? []);
+  if (newRound === undefined && reexpanded.length === 0) return texts.length === 0 ? kept : writing.kept(kept, texts);
   const isForgotten = (at: number): boolean =>
     (newRound !== undefined && !hasEnded(slotStateAt(newRound.slots, at))) ||
-    anew.some(({ base, count, width }) => at >= base && at < base + count * width);
-  return new Map<number, KeptText>([...[...kept].filter(([at]) => !isForgotten(at)), ...texts]);
+    reexpanded.some(({ base, count, width }) => at >= base && at < base + count * width);
+  return new Map<number, RetainedText>([...[...kept].filter(([at]) => !isForgotten(at)), ...texts]);
 }
 
 function nextBacklogCounts(ledger: StoredRun['ledger'], changed: AdvanceRequest['ledger']): StoredRun['ledger'] {
@@ -246,7 +246,7 @@ function nextOutbox(outbox: StoredRun['outbox'], entries: readonly string[]): St
 }
 
 /** The first outcome that is recorded for a slot is final, even when the same request has a second one. */
-function acceptedRecords(slots: Slots, records: readonly Recorded[]): readonly Recorded[] {
+function acceptedRecords(slots: Slots, records: readonly SlotRecord[]): readonly SlotRecord[] {
   const ended = new Set<number>();
   return records.filter(({ at, slot }) => {
     if (ended.has(at) || hasEnded(slotStateAt(slots, at))) return false;

@@ -5,7 +5,7 @@ import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import { memberOffset, type ExpandedMap, type ExpandedMaps, type StepMember } from './expanded-map.ts';
 
 /** One expansion of a map step. An inner map has one instance for each member of the enclosing map. */
-export interface BegunMap extends ExpandedMap {
+export interface MapInstance extends ExpandedMap {
   readonly step: number;
   readonly slot: number;
   /** Its `nth` member has the number `first + nth × stride`. For an outermost map these are 0 and 1. */
@@ -16,50 +16,50 @@ export interface BegunMap extends ExpandedMap {
 /**
  * Returns the instance of this map step for a member, which may be a member of any step inside the map or next to it.
  */
-export function begunMapAt(plan: Plan, maps: ExpandedMaps, { step, member }: StepMember): BegunMap | undefined {
+export function mapInstanceAt(plan: Plan, maps: ExpandedMaps, { step, member }: StepMember): MapInstance | undefined {
   const { map } = stepAt(plan, step);
-  if (map === -1) return begunIn(maps, step, { slot: step, first: 0, stride: 1 });
-  const outer = begunMapAt(plan, maps, { step: map, member });
+  if (map === -1) return instanceIn(maps, step, { slot: step, first: 0, stride: 1 });
+  const outer = mapInstanceAt(plan, maps, { step: map, member });
   return outer === undefined || outer.count === 0 ? undefined : innerOf(maps, step, outer, nthOf(outer, member));
 }
 
 /** Returns all instances of this map step, in the order of the items of the enclosing maps. */
-export function begunMapsOf(plan: Plan, maps: ExpandedMaps, step: number): readonly BegunMap[] {
+export function mapInstancesOf(plan: Plan, maps: ExpandedMaps, step: number): readonly MapInstance[] {
   const { map } = stepAt(plan, step);
-  const found = map === -1 ? [begunMapAt(plan, maps, { step, member: 0 })] : [];
-  for (const outer of map === -1 ? [] : begunMapsOf(plan, maps, map))
+  const found = map === -1 ? [mapInstanceAt(plan, maps, { step, member: 0 })] : [];
+  for (const outer of map === -1 ? [] : mapInstancesOf(plan, maps, map))
     for (let nth = 0; nth < outer.count; nth += 1) found.push(innerOf(maps, step, outer, nth));
   return found.filter((each) => each !== undefined);
 }
 
-function innerOf(maps: ExpandedMaps, step: number, outer: BegunMap, nth: number): BegunMap | undefined {
+function innerOf(maps: ExpandedMaps, step: number, outer: MapInstance, nth: number): MapInstance | undefined {
   const slot = step + memberOffset(outer.step, outer, nth);
-  return begunIn(maps, step, { slot, first: memberAt(outer, nth), stride: outer.stride * outer.count });
+  return instanceIn(maps, step, { slot, first: memberAt(outer, nth), stride: outer.stride * outer.count });
 }
 
-function begunIn(
+function instanceIn(
   maps: ExpandedMaps,
   step: number,
-  { slot, first, stride }: Pick<BegunMap, 'slot' | 'first' | 'stride'>,
-): BegunMap | undefined {
+  { slot, first, stride }: Pick<MapInstance, 'slot' | 'first' | 'stride'>,
+): MapInstance | undefined {
   const expanded = maps.get(slot);
   if (expanded === undefined) return undefined;
   return { base: expanded.base, count: expanded.count, width: expanded.width, step, slot, first, stride };
 }
 
-export function memberAt({ first, stride }: BegunMap, nth: number): number {
+export function memberAt({ first, stride }: MapInstance, nth: number): number {
   return first + nth * stride;
 }
 
 /** Inverse of `memberAt`. It also accepts the number of a member of an inner map. */
-export function nthOf({ stride, count }: BegunMap, member: number): number {
+export function nthOf({ stride, count }: MapInstance, member: number): number {
   return Math.floor(member / stride) % count;
 }
 
 /** The position of a member in the map of this step: the index of its item, or of its chunk. */
 export function nthIn(plan: Plan, maps: ExpandedMaps, map: StepMember): number {
-  const begun = begunMapAt(plan, maps, map);
-  return begun === undefined ? map.member : nthOf(begun, map.member);
+  const instance = mapInstanceAt(plan, maps, map);
+  return instance === undefined ? map.member : nthOf(instance, map.member);
 }
 
 export interface Members {
@@ -76,7 +76,7 @@ export function membersAt(plan: Plan, maps: ExpandedMaps, element: StepMember): 
     const steps = membersOf(step);
     return { count: steps.length, at: (nth) => ({ step: steps[nth] ?? -1, member: element.member }) };
   }
-  const { count = 0, first = 0, stride = 1 } = begunMapAt(plan, maps, element) ?? {};
+  const { count = 0, first = 0, stride = 1 } = mapInstanceAt(plan, maps, element) ?? {};
   return { count, at: (nth) => ({ step: step.each, member: first + nth * stride }) };
 }
 
@@ -97,6 +97,6 @@ export function memberOf(
   const nth = positions.at(-1);
   if (map === -1 || nth === undefined) return map === -1 && nth === undefined ? 0 : undefined;
   const member = memberOf(plan, maps, map, positions.slice(0, -1));
-  const begun = member === undefined ? undefined : begunMapAt(plan, maps, { step: map, member });
-  return begun !== undefined && nth < begun.count ? memberAt(begun, nth) : undefined;
+  const instance = member === undefined ? undefined : mapInstanceAt(plan, maps, { step: map, member });
+  return instance !== undefined && nth < instance.count ? memberAt(instance, nth) : undefined;
 }

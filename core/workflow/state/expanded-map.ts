@@ -92,7 +92,7 @@ export function hasInnerMaps(maps: ExpandedMaps): boolean {
 }
 
 /** The slot of the map to whose members a slot belongs. Undefined for a slot outside of every expanded map. */
-export function holderOf(maps: ExpandedMaps, at: number): number | undefined {
+export function enclosingMapOf(maps: ExpandedMaps, at: number): number | undefined {
   if (maps.size === 0) return undefined;
   const { slots, bases } = indexOf(maps);
   let [from, to] = [0, bases.length];
@@ -101,21 +101,21 @@ export function holderOf(maps: ExpandedMaps, at: number): number | undefined {
     if ((bases[middle] ?? 0) <= at) from = middle + 1;
     else to = middle;
   }
-  const holder = slots[from - 1];
+  const enclosing = slots[from - 1];
   // Members always come after their map. A corrupt checkpoint that says otherwise must not cause an endless loop.
-  return holder !== undefined && holder < at && at < endOf(maps.get(holder)) ? holder : undefined;
+  return enclosing !== undefined && enclosing < at && at < endOf(maps.get(enclosing)) ? enclosing : undefined;
 }
 
 /** Whether the map in this slot is in the `each` of another one. */
 export function isInnerMap(maps: ExpandedMaps, slot: number): boolean {
-  return hasInnerMaps(maps) && holderOf(maps, slot) !== undefined;
+  return hasInnerMaps(maps) && enclosingMapOf(maps, slot) !== undefined;
 }
 
 /** The slots of these maps and of all expanded maps within them. */
 export function mapsWithin(maps: ExpandedMaps, outer: Iterable<number>): ReadonlySet<number> {
   const found = new Set(outer);
   if (!hasInnerMaps(maps)) return found;
-  for (const slot of mapsInOrder(maps)) if (found.has(holderOf(maps, slot) ?? -1)) found.add(slot);
+  for (const slot of mapsInOrder(maps)) if (found.has(enclosingMapOf(maps, slot) ?? -1)) found.add(slot);
   return found;
 }
 
@@ -141,11 +141,11 @@ export function stepMemberOfSlot(maps: ExpandedMaps, at: number): StepMember {
 
 /** `stride` is the product of the member counts of the enclosing maps. */
 function locate(maps: ExpandedMaps, at: number): StepMember & { readonly stride: number } {
-  const holder = holderOf(maps, at);
-  const expanded = holder === undefined ? undefined : maps.get(holder);
-  if (holder === undefined || expanded === undefined) return { step: at, member: 0, stride: 1 };
+  const enclosing = enclosingMapOf(maps, at);
+  const expanded = enclosing === undefined ? undefined : maps.get(enclosing);
+  if (enclosing === undefined || expanded === undefined) return { step: at, member: 0, stride: 1 };
   const { base, count, width } = expanded;
-  const { step, member, stride } = locate(maps, holder);
+  const { step, member, stride } = locate(maps, enclosing);
   const offset = at - base;
   return {
     step: step + 1 + (offset % width),
@@ -159,10 +159,10 @@ function locate(maps: ExpandedMaps, at: number): StepMember & { readonly stride:
  * differently.
  */
 export function isSameMember(at: number, here: ExpandedMaps, there: ExpandedMaps): boolean {
-  const holder = holderOf(there, at);
-  if (holder === undefined) return holderOf(here, at) === undefined;
-  const [one, other] = [here.get(holder), there.get(holder)];
-  return isLaidOutAlike(one, other) && isSameMember(holder, here, there);
+  const enclosing = enclosingMapOf(there, at);
+  if (enclosing === undefined) return enclosingMapOf(here, at) === undefined;
+  const [one, other] = [here.get(enclosing), there.get(enclosing)];
+  return isLaidOutAlike(one, other) && isSameMember(enclosing, here, there);
 }
 
 function isLaidOutAlike(one: ExpandedMap | undefined, other: ExpandedMap | undefined): boolean {

@@ -1,15 +1,15 @@
 // The failure of a step, in Celery's exception format: how a run encodes, truncates and parses it, and how the engine
 // creates failures of its own, such as ResultTooLarge.
 import type { FailureType } from '#core/resources/reasons.ts';
-import { cutBefore, cutText } from '#core/base/cut-text.ts';
+import { truncateStart, truncateText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import { entries } from '#core/base/json-span.ts';
 import { nullText, parseJson, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { strictJson } from '#core/base/python-json.ts';
-import { pythonMessage } from '#core/celery/python-message.ts';
+import { messageFromTraceback } from '#core/celery/python-message.ts';
 import { decodeString } from '#core/celery/signature.ts';
-import type { KeptText } from './left-texts.ts';
+import type { RetainedText } from './left-texts.ts';
 
 /** Why a step failed, in Celery's form: the parts of the exception, and its traceback. */
 export interface Failure {
@@ -25,7 +25,7 @@ export interface Failure {
 const engineModule = 'arpeggio';
 
 /** Longer tracebacks and exceptions are truncated, since only people read them. */
-const keptCharacters = 16 * 1024;
+const maxRetainedLength = 16 * 1024;
 
 /** Encodes a failure as the text that a run retains. */
 export function encodeFailure(failure: Failure): JsonText {
@@ -43,15 +43,15 @@ export function briefFailure({ exc, worker }: Failure): Failure {
 /** Truncates the long texts of a failure to the size that a run retains. */
 export function cutFailure({ exc, traceback, worker }: Failure): Failure {
   return {
-    ...(worker === undefined ? {} : { worker: cutText(worker, limits.nodenameCharacters) }),
-    exc: exc.length > keptCharacters ? excOf(shortened(exc)) : exc,
-    traceback: traceback.length > keptCharacters ? cut(traceback) : traceback,
+    ...(worker === undefined ? {} : { worker: truncateText(worker, limits.nodenameCharacters) }),
+    exc: exc.length > maxRetainedLength ? excOf(shortened(exc)) : exc,
+    traceback: traceback.length > maxRetainedLength ? cut(traceback) : traceback,
   };
 }
 
 /** Slices the text without parsing it: it may contain Python's `NaN`, and numbers must stay as written. */
-export function decodeFailure(kept: KeptText | undefined): Failure {
-  const parts = typeof kept === 'string' ? entries(kept) : undefined;
+export function decodeFailure(retained: RetainedText | undefined): Failure {
+  const parts = typeof retained === 'string' ? entries(retained) : undefined;
   const exc = parts?.get('exc') ?? engineError('Unknown', 'the failure was not kept');
   const worker = decodeString(parts?.get('worker'));
   return { exc, traceback: parts?.get('traceback') ?? nullText, ...defined({ worker }) };
@@ -67,8 +67,8 @@ export function engineFailure(type: FailureType | 'Cancelled', own: string, quot
 }
 
 /** Whether the engine reported this failure. Then no worker stored it under the task's id. */
-export function isOfEngine(failure: Failure): boolean {
-  const value = parseable(failure.exc);
+export function isEngineFailure(failure: Failure): boolean {
+  const value = parseOrText(failure.exc);
   return value !== null && typeof value === 'object' && 'exc_module' in value && value.exc_module === engineModule;
 }
 
@@ -76,18 +76,18 @@ function engineError(type: string, message: string, own?: string): JsonText {
   return excOf({ type, module: engineModule, message, ...defined({ own }) });
 }
 
-function excOf({ type, module, message, bases, own }: ReadError): JsonText {
+function excOf({ type, module, message, bases, own }: ParsedError): JsonText {
   // Undefined fields are left out.
   return stringifyJson({ exc_type: type, exc_message: [message], exc_module: module, exc_bases: bases, exc_own: own });
 }
 
 /** Limits the size of every part, because a class may have any name, and any number of base classes. */
-function shortened(exc: JsonText): ReadError {
+function shortened(exc: JsonText): ParsedError {
   const { type, module, message, bases, own } = readError(exc);
-  const named = (name: string): string => cutText(name, limits.classNameCharacters);
+  const named = (name: string): string => truncateText(name, limits.classNameCharacters);
   return {
-    ...{ type: named(type), module: named(module), message: cutText(message, limits.shownErrorCharacters) },
-    ...defined({ bases: bases?.slice(0, 16).map(named), own: own && cutText(own, limits.shownErrorCharacters) }),
+    ...{ type: named(type), module: named(module), message: truncateText(message, limits.shownErrorCharacters) },
+    ...defined({ bases: bases?.slice(0, 16).map(named), own: own && truncateText(own, limits.shownErrorCharacters) }),
   };
 }
 
@@ -95,10 +95,10 @@ function cut(traceback: JsonText): JsonText {
   const text = parseJson(traceback);
   if (typeof text !== 'string') return nullText;
   // JavaScript names the error at the beginning of a traceback, Python at the end.
-  return stringifyJson(`${cutText(text, keptCharacters / 4)}\n… cut …\n${cutBefore(text, keptCharacters / 4)}`);
+  return stringifyJson(`${truncateText(text, maxRetainedLength / 4)}\n… cut …\n${truncateStart(text, maxRetainedLength / 4)}`);
 }
 
-export interface ReadError {
+export interface ParsedError {
   readonly type: string;
   /** The module of the exception's class. Empty if not known. */
   readonly module: string;
@@ -112,8 +112,8 @@ export interface ReadError {
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Reads an exception as Celery stored it. Old versions of Celery store the message as a string. */
-export function readError(exc: JsonText): ReadError {
-  const value = parseable(exc);
+export function readError(exc: JsonText): ParsedError {
+  const value = parseOrText(exc);
   if (value === null || typeof value !== 'object') return { type: 'Error', module: '', message: String(value) };
   const { exc_type: type, exc_module: module, exc_message: message, exc_bases: bases, exc_own: own } = value as Fields;
   const parts: readonly unknown[] = Array.isArray(message) ? message : message === undefined ? [] : [message];
@@ -128,14 +128,14 @@ export function readError(exc: JsonText): ReadError {
 }
 
 /** Like `readError`, but prefers the message that Python printed in the traceback, if there is one. */
-export function readFailure({ exc, traceback }: Failure): ReadError {
+export function readFailure({ exc, traceback }: Failure): ParsedError {
   const error = readError(exc);
-  const text = parseable(traceback);
-  const message = typeof text === 'string' ? pythonMessage(text, error.type) : undefined;
+  const text = parseOrText(traceback);
+  const message = typeof text === 'string' ? messageFromTraceback(text, error.type) : undefined;
   return message === undefined ? error : { ...error, message };
 }
 
-function parseable(text: JsonText): unknown {
+function parseOrText(text: JsonText): unknown {
   try {
     return parseJson(strictJson(text));
   } catch {

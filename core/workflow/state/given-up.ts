@@ -35,7 +35,7 @@ export function isWithinAborted(
 }
 
 /** Whether a task must not be sent and has to stop: its run is cancelled, or an enclosing element has aborted. */
-export function isCalledOff(
+export function isCancelledOrAborted(
   plan: Plan,
   state: Pick<RunState, 'slots' | 'maps' | 'cancelled'>,
   at: StepMember,

@@ -2,7 +2,7 @@
 // cache lookup, and each group fills members of its own, so that a member is either entirely cached or entirely new.
 import { decodeBase64Url, encodeBase64Url } from '#core/base/base64url.ts';
 import { limits } from '#core/base/limits.ts';
-import { PackedNumbers, UnpackedNumbers, UnpackError } from '#core/base/packed-numbers.ts';
+import { VarintWriter, VarintReader, UnpackError } from '#core/base/packed-numbers.ts';
 import type { MapStep } from '#core/canvas/plan.ts';
 import type { ExpandedMap } from './expanded-map.ts';
 import { packCodes, unpackCodes } from './packed-codes.ts';
@@ -36,7 +36,7 @@ export function groupsInOrder(items: number): string {
 }
 
 function packedGroups(groups: Uint16Array): string {
-  const numbers = new PackedNumbers();
+  const numbers = new VarintWriter();
   packCodes(numbers, groups);
   return encodeBase64Url(numbers.bytes);
 }
@@ -45,14 +45,14 @@ function packedGroups(groups: Uint16Array): string {
 export function decodeGroups(text: string): Uint16Array {
   const bytes = decodeBase64Url(text);
   if (bytes === undefined) throw new UnpackError('the groups of a map are no base64url');
-  return unpackCodes(new UnpackedNumbers(bytes), limits.mapItems, groupCount - 1);
+  return unpackCodes(new VarintReader(bytes), limits.mapItems, groupCount - 1);
 }
 
 /**
  * A range of items that are adjacent both in the list and in a member: `count` items of the `nth` member, starting at
  * its item `from`.
  */
-export interface Stretch {
+export interface ItemRange {
   readonly nth: number;
   readonly from: number;
   readonly count: number;
@@ -109,7 +109,7 @@ export class Grouping {
   }
 
   /** All items in the order of the list. */
-  *stretches(): Generator<Stretch> {
+  *ranges(): Generator<ItemRange> {
     for (let [first, item] = [0, 1]; first < this.#order.length; item += 1) {
       const nth = this.#members[first] ?? 0;
       if (this.#members[item] === nth) continue;
@@ -119,13 +119,13 @@ export class Grouping {
   }
 }
 
-const known = new WeakMap<ExpandedMap, Grouping>();
+const groupingsByMap = new WeakMap<ExpandedMap, Grouping>();
 
 /** Returns undefined for a map whose members have the items in the order of the list. */
 export function groupingOf({ chunk = 1 }: MapStep, expanded: ExpandedMap | undefined): Grouping | undefined {
   if (expanded?.groups === undefined) return undefined;
-  const grouping = known.get(expanded) ?? new Grouping(decodeGroups(expanded.groups), chunk);
-  known.set(expanded, grouping);
+  const grouping = groupingsByMap.get(expanded) ?? new Grouping(decodeGroups(expanded.groups), chunk);
+  groupingsByMap.set(expanded, grouping);
   return grouping;
 }
 

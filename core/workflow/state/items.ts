@@ -6,14 +6,14 @@ import { limits } from '#core/base/limits.ts';
 import { namedListOf, type MapStep } from '#core/canvas/plan.ts';
 import { listItems } from '#core/celery/list-parts.ts';
 import { groupCount, type Grouping } from './item-groups.ts';
-import { TextsLeft, type Found, type LeftTexts } from './left-texts.ts';
+import { TextsLeft, type TextOrUnfetched, type UnfetchedTexts } from './left-texts.ts';
 
 /** The input of a map that iterates over the results of other steps. */
 export interface MapInput {
   /** The input as one value. Undefined if there is none. */
-  text(): Found | undefined;
+  text(): TextOrUnfetched | undefined;
   /** One of the values from which the engine builds the list. */
-  member(index: number): Found;
+  member(index: number): TextOrUnfetched;
 }
 
 /**
@@ -22,13 +22,13 @@ export interface MapInput {
  */
 export interface ItemLocator {
   readonly count: number;
-  item(index: number, input: MapInput): Found;
+  item(index: number, input: MapInput): TextOrUnfetched;
 }
 
 /** The items of a map. */
-export interface Items {
+export interface MapItems {
   readonly count: number;
-  item(index: number): Found;
+  item(index: number): TextOrUnfetched;
 }
 
 /** The input of a map cannot be split into items. */
@@ -40,7 +40,7 @@ export class NotAList extends Error {
  * Returns the items of a map whose spec has a list or a range. Throws `NotAList`, also for more items than a map may
  * have.
  */
-export function writtenItems(map: MapStep): ItemLocator {
+export function literalItems(map: MapStep): ItemLocator {
   const { over, path } = map;
   switch (over.from) {
     case 'List': {
@@ -68,9 +68,9 @@ export function itemsOfText(map: MapStep, text: JsonText | undefined): ItemLocat
     throw new NotAList(`${path}: ${found}; give over or range, or let the step before return a list`);
   }
   return locatorOf(map, spans.length / 2, (index, input) => {
-    const whole = input.text();
-    if (typeof whole !== 'string') return whole ?? missing(path, index);
-    return whole.slice(spans[index * 2] ?? missing(path, index), spans[index * 2 + 1]) as JsonText;
+    const listText = input.text();
+    if (typeof listText !== 'string') return listText ?? missing(path, index);
+    return listText.slice(spans[index * 2] ?? missing(path, index), spans[index * 2 + 1]) as JsonText;
   });
 }
 
@@ -92,7 +92,7 @@ export function itemsOfLists(map: MapStep, counts: readonly number[], grouping?:
   // Items are requested in order, so caching one parsed list for each group is enough.
   const parsed = new Map<number, readonly JsonText[]>();
   const maxCachedLists = grouping === undefined ? 1 : groupCount;
-  const parse = (list: number, input: MapInput): readonly JsonText[] | LeftTexts => {
+  const parse = (list: number, input: MapInput): readonly JsonText[] | UnfetchedTexts => {
     const text = input.member(list);
     if (typeof text !== 'string') return text;
     if (parsed.size >= maxCachedLists) parsed.clear();
@@ -129,29 +129,29 @@ function missing(path: string, index: number): never {
 }
 
 /** The number of members of a map: one for each item, or for each chunk of items. */
-export function memberCount({ chunk = 1 }: MapStep, { count }: Pick<Items, 'count'>): number {
+export function memberCount({ chunk = 1 }: MapStep, { count }: Pick<MapItems, 'count'>): number {
   return Math.ceil(count / chunk);
 }
 
 /** The number of items in a chunk or batch. Only the last one may be shorter than the others. */
-export function itemsInMember({ chunk = 1 }: MapStep, { count }: Pick<Items, 'count'>, member: number): number {
+export function itemsInMember({ chunk = 1 }: MapStep, { count }: Pick<MapItems, 'count'>, member: number): number {
   return Math.max(0, Math.min(chunk, count - member * chunk));
 }
 
 /** Returns the texts of the items at these indexes. Throws `TextsLeft` if some must be fetched first. */
-export function textsOfItems(items: Items, indexes: readonly number[]): readonly JsonText[] {
+export function textsOfItems(items: MapItems, indexes: readonly number[]): readonly JsonText[] {
   const texts: JsonText[] = [];
-  const left = new Set<number>();
+  const unfetched = new Set<number>();
   let length = 0;
   for (const index of indexes) {
     const item = items.item(index);
     // Many items may be in the same text, which is fetched only once.
-    const isNew = typeof item === 'string' || item.slots.some((slot) => !left.has(slot));
+    const isNew = typeof item === 'string' || item.slots.some((slot) => !unfetched.has(slot));
     if (isNew) length += item.length + 2;
     if (typeof item === 'string') texts.push(item);
-    else for (const slot of item.slots) left.add(slot);
+    else for (const slot of item.slots) unfetched.add(slot);
   }
-  if (left.size > 0) throw new TextsLeft({ slots: [...left], length });
+  if (unfetched.size > 0) throw new TextsLeft({ slots: [...unfetched], length });
   return texts;
 }
 

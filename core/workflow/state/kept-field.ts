@@ -1,7 +1,7 @@
 // Maps a state slot to the field of the run's Redis hash in which its result or failure is retained, and back. A field
 // has the form `step:member`.
 import {
-  holderOf,
+  enclosingMapOf,
   isInnerMap,
   owningMap,
   stepMemberOfSlot,
@@ -12,11 +12,11 @@ import {
 
 /** Returns the two numbers of a slot's field. Within an inner map they are the slot index and 0, as outside maps. */
 export function retainedFieldParts(maps: ExpandedMaps, slot: number): StepMember {
-  return isInnerMap(maps, holderOf(maps, slot) ?? -1) ? { step: slot, member: 0 } : stepMemberOfSlot(maps, slot);
+  return isInnerMap(maps, enclosingMapOf(maps, slot) ?? -1) ? { step: slot, member: 0 } : stepMemberOfSlot(maps, slot);
 }
 
 /** The format must not change, because workers read these fields too (`core/celery/list-parts.ts`). */
-export function keptField(maps: ExpandedMaps, slot: number): string {
+export function retainedField(maps: ExpandedMaps, slot: number): string {
   const { step, member } = retainedFieldParts(maps, slot);
   return `${step}:${member}`;
 }

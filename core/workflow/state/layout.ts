@@ -1,7 +1,7 @@
 // Finds the state slot of a step in a run, and iterates over slots. A run has one slot for each step of its plan,
 // followed by the slots of the members of its expanded maps.
 import { stepAt, type Plan, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
-import { begunMapAt, begunMapsOf, nthOf } from './begun-map.ts';
+import { mapInstanceAt, mapInstancesOf, nthOf } from './begun-map.ts';
 import { endOfMaps, memberOffset, type StepMember, type ExpandedMaps } from './expanded-map.ts';
 
 /**
@@ -14,18 +14,18 @@ export function slotOf(plan: Plan, maps: ExpandedMaps, step: number, member: num
   // Fast path: an outermost map can be looked up by its step, and most members belong to one.
   const outermost = maps.get(map);
   if (outermost !== undefined && member < outermost.count) return step + memberOffset(map, outermost, member);
-  const begun = begunMapAt(plan, maps, { step: map, member });
-  if (begun === undefined) throw new RangeError(`map ${map} has no members yet`);
-  return step + memberOffset(map, begun, begun.count === 0 ? 0 : nthOf(begun, member));
+  const instance = mapInstanceAt(plan, maps, { step: map, member });
+  if (instance === undefined) throw new RangeError(`map ${map} has no members yet`);
+  return step + memberOffset(map, instance, instance.count === 0 ? 0 : nthOf(instance, member));
 }
 
 /** Like `slotOf`, but undefined if the step has no member of exactly this number. */
 export function memberSlotOf(plan: Plan, maps: ExpandedMaps, { step, member }: StepMember): number | undefined {
   const { map } = stepAt(plan, step);
   if (map === -1) return member === 0 ? step : undefined;
-  const begun = begunMapAt(plan, maps, { step: map, member });
-  if (begun === undefined || member >= begun.stride * begun.count) return undefined;
-  return step + memberOffset(map, begun, nthOf(begun, member));
+  const instance = mapInstanceAt(plan, maps, { step: map, member });
+  if (instance === undefined || member >= instance.stride * instance.count) return undefined;
+  return step + memberOffset(map, instance, nthOf(instance, member));
 }
 
 /**
@@ -70,9 +70,9 @@ export function forEachSlotOf<S extends PlanStep>(
     visit(step, 0, step.index);
     return;
   }
-  for (const begun of begunMapsOf(plan, maps, step.map)) {
-    const { count, width, first, stride } = begun;
-    const at = step.index + memberOffset(step.map, begun, 0);
+  for (const instance of mapInstancesOf(plan, maps, step.map)) {
+    const { count, width, first, stride } = instance;
+    const at = step.index + memberOffset(step.map, instance, 0);
     for (let nth = 0; nth < count; nth += 1) visit(step, first + nth * stride, at + nth * width);
   }
 }

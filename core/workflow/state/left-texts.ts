@@ -3,25 +3,25 @@
 import type { JsonText } from '#core/base/json-text.ts';
 
 /** The JSON text of a retained result or failure, or only its approximate length if it has not been fetched. */
-export type KeptText = JsonText | number;
+export type RetainedText = JsonText | number;
 
 /** The texts that a value needs and that have not been fetched. */
-export interface LeftTexts {
+export interface UnfetchedTexts {
   readonly slots: readonly number[];
   /** The approximate length of the value that they are part of. */
   readonly length: number;
 }
 
 /** A value, or what must be fetched from the store to build it. */
-export type Found = JsonText | LeftTexts;
+export type TextOrUnfetched = JsonText | UnfetchedTexts;
 
 /** Thrown when texts must be fetched from the run's store before a value can be built. This is not a failure. */
-export class TextsLeft extends Error implements LeftTexts {
+export class TextsLeft extends Error implements UnfetchedTexts {
   override readonly name = 'TextsLeft';
   readonly slots: readonly number[];
   readonly length: number;
 
-  constructor({ slots, length }: LeftTexts) {
+  constructor({ slots, length }: UnfetchedTexts) {
     super(`${slots.length} results are to be fetched from the store first`);
     this.slots = slots;
     this.length = length;
@@ -29,7 +29,7 @@ export class TextsLeft extends Error implements LeftTexts {
 }
 
 /** Returns the value, or throws `TextsLeft` if it must be fetched first. */
-export function textOf(found: Found): JsonText {
+export function requireText(found: TextOrUnfetched): JsonText {
   if (typeof found === 'string') return found;
   throw new TextsLeft(found);
 }

@@ -1,13 +1,13 @@
 // Compresses an array of small integers with few distinct values, using run lengths and bit-packed palettes.
 // Checkpoints use it for the states of a run's slots, and maps for the groups of their items.
-import { PackedNumbers, UnpackError, type UnpackedNumbers } from '#core/base/packed-numbers.ts';
+import { VarintWriter, UnpackError, type VarintReader } from '#core/base/packed-numbers.ts';
 
 /** Codes are packed in groups of this size. Equal ones are written once, mixed ones with a few bits each. */
 const groupSize = 64;
 const bitsOfByte = 8;
 
 /** Adjacent groups with the same palette, written together. */
-interface Stretch {
+interface Segment {
   count: number;
   /**
    * The distinct codes here, in ascending order. If there are several, each code is written as its index in the
@@ -27,15 +27,15 @@ const paletteSizes = [1, 2, 4, 16] as const;
  * Long sequences of equal codes take almost no space. Mixed ones take one bit each for two distinct values, two bits
  * for up to four, and so on. A rare one takes about two bytes.
  */
-export function packCodes(numbers: PackedNumbers, codes: Uint16Array): void {
+export function packCodes(numbers: VarintWriter, codes: Uint16Array): void {
   // Tables for all 65,536 codes would cost more than packing a small run.
   const tableSize = codes.reduce((max, code) => Math.max(max, code), 0) + 1;
   const frequent = byFrequency(codes, tableSize);
   const enough = paletteSizes.findIndex((kinds) => kinds >= frequent.length);
-  const ways = paletteSizes
+  const candidates = paletteSizes
     .slice(0, enough === -1 ? paletteSizes.length : enough + 1)
     .map((kinds) => packedWith(codes, frequent.slice(0, kinds), tableSize));
-  const shortest = ways.reduce((best, way) => (way.bytes.length < best.bytes.length ? way : best));
+  const shortest = candidates.reduce((best, candidate) => (candidate.bytes.length < best.bytes.length ? candidate : best));
   numbers.add(codes.length);
   for (const byte of shortest.bytes) numbers.bytes.push(byte);
 }
@@ -51,8 +51,8 @@ function byFrequency(codes: Uint16Array, tableSize: number): readonly number[] {
   return found.sort((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0));
 }
 
-function packedWith(codes: Uint16Array, frequentCodes: readonly number[], tableSize: number): PackedNumbers {
-  const numbers = new PackedNumbers();
+function packedWith(codes: Uint16Array, frequentCodes: readonly number[], tableSize: number): VarintWriter {
+  const numbers = new VarintWriter();
   const isFrequent = new Uint8Array(tableSize);
   for (const code of frequentCodes) isFrequent[code] = 1;
   const layer = codes.slice();
@@ -62,7 +62,7 @@ function packedWith(codes: Uint16Array, frequentCodes: readonly number[], tableS
     layer[at] = frequentCodes[0] ?? 0;
     others.push(at);
   }
-  for (const stretch of stretchesOf(layer)) packStretch(numbers, layer, stretch);
+  for (const segment of segmentsOf(layer)) packSegment(numbers, layer, segment);
   let last = 0;
   for (const at of others) {
     numbers.add(at - last + 1);
@@ -73,18 +73,18 @@ function packedWith(codes: Uint16Array, frequentCodes: readonly number[], tableS
   return numbers;
 }
 
-function* stretchesOf(codes: Uint16Array): Generator<Stretch> {
-  let open: Stretch | undefined;
+function* segmentsOf(codes: Uint16Array): Generator<Segment> {
+  let current: Segment | undefined;
   for (let from = 0; from < codes.length; from += groupSize) {
     const count = Math.min(groupSize, codes.length - from);
     const palette = paletteOf(codes, from, count);
-    if (open !== undefined && isSame(open.palette, palette)) open.count += count;
+    if (current !== undefined && isSame(current.palette, palette)) current.count += count;
     else {
-      if (open !== undefined) yield open;
-      open = { from, count, palette };
+      if (current !== undefined) yield current;
+      current = { from, count, palette };
     }
   }
-  if (open !== undefined) yield open;
+  if (current !== undefined) yield current;
 }
 
 function paletteOf(codes: Uint16Array, from: number, count: number): readonly number[] {
@@ -106,7 +106,7 @@ function isSame(one: readonly number[], other: readonly number[]): boolean {
  * Writes the length of a segment, the size of its palette, the palette and, if that has more than one code, the index
  * of each code in it.
  */
-function packStretch(numbers: PackedNumbers, codes: Uint16Array, { from, count, palette }: Stretch): void {
+function packSegment(numbers: VarintWriter, codes: Uint16Array, { from, count, palette }: Segment): void {
   numbers.add(count);
   numbers.add(palette.length);
   for (const code of palette) numbers.add(code);
@@ -132,13 +132,13 @@ function widthOf(kinds: number): number {
 }
 
 /** Reads what `packCodes` wrote. Throws `UnpackError` for more than `maxCount` codes, and for one above `maxCode`. */
-export function unpackCodes(numbers: UnpackedNumbers, maxCount: number, maxCode: number): Uint16Array {
+export function unpackCodes(numbers: VarintReader, maxCount: number, maxCode: number): Uint16Array {
   const codes = new Uint16Array(numbers.take(maxCount));
   for (let at = 0; at < codes.length;) {
     const count = numbers.take(codes.length - at);
     const palette = Array.from({ length: numbers.take(groupSize) }, () => numbers.take(maxCode));
     if (count === 0 || palette.length === 0) throw new UnpackError(`a stretch of ${count} of ${palette.length} kinds`);
-    unpackStretch(numbers, codes.subarray(at, at + count), palette);
+    unpackSegment(numbers, codes.subarray(at, at + count), palette);
     at += count;
   }
   let at = 0;
@@ -149,7 +149,7 @@ export function unpackCodes(numbers: UnpackedNumbers, maxCount: number, maxCode:
   return codes;
 }
 
-function unpackStretch(numbers: UnpackedNumbers, codes: Uint16Array, palette: readonly number[]): void {
+function unpackSegment(numbers: VarintReader, codes: Uint16Array, palette: readonly number[]): void {
   const width = widthOf(palette.length);
   if (width === 0) {
     codes.fill(palette[0] ?? 0);

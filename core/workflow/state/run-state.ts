@@ -2,13 +2,13 @@
 // failures, and the layout of its maps.
 import type { Cancelled } from './advance.ts';
 import type { ItemLocator } from './items.ts';
-import type { KeptText } from './left-texts.ts';
+import type { RetainedText } from './left-texts.ts';
 import type { Slots } from './slots.ts';
 import type { ExpandedMaps } from './expanded-map.ts';
 
 /** Looks up the retained result or failure of a slot. */
-export interface Kept {
-  get(slot: number): KeptText | undefined;
+export interface RetainedTextLookup {
+  get(slot: number): RetainedText | undefined;
 }
 
 /**
@@ -17,7 +17,7 @@ export interface Kept {
  */
 export interface RunState {
   readonly slots: Slots;
-  readonly kept: Kept;
+  readonly kept: RetainedTextLookup;
   readonly maps: ExpandedMaps;
   readonly cancelled: Cancelled;
   /** When the run began, in epoch milliseconds by the Redis server's clock. The times in slots count from it. */

@@ -2,7 +2,7 @@
 // again, either directly or by recomputing the list of a map that contains one.
 import { membersOf } from '#core/canvas/members.ts';
 import { listInputOf, stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
-import { begunMapAt } from './begun-map.ts';
+import { mapInstanceAt } from './begun-map.ts';
 import type { StepMember } from './expanded-map.ts';
 import type { RunState } from './run-state.ts';
 
@@ -24,7 +24,7 @@ export function feedsRunOnceMap(plan: Plan, { maps }: Pick<RunState, 'maps'>, { 
   return plan.steps.some((map) => {
     if (map.kind !== 'Map' || map.over.from !== 'Input' || !containsRunOnceTask(plan, map)) return false;
     const isInput = inputsOf(plan, map).some((input) => isWithin(plan, step, input));
-    return isInput && begunMapAt(plan, maps, { step: map.index, member }) !== undefined;
+    return isInput && mapInstanceAt(plan, maps, { step: map.index, member }) !== undefined;
   });
 }
 

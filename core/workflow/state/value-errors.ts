@@ -11,8 +11,8 @@ export class ResultLost extends Error {
   readonly member: number;
 
   constructor(step: PlanStep, member: number) {
-    const says = runsOnce(step) ? `; ${noSecondRun}` : '';
-    super(`${step.path}: its result is needed and is not kept any more${says}`);
+    const hint = runsOnce(step) ? `; ${noSecondRun}` : '';
+    super(`${step.path}: its result is needed and is not kept any more${hint}`);
     this.step = step;
     this.member = member;
   }

@@ -1,30 +1,30 @@
 // Enumerates the tasks of a run that have a time limit (`waitLimit`, `expires` or `timeLimit`, and all handlers), so
 // that `overdue.ts` need not scan the others.
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
-import { begunMapsOf, memberAt } from '../state/begun-map.ts';
+import { mapInstancesOf, memberAt } from '../state/begun-map.ts';
 import { memberOffset, type ExpandedMaps } from '../state/expanded-map.ts';
 
 /** A sequence of tasks with a time limit, in the order of their slots. */
-export interface BoundedRow {
+export interface TimeLimitedRow {
   readonly count: number;
   readonly taskAt: (ordinal: number) => { readonly step: TaskStep; readonly member: number; readonly at: number };
 }
 
 /** The tasks of a row from `first` up to, not including, `end`. */
-export interface PartOfRow {
-  readonly row: BoundedRow;
+export interface RowSlice {
+  readonly row: TimeLimitedRow;
   readonly first: number;
   readonly end: number;
 }
 
 /** Returns one row for all tasks outside maps, and one for each task step within an expanded map. */
-export function boundedRows(plan: Plan, maps: ExpandedMaps): readonly BoundedRow[] {
-  const { literal, folded } = boundedSteps(plan);
+export function timeLimitedRows(plan: Plan, maps: ExpandedMaps): readonly TimeLimitedRow[] {
+  const { literal, folded } = timeLimitedSteps(plan);
   const rows = folded.flatMap((step) =>
-    begunMapsOf(plan, maps, step.map).map((begun) => {
-      const { count, width } = begun;
-      const firstAt = step.index + memberOffset(step.map, begun, 0);
-      return { count, placeOf: (nth: number) => ({ step, member: memberAt(begun, nth), at: firstAt + nth * width }) };
+    mapInstancesOf(plan, maps, step.map).map((instance) => {
+      const { count, width } = instance;
+      const firstAt = step.index + memberOffset(step.map, instance, 0);
+      return { count, placeOf: (nth: number) => ({ step, member: memberAt(instance, nth), at: firstAt + nth * width }) };
     }),
   );
   const taskAt = (ordinal: number) => {
@@ -35,23 +35,23 @@ export function boundedRows(plan: Plan, maps: ExpandedMaps): readonly BoundedRow
   return [{ count: literal.length, taskAt }, ...rows];
 }
 
-interface BoundedSteps {
+interface TimeLimitedSteps {
   readonly literal: readonly TaskStep[];
   /** Tasks within maps. */
   readonly folded: readonly TaskStep[];
 }
 
-const known = new WeakMap<Plan, BoundedSteps>();
+const stepsByPlan = new WeakMap<Plan, TimeLimitedSteps>();
 
-function boundedSteps(plan: Plan): BoundedSteps {
-  const found = known.get(plan);
+function timeLimitedSteps(plan: Plan): TimeLimitedSteps {
+  const found = stepsByPlan.get(plan);
   if (found !== undefined) return found;
-  const bounded = plan.steps.filter((step) => step.kind === 'Task').filter(isBounded);
-  const steps = { literal: bounded.filter(({ map }) => map === -1), folded: bounded.filter(({ map }) => map !== -1) };
-  known.set(plan, steps);
+  const limited = plan.steps.filter((step) => step.kind === 'Task').filter(hasTimeLimit);
+  const steps = { literal: limited.filter(({ map }) => map === -1), folded: limited.filter(({ map }) => map !== -1) };
+  stepsByPlan.set(plan, steps);
   return steps;
 }
 
-function isBounded({ role, waitLimitMs, expires, timeLimitMs }: TaskStep): boolean {
+function hasTimeLimit({ role, waitLimitMs, expires, timeLimitMs }: TaskStep): boolean {
   return role !== 'Member' || waitLimitMs !== undefined || expires !== undefined || timeLimitMs !== undefined;
 }

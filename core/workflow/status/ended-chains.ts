@@ -1,5 +1,5 @@
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
-import { whatFollows } from '#core/canvas/what-follows.ts';
+import { continuationOf } from '#core/canvas/what-follows.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { forEachTaskSlot, slotOf } from '../state/layout.ts';
 import { slotStateAt } from '../state/slots.ts';
@@ -9,7 +9,7 @@ import { slotStateAt } from '../state/slots.ts';
  * through `self.request`. Returns undefined if none did. It is derived from the slots: an element without `when` can be
  * PassedOver only by such a task.
  */
-export function endedChainsText({ plan, state, evaluation }: RunView): string | undefined {
+export function describeEndedChains({ plan, state, evaluation }: RunView): string | undefined {
   if (!evaluation.states.includes('PassedOver')) return undefined;
   const isCleared = (steps: readonly number[], member: number): boolean =>
     steps.length > 0 &&
@@ -19,7 +19,7 @@ export function endedChainsText({ plan, state, evaluation }: RunView): string | 
   let count = 0;
   forEachTaskSlot(plan, state.maps, (step, member, at) => {
     if (slotStateAt(state.slots, at) !== 'Succeeded') return;
-    const { rest, links } = whatFollows(plan, step);
+    const { rest, links } = continuationOf(plan, step);
     const did = isCleared(rest, member) ? 'ended its chain' : isCleared(links, member) ? 'cleared its callbacks' : '';
     if (did === '') return;
     count += 1;

@@ -1,6 +1,6 @@
 import type { MapStep, Plan } from '#core/canvas/plan.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { memberCount, writtenItems } from '../state/items.ts';
+import { memberCount, literalItems } from '../state/items.ts';
 import { forEachSlotOf } from '../state/layout.ts';
 
 /**
@@ -21,5 +21,5 @@ function tasksOf(plan: Plan, map: MapStep): number {
   const own = plan.steps.slice(map.each, map.each + map.width).filter((step) => step.map === map.index);
   const tasks = own.filter(({ kind, role }) => kind === 'Task' && role === 'Member').length;
   const inner = own.reduce((sum, step) => sum + (step.kind === 'Map' ? tasksOf(plan, step) : 0), 0);
-  return map.over.from === 'Input' ? 0 : (tasks + inner) * memberCount(map, writtenItems(map));
+  return map.over.from === 'Input' ? 0 : (tasks + inner) * memberCount(map, literalItems(map));
 }

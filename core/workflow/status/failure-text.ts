@@ -2,12 +2,12 @@
 import type { StepFailure } from '#core/resources/workflow-status.ts';
 
 /** Readable replacements for Celery exception messages that say too little, by exception type. */
-const inWords = new Map<string, (failure: StepFailure) => string>([
-  ['NotRegistered', ({ task = '' }) => notRegisteredText(task)],
+const readableMessages = new Map<string, (failure: StepFailure) => string>([
+  ['NotRegistered', ({ task = '' }) => describeNotRegistered(task)],
   ['SoftTimeLimitExceeded', () => 'it ran longer than its soft time limit'],
 ]);
 
-export function notRegisteredText(task: string): string {
+export function describeNotRegistered(task: string): string {
   return `the worker that took it has no task of that name; is the module of ${task} in its pool's image?${celeryNameHint(task)}`;
 }
 
@@ -17,21 +17,21 @@ function celeryNameHint(task: string): string {
 }
 
 /** Says which step failed, with what error, and after how many attempts. */
-export function failureText(failure: StepFailure): string {
+export function describeStepFailure(failure: StepFailure): string {
   const { type, attempt = 0 } = failure;
   const tries = attempt === 0 ? '' : ` (attempt ${attempt + 1})`;
   const reason = reasonOf(failure);
-  return `${failedElement(failure)} failed with ${type}${tries}${reason === '' ? '' : `: ${reason}`}`;
+  return `${describeFailedElement(failure)} failed with ${type}${tries}${reason === '' ? '' : `: ${reason}`}`;
 }
 
 /** Names the element as its author would search for it: `spec.chain[2]: train, task train_model for item 3`. */
-export function failedElement(failure: Omit<StepFailure, 'type'>): string {
+export function describeFailedElement(failure: Omit<StepFailure, 'type'>): string {
   const { path, name, task } = failure;
-  const words = [...(name === undefined ? [] : [name]), ...(task === undefined ? [] : [`task ${task}`])].join(', ');
-  return `${path}${words === '' ? '' : `: ${words}`}${itemText(failure)}`;
+  const text = [...(name === undefined ? [] : [name]), ...(task === undefined ? [] : [`task ${task}`])].join(', ');
+  return `${path}${text === '' ? '' : `: ${text}`}${describeItem(failure)}`;
 }
 
-function itemText({ item, items = 1, itemPath = [] }: Pick<StepFailure, 'item' | 'items' | 'itemPath'>): string {
+function describeItem({ item, items = 1, itemPath = [] }: Pick<StepFailure, 'item' | 'items' | 'itemPath'>): string {
   if (item === undefined) return '';
   const outer = itemPath.slice(0, -1).reverse();
   const own = items === 1 ? ` for item ${item}` : ` for items ${item} to ${item + items - 1}`;
@@ -44,6 +44,6 @@ function itemText({ item, items = 1, itemPath = [] }: Pick<StepFailure, 'item' |
  */
 function reasonOf(failure: StepFailure): string {
   const { path, type, message = '' } = failure;
-  const words = inWords.get(type)?.(failure) ?? message;
-  return words.startsWith(`${path}: `) ? words.slice(path.length + 2) : words;
+  const text = readableMessages.get(type)?.(failure) ?? message;
+  return text.startsWith(`${path}: `) ? text.slice(path.length + 2) : text;
 }

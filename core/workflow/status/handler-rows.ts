@@ -3,11 +3,11 @@
 import { limits } from '#core/base/limits.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import type { HandlerStatus } from '#core/resources/workflow-status.ts';
-import type { RunView, ShownView } from '../evaluate/run-view.ts';
+import type { RunView, RunDisplayView } from '../evaluate/run-view.ts';
 import { failureAt } from '../evaluate/failed-member.ts';
 import type { RunIdentity } from '../publish/message.ts';
-import { shownError, shownErrorText } from '../state/shown-error.ts';
-import { shownSlot, type TaskSlot } from './step-rows.ts';
+import { displayError, displayErrorText } from '../state/shown-error.ts';
+import { taskStatusFieldsOf, type TaskSlot } from './step-rows.ts';
 
 /** The number of failed handlers, and the first few of them. */
 export interface FailedHandlers {
@@ -23,10 +23,10 @@ export function countIfFailed({ evaluation }: RunView, failed: FailedHandlers, h
 }
 
 /** Lists the handlers that were called or may still be. Of handlers within maps, only those that failed are listed. */
-export function handlerRows(run: RunIdentity, view: ShownView, failed: FailedHandlers): readonly HandlerStatus[] {
+export function handlerRows(run: RunIdentity, view: RunDisplayView, failed: FailedHandlers): readonly HandlerStatus[] {
   const single = view.plan.steps.flatMap((step): readonly TaskSlot[] => {
-    const isShown = step.kind === 'Task' && step.role !== 'Member' && step.map === -1;
-    return isShown && view.evaluation.states[step.index] !== 'Skipped' ? [{ step, member: 0, at: step.index }] : [];
+    const isListed = step.kind === 'Task' && step.role !== 'Member' && step.map === -1;
+    return isListed && view.evaluation.states[step.index] !== 'Skipped' ? [{ step, member: 0, at: step.index }] : [];
   });
   const ofMembers = failed.few.filter(({ step }) => step.map !== -1);
   return [...single.slice(0, limits.statusSteps - ofMembers.length), ...ofMembers].map((handler) =>
@@ -35,7 +35,7 @@ export function handlerRows(run: RunIdentity, view: ShownView, failed: FailedHan
 }
 
 /** The task of the first failed handler, and the number of others, such as `clean_up +1`. */
-export function failedHandlerText({ count, few: [first] }: FailedHandlers): string | undefined {
+export function formatFailedHandlerColumn({ count, few: [first] }: FailedHandlers): string | undefined {
   if (first === undefined) return undefined;
   return count === 1 ? first.step.task : `${first.step.task} +${count - 1}`;
 }
@@ -44,15 +44,15 @@ export function failedHandlerText({ count, few: [first] }: FailedHandlers): stri
  * Names the failed handlers in the message about a run's end. It includes only the type of an error, because the
  * message may contain what a user passed.
  */
-export function failedHandlersText(handlers: readonly HandlerStatus[] = []): string | undefined {
+export function describeFailedHandlers(handlers: readonly HandlerStatus[] = []): string | undefined {
   const [first, ...others] = handlers.filter(({ type }) => type !== undefined);
   if (first === undefined) return undefined;
   return `${first.path}: task ${first.task} failed with ${first.type ?? ''}${others.length === 0 ? '' : ', and others failed'}`;
 }
 
-function handlerRow(run: RunIdentity, view: ShownView, handler: TaskSlot): HandlerStatus {
+function handlerRow(run: RunIdentity, view: RunDisplayView, handler: TaskSlot): HandlerStatus {
   const { step, member, at } = handler;
-  const { state, taskId } = shownSlot(run, view, handler);
+  const { state, taskId } = taskStatusFieldsOf(run, view, handler);
   const row = {
     kind: step.role as Exclude<TaskStep['role'], 'Member'>,
     path: step.path,
@@ -63,5 +63,5 @@ function handlerRow(run: RunIdentity, view: ShownView, handler: TaskSlot): Handl
   };
   if (view.evaluation.states[at] !== 'Failed') return row;
   const failure = failureAt(view, { step: step.index, member });
-  return { ...row, type: shownError(failure).type, message: shownErrorText(failure, view) };
+  return { ...row, type: displayError(failure).type, message: displayErrorText(failure, view) };
 }

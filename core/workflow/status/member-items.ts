@@ -1,14 +1,14 @@
 // Lists the items that one member of a map processes (one item, or a chunk or batch), so that users can see which input
 // a task failed on.
-import { cutText } from '#core/base/cut-text.ts';
-import { describedReferences } from '#core/celery/large-value.ts';
+import { truncateText } from '#core/base/cut-text.ts';
+import { neutralizeReferences } from '#core/celery/large-value.ts';
 import type { MapStep, PlanStep } from '#core/canvas/plan.ts';
-import type { ShownItem } from '#core/resources/queue-contents/workflow-task.ts';
+import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { nthIn } from '../state/begun-map.ts';
 import { itemIndexes } from '../state/item-groups.ts';
 import { slotOf } from '../state/layout.ts';
-import { textOf } from '../state/left-texts.ts';
+import { requireText } from '../state/left-texts.ts';
 import { itemsOfMap, mapAt } from '../values/value.ts';
 
 type View = Pick<RunView, 'plan' | 'state'>;
@@ -20,7 +20,7 @@ export interface InMap {
 }
 
 /** Returns the items of a member with their values, each truncated to `maxLength`. Throws as `itemsOfMap` does. */
-export function itemsWithValues(view: View, { step, member }: InMap, maxCharacters: number): readonly ShownItem[] {
+export function itemsWithValues(view: View, { step, member }: InMap, maxCharacters: number): readonly MapItemView[] {
   const { plan, state } = view;
   const map = mapAt(plan, step.map);
   const items = itemsOfMap(plan, state, map, member);
@@ -28,8 +28,8 @@ export function itemsWithValues(view: View, { step, member }: InMap, maxCharacte
   // The range of a group that a client sent only numbers its members, so it has no values to show.
   if (plan.sent !== undefined && map.over.from === 'Range') return indexes.map((index) => ({ index }));
   return indexes.map((index) => {
-    const text = describedReferences(textOf(items.item(index)));
-    return { index, value: text.length <= maxCharacters ? text : `${cutText(text, maxCharacters)}…` };
+    const text = neutralizeReferences(requireText(items.item(index)));
+    return { index, value: text.length <= maxCharacters ? text : `${truncateText(text, maxCharacters)}…` };
   });
 }
 
@@ -37,7 +37,7 @@ export function itemsWithValues(view: View, { step, member }: InMap, maxCharacte
  * Returns the item indexes of a member as far as the slots determine them. The length of the last chunk is known only
  * from the list, so only its first item is returned.
  */
-export function itemsWithoutValues(view: View, { step, member }: InMap): readonly ShownItem[] {
+export function itemsWithoutValues(view: View, { step, member }: InMap): readonly MapItemView[] {
   const { plan, state } = view;
   const map = mapAt(plan, step.map);
   const expanded = state.maps.get(slotOf(plan, state.maps, map.index, member));

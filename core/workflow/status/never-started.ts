@@ -1,6 +1,6 @@
 // Ends a Workflow that could never start, for example because no TaskQueue takes its first task, once it is cancelled
 // or its deadline has passed.
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -8,7 +8,7 @@ import type { Verdict } from './verdict.ts';
  * The reasons that are caused by resources that users wrote. An unreachable connection is not among them, because its
  * Redis may already hold the run. Once it is reachable again, the run ends like any other, with its handlers.
  */
-const byWhatIsWritten: ReadonlySet<WorkflowReason> = new Set(['NoQueue', 'RouteConflict', 'TemplateNotFound']);
+const configurationReasons: ReadonlySet<WorkflowReason> = new Set(['NoQueue', 'RouteConflict', 'TemplateNotFound']);
 
 /** A Workflow that cannot start yet. */
 export interface NeverStarted {
@@ -30,8 +30,8 @@ export function endNeverStarted({ why, cancel, deadlineMs, ageMs }: NeverStarted
     reason,
     message: `${when} before it could begin, and no handler was called: ${why.reason}: ${why.message}`,
   });
-  if (!byWhatIsWritten.has(why.reason)) return undefined;
+  if (!configurationReasons.has(why.reason)) return undefined;
   if (cancel) return end('Cancelled', 'it was cancelled');
   if (deadlineMs === undefined || ageMs < deadlineMs) return undefined;
-  return end('DeadlineExceeded', `its deadline of ${durationText(deadlineMs)} passed`);
+  return end('DeadlineExceeded', `its deadline of ${formatDuration(deadlineMs)} passed`);
 }

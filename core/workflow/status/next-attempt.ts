@@ -1,8 +1,8 @@
-import { failedElement } from './failure-text.ts';
+import { describeFailedElement } from './failure-text.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
 import type { LastErrors } from '../decide/observation.ts';
-import type { ShownView } from '../evaluate/run-view.ts';
-import { shownErrorText } from '../state/shown-error.ts';
+import type { RunDisplayView } from '../evaluate/run-view.ts';
+import { displayErrorText } from '../state/shown-error.ts';
 import { readSlot } from '../state/slots.ts';
 import type { TaskSlot } from './step-rows.ts';
 import { itemsAt } from './summary.ts';
@@ -11,8 +11,8 @@ import { itemsAt } from './summary.ts';
  * Builds the status message of a run that is only awaiting the retry of a task: which task failed, with what error, and
  * when it is retried. Returns undefined if the run waits for something else.
  */
-export function nextAttemptText(
-  view: ShownView,
+export function describeNextAttempt(
+  view: RunDisplayView,
   dueAt: string | undefined,
   lastErrors: LastErrors | undefined,
 ): string | undefined {
@@ -23,13 +23,13 @@ export function nextAttemptText(
   const { path, name, task } = step;
   const named = name === undefined ? {} : { name };
   const items = step.map === -1 ? {} : itemsAt(view, step, member);
-  const element = failedElement({ step: step.index, path, ...named, task, ...items });
+  const element = describeFailedElement({ step: step.index, path, ...named, task, ...items });
   const last = lastErrors?.get(at);
-  const how = last?.attempt === attempt - 1 ? ` failed with ${shownErrorText(last.failure, view)}, and` : '';
+  const how = last?.attempt === attempt - 1 ? ` failed with ${displayErrorText(last.failure, view)}, and` : '';
   return `${element}${how} is tried again at ${dueAt} (attempt ${attempt + 1})`;
 }
 
-function nextAttempt({ plan, state, evaluation }: ShownView): TaskSlot | undefined {
+function nextAttempt({ plan, state, evaluation }: RunDisplayView): TaskSlot | undefined {
   let found: TaskSlot | undefined;
   forEachTaskSlot(plan, state.maps, (step, member, at) => {
     if (found !== undefined || evaluation.states[at] !== 'Active') return;

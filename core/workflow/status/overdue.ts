@@ -3,9 +3,9 @@
 import { limits } from '#core/base/limits.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import type { FailureType } from '#core/resources/reasons.ts';
-import type { Bounds } from '../evaluate/blocks.ts';
-import { boundedRows, type PartOfRow } from './bounded-rows.ts';
-import { isCalledOff } from '../state/given-up.ts';
+import type { BlockDeadlines } from '../evaluate/blocks.ts';
+import { timeLimitedRows, type RowSlice } from './bounded-rows.ts';
+import { isCancelledOrAborted } from '../state/given-up.ts';
 import type { RunState } from '../state/run-state.ts';
 import { expiresAtMs } from '../publish/expiry.ts';
 import type { RunView } from '../evaluate/run-view.ts';
@@ -32,7 +32,7 @@ export interface OverdueAttempts {
   readonly nextTicks: number | undefined;
 }
 
-interface Bound extends Pick<Overdue, 'by' | 'type' | 'message' | 'limit'> {
+interface Deadline extends Pick<Overdue, 'by' | 'type' | 'message' | 'limit'> {
   readonly atTicks: number;
 }
 
@@ -45,10 +45,10 @@ const killGraceMs = limits.killGraceSeconds * 1_000;
 export function overdueAttempts(view: RunView, nowTicks: number): OverdueAttempts {
   const overdue: Overdue[] = [];
   let nextTicks = Infinity;
-  for (const row of boundedRows(view.plan, view.state.maps)) {
+  for (const row of timeLimitedRows(view.plan, view.state.maps)) {
     const blockSize = view.blocks?.members ?? row.count;
     for (let first = 0; first < row.count; first += blockSize) {
-      const found = boundsAt(view, { row, first, end: Math.min(row.count, first + blockSize) }, nowTicks);
+      const found = cachedScan(view, { row, first, end: Math.min(row.count, first + blockSize) }, nowTicks);
       nextTicks = Math.min(nextTicks, found.nextTicks);
       overdue.push(...(found.overdue ?? []));
     }
@@ -56,27 +56,27 @@ export function overdueAttempts(view: RunView, nowTicks: number): OverdueAttempt
   return { overdue, nextTicks: nextTicks === Infinity ? undefined : nextTicks };
 }
 
-interface Found extends Bounds {
+interface ScanResult extends BlockDeadlines {
   readonly overdue?: readonly Overdue[];
 }
 
-function boundsAt(view: RunView, part: PartOfRow, nowTicks: number): Found {
+function cachedScan(view: RunView, part: RowSlice, nowTicks: number): ScanResult {
   const { state, blocks } = view;
   const { row, first, end } = part;
   const [from, to] = [row.taskAt(first).at, row.taskAt(end - 1).at + 1];
-  const known = blocks?.bounds.find(from, to);
-  if (known !== undefined && holds(known, state, nowTicks)) return known;
+  const known = blocks?.deadlines.find(from, to);
+  if (known !== undefined && isStillValid(known, state, nowTicks)) return known;
   const { overdue, ...bounds } = scanSlice(part, view, nowTicks);
   if (overdue.length > 0) return { ...bounds, overdue };
-  blocks?.bounds.keep(from, to, bounds);
+  blocks?.deadlines.store(from, to, bounds);
   return bounds;
 }
 
-function holds({ isCancelled, sinceTicks, againTicks }: Bounds, { cancelled }: RunState, nowTicks: number): boolean {
+function isStillValid({ isCancelled, sinceTicks, againTicks }: BlockDeadlines, { cancelled }: RunState, nowTicks: number): boolean {
   return isCancelled === (cancelled !== '') && nowTicks >= sinceTicks && nowTicks < againTicks;
 }
 
-function scanSlice({ row, first, end }: PartOfRow, view: RunView, nowTicks: number): Required<Found> {
+function scanSlice({ row, first, end }: RowSlice, view: RunView, nowTicks: number): Required<ScanResult> {
   const { state } = view;
   const overdue: Overdue[] = [];
   let nextTicks = Infinity;
@@ -88,9 +88,9 @@ function scanSlice({ row, first, end }: PartOfRow, view: RunView, nowTicks: numb
     const isHeld = isScheduled && slot.atTicks <= nowTicks;
     // The limits of a scheduled task count from when it is due.
     if (isScheduled && !isHeld) nextDue = Math.min(nextDue, slot.atTicks);
-    const bound = isHeld || isInFlight(slot.state) ? boundOf(view, step, member, slot) : undefined;
-    if (bound === undefined) continue;
-    const { atTicks, ...what } = bound;
+    const deadline = isHeld || isInFlight(slot.state) ? deadlineOf(view, step, member, slot) : undefined;
+    if (deadline === undefined) continue;
+    const { atTicks, ...what } = deadline;
     if (atTicks > nowTicks) nextTicks = Math.min(nextTicks, atTicks);
     else overdue.push({ step: step.index, member, attempt: slot.attempt, ...what, ...(isHeld ? { by: 'Fail' } : {}) });
   }
@@ -98,43 +98,43 @@ function scanSlice({ row, first, end }: PartOfRow, view: RunView, nowTicks: numb
   return { overdue, nextTicks, isCancelled, sinceTicks: nowTicks, againTicks: Math.min(nextDue, nextTicks) };
 }
 
-function boundOf({ plan, state }: RunView, step: TaskStep, member: number, slot: Slot): Bound | undefined {
+function deadlineOf({ plan, state }: RunView, step: TaskStep, member: number, slot: Slot): Deadline | undefined {
   // A scheduled task of a cancelled run or an aborted element is never sent. Its slot stays as it is, and no limit ends
   // it.
-  if (slot.state === 'Scheduled' && isCalledOff(plan, state, { step: step.index, member })) return undefined;
-  const bounds = slot.state === 'Running' ? runningBounds(step, slot) : waitingBounds(step, slot, state.begunAtMs);
+  if (slot.state === 'Scheduled' && isCancelledOrAborted(plan, state, { step: step.index, member })) return undefined;
+  const deadlines = slot.state === 'Running' ? runningDeadlines(step, slot) : waitingDeadlines(step, slot, state.begunAtMs);
   // In Celery a callback may wait and run as long as any task.
   const isUnlimited = step.role === 'Member' || plan.sent?.asCelery === true;
-  return earliest(isUnlimited ? bounds : [...bounds, handlerBound(step, slot)]);
+  return earliest(isUnlimited ? deadlines : [...deadlines, handlerDeadline(step, slot)]);
 }
 
-function earliest(bounds: readonly Bound[]): Bound | undefined {
-  return bounds.reduce<Bound | undefined>(
-    (first, bound) => (first === undefined || bound.atTicks < first.atTicks ? bound : first),
+function earliest(deadlines: readonly Deadline[]): Deadline | undefined {
+  return deadlines.reduce<Deadline | undefined>(
+    (first, deadline) => (first === undefined || deadline.atTicks < first.atTicks ? deadline : first),
     undefined,
   );
 }
 
-function waitingBounds(step: TaskStep, slot: Slot, begunAtMs: number): readonly Bound[] {
+function waitingDeadlines(step: TaskStep, slot: Slot, begunAtMs: number): readonly Deadline[] {
   const { path, waitLimitMs } = step;
-  const bounds: Bound[] = [];
+  const deadlines: Deadline[] = [];
   if (waitLimitMs !== undefined) {
     const limit = `within its waitLimit of ${waitLimitMs / 1_000} s`;
-    bounds.push({ atTicks: later(slot, waitLimitMs), type: 'WaitLimitExceeded', ...notTaken(path, limit) });
+    deadlines.push({ atTicks: later(slot, waitLimitMs), type: 'WaitLimitExceeded', ...notTaken(path, limit) });
   }
   const expiryMs = expiresAtMs(step, begunAtMs + slot.atTicks * tickMs);
   if (expiryMs !== undefined) {
     const atTicks = dueTicks(begunAtMs, expiryMs);
-    bounds.push({ atTicks, type: 'Expired', ...notTaken(path, 'before it expired') });
+    deadlines.push({ atTicks, type: 'Expired', ...notTaken(path, 'before it expired') });
   }
-  return bounds;
+  return deadlines;
 }
 
-function notTaken(path: string, limit: string): Pick<Bound, 'by' | 'message' | 'limit'> {
+function notTaken(path: string, limit: string): Pick<Deadline, 'by' | 'message' | 'limit'> {
   return { by: 'Withdraw', message: `${path}: no worker took it ${limit}`, limit };
 }
 
-function runningBounds({ path, timeLimitMs }: TaskStep, slot: Slot): readonly Bound[] {
+function runningDeadlines({ path, timeLimitMs }: TaskStep, slot: Slot): readonly Deadline[] {
   if (timeLimitMs === undefined) return [];
   const message = `${path}: ran longer than its timeLimit of ${timeLimitMs / 1_000} s, and its worker did not end it`;
   return [{ atTicks: later(slot, timeLimitMs + killGraceMs), by: 'Fail', type: 'TimeLimitExceeded', message }];
@@ -144,12 +144,12 @@ function runningBounds({ path, timeLimitMs }: TaskStep, slot: Slot): readonly Bo
  * Limits each handler, so that a lost one cannot keep a run from ending. Most workers do not report when they start a
  * task, so a handler that was not seen running gets the time for waiting and running together.
  */
-function handlerBound({ path, waitLimitMs, timeLimitMs }: TaskStep, slot: Slot): Bound {
+function handlerDeadline({ path, waitLimitMs, timeLimitMs }: TaskStep, slot: Slot): Deadline {
   const defaultMs = limits.handlerSeconds * 1_000;
   const waitMs = slot.state === 'Running' ? 0 : (waitLimitMs ?? defaultMs);
-  const boundMs = waitMs + (timeLimitMs === undefined ? defaultMs : timeLimitMs + killGraceMs);
-  const message = `${path}: did not end within ${boundMs / 1_000} s; is there a worker for its queue?`;
-  return { atTicks: later(slot, boundMs), by: 'Fail', type: 'HandlerTimeout', message };
+  const timeoutMs = waitMs + (timeLimitMs === undefined ? defaultMs : timeLimitMs + killGraceMs);
+  const message = `${path}: did not end within ${timeoutMs / 1_000} s; is there a worker for its queue?`;
+  return { atTicks: later(slot, timeoutMs), by: 'Fail', type: 'HandlerTimeout', message };
 }
 
 function later(slot: Slot, ms: number): number {

@@ -10,7 +10,7 @@ import { slotStateAt } from '../state/slots.ts';
  * Returns the state slots of the listed tasks that are queued or held. For a map, it returns the slot of the first
  * member that was sent and has not started.
  */
-export function slotsForWorkers(
+export function waitingTaskSlots(
   { plan, state }: RunView,
   { steps, handlers }: { readonly steps: readonly StepStatus[]; readonly handlers: readonly HandlerStatus[] },
 ): readonly number[] {

@@ -4,7 +4,7 @@
 import { msOf } from '#core/base/iso-date.ts';
 import { limits } from '#core/base/limits.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { chosenStopsIn, gistOfCause } from '#core/why/shown-cause.ts';
+import { deliberateStopsIn, stableCauseText } from '#core/why/shown-cause.ts';
 
 /** Minimum interval between two writes of a status. The first and the last write do not wait for it. */
 export const minStatusIntervalMs = 1_000;
@@ -39,23 +39,23 @@ interface WriteTrigger {
  * thirty times, whatever its size.
  */
 const writeTriggers: readonly WriteTrigger[] = [
-  { is: hasTurned, pauseMs: () => minStatusIntervalMs },
+  { is: hasMajorChange, pauseMs: () => minStatusIntervalMs },
   { is: (_shown, _next, { isAwaited }) => isAwaited === true, pauseMs: () => minStatusIntervalMs },
-  { is: hasFallenSilent, pauseMs: () => minStatusIntervalMs },
+  { is: hasUnresponsiveWorkerChanged, pauseMs: () => minStatusIntervalMs },
   { is: hasOutlastedEstimate, pauseMs: () => minStatusIntervalMs },
   { is: hasFirstRunning, pauseMs: () => 2_000 },
   // A user who has fixed something checks at once whether it helped.
-  { is: isLetGo, pauseMs: () => 2_000 },
-  { is: waitsForOthers, pauseMs: (ageMs) => between(2_000, ageMs / 3, 60_000) },
+  { is: isUnblocked, pauseMs: () => 2_000 },
+  { is: hasCacheWaitChanged, pauseMs: (ageMs) => clamp(2_000, ageMs / 3, 60_000) },
   // People who suspend a Workflow want to know when nothing runs any more.
   { is: hasDrainedWhileSuspended, pauseMs: () => 2_000 },
-  { is: hasProgressed, pauseMs: (ageMs) => between(minStatusIntervalMs, (ageMs * 2) / 3, 5_000) },
-  { is: hasHandled, pauseMs: (ageMs) => between(2_000, ageMs / 3, 60_000) },
-  { is: hasReported, pauseMs: (ageMs) => between(5_000, ageMs / 3, maxStatusIntervalMs) },
+  { is: hasProgressed, pauseMs: (ageMs) => clamp(minStatusIntervalMs, (ageMs * 2) / 3, 5_000) },
+  { is: hasHandlerChanged, pauseMs: (ageMs) => clamp(2_000, ageMs / 3, 60_000) },
+  { is: hasReported, pauseMs: (ageMs) => clamp(5_000, ageMs / 3, maxStatusIntervalMs) },
   // The checkpoint is written with the status. If Redis loses everything, tasks that ended since then run again.
   {
     is: (shown, next) => next.done !== undefined && shown.done !== next.done,
-    pauseMs: (ageMs) => between(20_000, ageMs / 3, maxStatusIntervalMs),
+    pauseMs: (ageMs) => clamp(20_000, ageMs / 3, maxStatusIntervalMs),
   },
   { is: differsAtAll, pauseMs: () => maxStatusIntervalMs },
 ];
@@ -69,8 +69,8 @@ export function statusDue(shown: WorkflowStatus | undefined, next: WorkflowStatu
   const ageMs = times.nowMs - (times.begunAtMs ?? times.nowMs);
   const pauses = writeTriggers.filter(({ is }) => is(shown, next, times)).map(({ pauseMs }) => pauseMs(ageMs));
   if (pauses.length === 0) return { write: 'No' };
-  const leftMs = Math.min(...pauses) - (times.nowMs - (times.writtenAtMs ?? 0));
-  return leftMs <= 0 ? { write: 'Now' } : { write: 'Later', afterMs: leftMs };
+  const remainingMs = Math.min(...pauses) - (times.nowMs - (times.writtenAtMs ?? 0));
+  return remainingMs <= 0 ? { write: 'Now' } : { write: 'Later', afterMs: remainingMs };
 }
 
 /**
@@ -78,7 +78,7 @@ export function statusDue(shown: WorkflowStatus | undefined, next: WorkflowStatu
  * they did not. Separate from `statusDue`, because the caller limits how many statuses are written for this reason.
  */
 export function reportDueMs(shown: WorkflowStatus | undefined, next: WorkflowStatus): number | undefined {
-  const hasChanged = next.detailedProgress !== shown?.detailedProgress || reportedProgressOf(shown) !== reportedProgressOf(cutAs(shown, next));
+  const hasChanged = next.detailedProgress !== shown?.detailedProgress || reportedProgressOf(shown) !== reportedProgressOf(truncatedLike(shown, next));
   return hasChanged ? limits.reportSeconds * 1_000 : undefined;
 }
 
@@ -86,7 +86,7 @@ export function reportDueMs(shown: WorkflowStatus | undefined, next: WorkflowSta
  * Truncates the next status to as many steps as the written one has. A status that was too large lost its last steps,
  * and changes in those do not count.
  */
-function cutAs(shown: WorkflowStatus | undefined, next: WorkflowStatus): WorkflowStatus {
+function truncatedLike(shown: WorkflowStatus | undefined, next: WorkflowStatus): WorkflowStatus {
   const length = shown?.steps?.length ?? Infinity;
   return next.steps === undefined || next.steps.length <= length
     ? next
@@ -97,7 +97,7 @@ function reportedProgressOf({ steps = [] }: WorkflowStatus = {}): string {
   return steps.flatMap(({ id, report, progress }) => (report === undefined ? [] : [id, report, progress])).join(' ');
 }
 
-const counting: ReadonlySet<string | undefined> = new Set(['Running', 'Suspended', 'Cancelling', 'Finalizing']);
+const progressStates: ReadonlySet<string | undefined> = new Set(['Running', 'Suspended', 'Cancelling', 'Finalizing']);
 
 /** Whether a status is the first one of its state and round. */
 export function isStateTransition(shown: WorkflowStatus | undefined, next: WorkflowStatus): boolean {
@@ -114,16 +114,16 @@ function hasFirstRunning(shown: WorkflowStatus, next: WorkflowStatus, { wasTurn 
   return isFirst && (shown.running ?? 0) === 0 && (next.running ?? 0) > 0;
 }
 
-function hasTurned(shown: WorkflowStatus, next: WorkflowStatus): boolean {
+function hasMajorChange(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   if (isStateTransition(shown, next)) return true;
   if ((shown.failed ?? 0) === 0 && (next.failed ?? 0) > 0) return true;
   if (shown.failedHandler === undefined && next.failedHandler !== undefined) return true;
   // In the states of `progressStates`, the message only has progress and what the run waits for. Other rules cover
   // those.
-  return messageOf(shown) !== messageOf(next) && !counting.has(next.state);
+  return messageOf(shown) !== messageOf(next) && !progressStates.has(next.state);
 }
 
-function hasFallenSilent({ silentWorker: shown }: WorkflowStatus, { silentWorker: next }: WorkflowStatus): boolean {
+function hasUnresponsiveWorkerChanged({ silentWorker: shown }: WorkflowStatus, { silentWorker: next }: WorkflowStatus): boolean {
   return shown?.pod !== next?.pod || shown?.againAt !== next?.againAt;
 }
 
@@ -138,17 +138,17 @@ function hasProgressed(shown: WorkflowStatus, next: WorkflowStatus): boolean {
 }
 
 /** Whether a step started or stopped waiting for an equal cached call in a Workflow. */
-function waitsForOthers(shown: WorkflowStatus, next: WorkflowStatus): boolean {
+function hasCacheWaitChanged(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   const waitOf = ({ steps = [] }: WorkflowStatus) => steps.find(({ waitsFor }) => waitsFor !== undefined)?.waitsFor;
-  return waitOf(shown) !== waitOf(cutAs(shown, next));
+  return waitOf(shown) !== waitOf(truncatedLike(shown, next));
 }
 
 /**
  * Whether a user has removed a cause of waiting that the status names, such as a paused queue. Broken pools do not
  * count, because they may come and go by themselves.
  */
-function isLetGo(shown: WorkflowStatus, next: WorkflowStatus): boolean {
-  const [before, now] = [chosenStopsIn(messageOf(shown)), chosenStopsIn(messageOf(next))];
+function isUnblocked(shown: WorkflowStatus, next: WorkflowStatus): boolean {
+  const [before, now] = [deliberateStopsIn(messageOf(shown)), deliberateStopsIn(messageOf(next))];
   return next.total !== undefined && before.some((stop) => !now.includes(stop));
 }
 
@@ -164,9 +164,9 @@ function hasReported(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   if (next.total === undefined) return false;
   if (shown.step !== next.step || shown.unservedQueue !== next.unservedQueue) return true;
   if (shown.stuckPool !== next.stuckPool || shown.pausedQueue !== next.pausedQueue) return true;
-  if (gistOfCause(messageOf(shown)) !== gistOfCause(messageOf(next))) return true;
+  if (stableCauseText(messageOf(shown)) !== stableCauseText(messageOf(next))) return true;
   if ((shown.nextDueAt === undefined) !== (next.nextDueAt === undefined)) return true;
-  return reportsOf(shown) !== reportsOf(cutAs(shown, next));
+  return reportsOf(shown) !== reportsOf(truncatedLike(shown, next));
 }
 
 function reportsOf({ steps = [] }: WorkflowStatus): string {
@@ -177,7 +177,7 @@ function reportsOf({ steps = [] }: WorkflowStatus): string {
 }
 
 /** Whether a handler began or ended after the root had ended. There are few handlers, and people wait for them. */
-function hasHandled(shown: WorkflowStatus, next: WorkflowStatus): boolean {
+function hasHandlerChanged(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   const statesOf = ({ handlers = [] }: WorkflowStatus): string =>
     handlers.map(({ path, state }) => `${path} ${state}`).join('\n');
   return next.state === 'Finalizing' && statesOf(shown) !== statesOf(next);
@@ -188,7 +188,7 @@ function differsAtAll(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   return next.total !== undefined && keys.some((key) => shown[key] !== next[key]);
 }
 
-function between(minMs: number, ms: number, maxMs: number): number {
+function clamp(minMs: number, ms: number, maxMs: number): number {
   return Math.min(maxMs, Math.max(minMs, ms));
 }
 

@@ -2,24 +2,24 @@
 // the result. It is pure; the Workflow controller writes the status.
 import { defined } from '#core/base/defined.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { LostStatus, StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { causeFields, type QueueCause } from '#core/why/shown-cause.ts';
-import { together } from '#core/why/together.ts';
-import { withCacheStatus, type CacheFacts } from '#core/cache/cache-status.ts';
+import { combineWhys } from '#core/why/together.ts';
+import { withCacheStatus, type CacheObservations } from '#core/cache/cache-status.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { rootIdOf, type RunIdentity } from '../publish/message.ts';
-import { nextAttemptText } from './next-attempt.ts';
+import { describeNextAttempt } from './next-attempt.ts';
 import { readSlot, tickMs } from '../state/slots.ts';
 import { detailedProgress } from './detailed-progress.ts';
 import type { LastErrors, Reports } from '../decide/observation.ts';
-import { shownErrorText } from '../state/shown-error.ts';
-import { slotsForWorkers } from './slots-for-workers.ts';
-import { shownResult, summarise, type Summary } from './summary.ts';
+import { displayErrorText } from '../state/shown-error.ts';
+import { waitingTaskSlots } from './slots-for-workers.ts';
+import { resultForStatus, summarise, type Summary } from './summary.ts';
 import { verdictOf, type Verdict, type VerdictInput } from './verdict.ts';
-import { withWhereabouts, type WhereSource } from './whereabouts.ts';
+import { withTaskLocations, type LocationSource } from './whereabouts.ts';
 
 /** Everything from which the status of a run is computed. */
 export interface RunReport {
@@ -35,8 +35,8 @@ export interface RunReport {
   /** The last errors of tasks that are being retried. */
   readonly lastErrors?: LastErrors | undefined;
   /** The workers and the queues of tasks, as far as they are known. */
-  readonly workers?: WhereSource['workers'];
-  readonly queueOf?: WhereSource['queueOf'];
+  readonly workers?: LocationSource['workers'];
+  readonly queueOf?: LocationSource['queueOf'];
   /** The value of `spec.retryFailed` for which the latest round was started. */
   readonly retried?: number | undefined;
   /** What data loss in Redis has cost since the run began. */
@@ -47,7 +47,7 @@ export interface RunReport {
   readonly causeOf?: ((slot: number) => QueueCause | undefined) | undefined;
   readonly error?: VerdictInput['error'];
   readonly silentWorker?: WorkflowStatus['silentWorker'];
-  readonly cache?: CacheFacts | undefined;
+  readonly cache?: CacheObservations | undefined;
 }
 
 export interface StatusContext {
@@ -60,20 +60,20 @@ export interface StatusContext {
   readonly showResult: boolean;
 }
 
-const untold: Reports = new Map();
+const noReports: Reports = new Map();
 
 /**
  * Returns the complete status of a run, except for its home. As a merge patch, it removes nothing that it does not
  * name.
  */
 export function statusOf(report: RunReport, context: StatusContext): WorkflowStatus {
-  return withCacheStatus(ownStatusOf(report, context), report, context.previous);
+  return withCacheStatus(baseStatusOf(report, context), report, context.previous);
 }
 
-function ownStatusOf(report: RunReport, context: StatusContext): WorkflowStatus {
+function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus {
   const { identity, view, rev, begunAtMs, retried = 0, lost, silentWorker } = report;
   // Progress reports are the task's own data, so they are hidden when results are.
-  const reports = context.showResult ? report.reports : untold;
+  const reports = context.showResult ? report.reports : noReports;
   const shown = { ...view, areDiscreet: !context.showResult };
   const summary = summarise(identity, shown, reports);
   const { evaluation, state } = view;
@@ -83,16 +83,16 @@ function ownStatusOf(report: RunReport, context: StatusContext): WorkflowStatus 
   const verdict = verdictOf({
     ...report,
     ...roundOf(identity),
-    cause: together(causes),
+    cause: combineWhys(causes),
     evaluation,
     summary,
     cancelled,
     nextDueAt,
-    nextAttempt: nextAttemptText(shown, nextDueAt, report.lastErrors),
+    nextAttempt: describeNextAttempt(shown, nextDueAt, report.lastErrors),
   });
-  const result = verdict.status === 'True' && context.showResult ? shownResult(view) : undefined;
+  const result = verdict.status === 'True' && context.showResult ? resultForStatus(view) : undefined;
   const { step, done, total, running, failed, held, failedHandler } = summary;
-  const { steps, failures, handlers, notStopped } = withWhereabouts(summary, report, context.previous);
+  const { steps, failures, handlers, notStopped } = withTaskLocations(summary, report, context.previous);
   return {
     ...verdictStatus(verdict, context, begunAtMs),
     ...{ done, total, running, failed, held },
@@ -125,7 +125,7 @@ function roundOf({ round, roundsAt }: RunIdentity): Pick<VerdictInput, 'round' |
 function causesOf({ view, suspended, causeOf }: RunReport, summary: Summary): readonly QueueCause[] {
   const { evaluation, state } = view;
   if (causeOf === undefined || (state.cancelled === '' ? suspended : evaluation.stage === 'Running')) return [];
-  return slotsForWorkers(view, summary).flatMap((slot) => causeOf(slot) ?? []);
+  return waitingTaskSlots(view, summary).flatMap((slot) => causeOf(slot) ?? []);
 }
 
 /** For a scheduled task: when it is due, and the error of its last attempt if it had one. */
@@ -139,7 +139,7 @@ function waitOf(
   const last = lastErrors?.get(id);
   return {
     dueAt: timeText(view.state.begunAtMs + atTicks * tickMs),
-    ...(last?.attempt === attempt - 1 ? { lastError: shownErrorText(last.failure, { areDiscreet: !showResult }) } : {}),
+    ...(last?.attempt === attempt - 1 ? { lastError: displayErrorText(last.failure, { areDiscreet: !showResult }) } : {}),
   };
 }
 
@@ -165,7 +165,7 @@ export function verdictStatus(verdict: Verdict, context: StatusContext, begunAtM
     conditions: [conditionOf(verdict, context)],
     state: verdict.reason,
     ...(begunAtMs === undefined ? {} : { startedAt: timeText(begunAtMs) }),
-    ...(hasEnded ? { finishedAt: timeText(nowMs), duration: durationText(nowMs - (begunAtMs ?? nowMs)) } : {}),
+    ...(hasEnded ? { finishedAt: timeText(nowMs), duration: formatDuration(nowMs - (begunAtMs ?? nowMs)) } : {}),
   };
 }
 
@@ -178,9 +178,9 @@ function conditionOf(verdict: Verdict, { previous, nowMs, timeText, generation }
 }
 
 /** Reasons after which a Workflow without a run never gets one. */
-const endings: ReadonlySet<WorkflowReason> = new Set(['Invalid', 'SpecChanged', 'DataLost']);
+const terminalReasons: ReadonlySet<WorkflowReason> = new Set(['Invalid', 'SpecChanged', 'DataLost']);
 
 /** Returns the verdict on a Workflow without a run: it cannot be run, or waits for something before it can begin. */
 export function waitingVerdict(reason: WorkflowReason, message: string): Verdict {
-  return { status: endings.has(reason) ? 'False' : 'Unknown', reason, message };
+  return { status: terminalReasons.has(reason) ? 'False' : 'Unknown', reason, message };
 }

@@ -5,9 +5,9 @@ import { stepAt, type MapStep, type PlanStep, type TaskStep } from '#core/canvas
 import type { StepStatus } from '#core/resources/workflow-status.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { addToSummary, combinedState, isOver, newMemberSummary, type ElementState } from '../evaluate/element-state.ts';
-import { shownIdOf, type RunIdentity } from '../publish/message.ts';
+import { displayedTaskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Report, Reports } from '../decide/observation.ts';
-import { begunMapsOf } from '../state/begun-map.ts';
+import { mapInstancesOf } from '../state/begun-map.ts';
 import { forEachSlotOf } from '../state/layout.ts';
 import { readSlot, type SlotState } from '../state/slots.ts';
 
@@ -18,7 +18,7 @@ export interface TaskSlot {
   readonly at: number;
 }
 
-const worth: Record<ElementState, number> = {
+const listingRank: Record<ElementState, number> = {
   Failed: 0,
   Continued: 0,
   Active: 1,
@@ -33,18 +33,18 @@ const worth: Record<ElementState, number> = {
  * If there are too many rows, failed steps are chosen first, then active ones, then the rest. The list itself is in the
  * order of the spec.
  */
-export function rowsOf(run: RunIdentity, view: RunView, reports: Reports): readonly StepStatus[] {
+export function stepRowsOf(run: RunIdentity, view: RunView, reports: Reports): readonly StepStatus[] {
   const { plan, evaluation } = view;
-  const shown = plan.steps.filter(isShown);
-  const rank = ({ index }: PlanStep): number => worth[evaluation.states[index] ?? 'Waiting'];
-  const chosen = shown.length <= limits.statusSteps ? shown : [...shown].sort((a, b) => rank(a) - rank(b));
+  const listed = plan.steps.filter(isListed);
+  const rank = ({ index }: PlanStep): number => listingRank[evaluation.states[index] ?? 'Waiting'];
+  const chosen = listed.length <= limits.statusSteps ? listed : [...listed].sort((a, b) => rank(a) - rank(b));
   return chosen
     .slice(0, limits.statusSteps)
     .sort((a, b) => a.index - b.index)
     .map((step) => (step.kind === 'Map' ? mapRow(view, step) : taskRow(run, view, step as TaskStep, reports)));
 }
 
-function isShown({ kind, role, map }: PlanStep): boolean {
+function isListed({ kind, role, map }: PlanStep): boolean {
   return role === 'Member' && (kind === 'Map' || (kind === 'Task' && map === -1));
 }
 
@@ -55,9 +55,9 @@ function taskRow(run: RunIdentity, view: RunView, step: TaskStep, reports: Repor
     path: step.path,
     ...nameOf(step),
     task: step.task,
-    ...shownSlot(run, view, { step, member: 0, at: step.index }),
+    ...taskStatusFieldsOf(run, view, { step, member: 0, at: step.index }),
   };
-  return report?.attempt !== (row.attempt ?? 0) || row.state !== 'Running' ? row : { ...row, ...shownReport(report) };
+  return report?.attempt !== (row.attempt ?? 0) || row.state !== 'Running' ? row : { ...row, ...reportFieldsOf(report) };
 }
 
 /** The name from the spec, if it has one. */
@@ -65,7 +65,7 @@ export function nameOf({ name }: PlanStep): { readonly name?: string } {
   return name === undefined ? {} : { name };
 }
 
-function shownReport({ state, done, total }: Report): Pick<StepStatus, 'report' | 'progress'> {
+function reportFieldsOf({ state, done, total }: Report): Pick<StepStatus, 'report' | 'progress'> {
   const progress = done === undefined ? undefined : total === undefined ? String(done) : `${done}/${total}`;
   return { report: state, ...(progress === undefined ? {} : { progress }) };
 }
@@ -82,17 +82,17 @@ function mapRow(view: RunView, map: MapStep): StepStatus {
     path: map.path,
     ...nameOf(map),
     ...(each.kind === 'Task' ? { task: each.task } : {}),
-    state: shownState(stateOfAll(view, map), 'Running'),
+    state: displayState(stateOfAll(view, map), 'Running'),
   };
-  if (begunMapsOf(plan, state.maps, map.index).length === 0) return row;
+  if (mapInstancesOf(plan, state.maps, map.index).length === 0) return row;
   let [ended, waiting, count, failed, cancelled] = [0, 0, 0, 0, 0];
   forEachSlotOf(plan, state.maps, each, (_step, _member, at) => {
-    const stands = evaluation.states[at] ?? 'Waiting';
+    const memberState = evaluation.states[at] ?? 'Waiting';
     count += 1;
-    if (stands === 'Waiting') waiting += 1;
-    else if (isOver(stands) && stands !== 'Skipped') ended += 1;
-    if (stands === 'Failed' || stands === 'Continued') failed += 1;
-    else if (stands === 'Cancelled') cancelled += 1;
+    if (memberState === 'Waiting') waiting += 1;
+    else if (isOver(memberState) && memberState !== 'Skipped') ended += 1;
+    if (memberState === 'Failed' || memberState === 'Continued') failed += 1;
+    else if (memberState === 'Cancelled') cancelled += 1;
   });
   const badEnds = { ...(failed === 0 ? {} : { failed }), ...(cancelled === 0 ? {} : { cancelled }) };
   return { ...row, progress: `${ended}/${count}`, ...badEnds, ...heldBackOf(map, waiting) };
@@ -116,7 +116,7 @@ function heldBackOf({ maxParallel }: MapStep, waiting: number): Pick<StepStatus,
 }
 
 /** Returns the displayed state of one member of a task, and the id of its latest attempt. */
-export function shownSlot(
+export function taskStatusFieldsOf(
   run: RunIdentity,
   { plan, state, evaluation }: RunView,
   { step, member, at }: TaskSlot,
@@ -124,14 +124,14 @@ export function shownSlot(
   const slot = readSlot(state.slots, at);
   const wasSent = slot.state !== 'PassedOver' && (slot.state !== 'Waiting' || slot.attempt > 0);
   return {
-    state: shownState(evaluation.states[at] ?? 'Waiting', slot.state),
+    state: displayState(evaluation.states[at] ?? 'Waiting', slot.state),
     ...(slot.attempt > 0 ? { attempt: slot.attempt } : {}),
-    ...(wasSent ? { taskId: shownIdOf(run, plan, { step: step.index, member }, slot) } : {}),
+    ...(wasSent ? { taskId: displayedTaskIdOf(run, plan, { step: step.index, member }, slot) } : {}),
   };
 }
 
 /** Translates an internal state to the name that `status.steps` uses. */
-export function shownState(state: ElementState, slot: SlotState): string {
+export function displayState(state: ElementState, slot: SlotState): string {
   if (state !== 'Active') return slot === 'Lost' ? 'Lost' : state;
   if (slot === 'Waiting') return 'Held';
   return slot === 'Published' ? 'Queued' : slot;

@@ -6,20 +6,20 @@ import { strictJson } from '#core/base/python-json.ts';
 import { parseJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
-import { endedChainsText } from './ended-chains.ts';
+import { describeEndedChains } from './ended-chains.ts';
 import type { HandlerStatus, NotStopped, StepFailure, StepStatus } from '#core/resources/workflow-status.ts';
-import type { RunView, ShownView } from '../evaluate/run-view.ts';
+import type { RunView, RunDisplayView } from '../evaluate/run-view.ts';
 import { isDone, isOver, type ElementState } from '../evaluate/element-state.ts';
 import { readError } from '../state/failure.ts';
 import { failedWithin, failureAt } from '../evaluate/failed-member.ts';
-import { hasAborted, isCalledOff } from '../state/given-up.ts';
+import { hasAborted, isCancelledOrAborted } from '../state/given-up.ts';
 import { forEachSlotOf, forEachTaskSlot, slotOf } from '../state/layout.ts';
-import { shownIdOf, type RunIdentity } from '../publish/message.ts';
+import { displayedTaskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Reports } from '../decide/observation.ts';
 import { isInFlight, readSlot, slotStateAt } from '../state/slots.ts';
-import { nameOf, rowsOf, type TaskSlot } from './step-rows.ts';
-import { failedHandlerText, handlerRows, countIfFailed, type FailedHandlers } from './handler-rows.ts';
-import { shownError } from '../state/shown-error.ts';
+import { nameOf, stepRowsOf, type TaskSlot } from './step-rows.ts';
+import { formatFailedHandlerColumn, handlerRows, countIfFailed, type FailedHandlers } from './handler-rows.ts';
+import { displayError } from '../state/shown-error.ts';
 import { expectedTasks } from './expected-tasks.ts';
 import { firstItemOf, itemPathOf } from './item-path.ts';
 import { isUnavailable } from '../values/value-failure.ts';
@@ -97,7 +97,7 @@ export function countTasks(view: RunView): Pick<Summary, 'done' | 'total' | 'run
   return { done, total, running, failed };
 }
 
-export function summarise(run: RunIdentity, view: ShownView, reports: Reports): Summary {
+export function summarise(run: RunIdentity, view: RunDisplayView, reports: Reports): Summary {
   const { evaluation } = view;
   const failedHandlers: FailedHandlers = { count: 0, few: [] };
   const tally = tallyOf(view, failedHandlers);
@@ -114,13 +114,13 @@ export function summarise(run: RunIdentity, view: ShownView, reports: Reports): 
     passedOver: tally.passedOver,
     held: [...evaluation.dueCounts.values()].reduce((sum, each) => sum + each, 0),
     ...(first === undefined ? {} : { step: others === 0 ? first : `${first} +${others}` }),
-    steps: rowsOf(run, view, reports),
+    steps: stepRowsOf(run, view, reports),
     failures: [...tally.givenUp, ...tally.failures]
       .slice(0, limits.statusFailures)
       .map((each) => failureRow(run, view, each)),
     notStopped: tally.cancelled.filter((each) => isUnstoppable(view, each)).map((each) => taskFieldsOf(run, view, each)),
     handlers: handlerRows(run, view, failedHandlers),
-    ...defined({ failedHandler: failedHandlerText(failedHandlers), endedChains: endedChainsText(view) }),
+    ...defined({ failedHandler: formatFailedHandlerColumn(failedHandlers), endedChains: describeEndedChains(view) }),
     ...(why === undefined ? {} : { why: failureRow(run, view, why) }),
     ...firstStopped(stopped),
   };
@@ -128,19 +128,19 @@ export function summarise(run: RunIdentity, view: ShownView, reports: Reports): 
 
 function count(tally: Tally, view: RunView, task: TaskSlot): void {
   const { state, evaluation } = view;
-  const stands = evaluation.states[task.at] ?? 'Waiting';
+  const taskState = evaluation.states[task.at] ?? 'Waiting';
   tally.total += 1;
-  if (ended.has(stands)) tally.done += 1;
-  if (stands === 'Succeeded') tally.succeeded += 1;
-  if (stands === 'PassedOver') tally.passedOver += 1;
-  if (stands === 'Cancelled') countCancelled(tally, view, task);
-  if (stands === 'Active') {
+  if (ended.has(taskState)) tally.done += 1;
+  if (taskState === 'Succeeded') tally.succeeded += 1;
+  if (taskState === 'PassedOver') tally.passedOver += 1;
+  if (taskState === 'Cancelled') countCancelled(tally, view, task);
+  if (taskState === 'Active') {
     tally.active.add(callName(task.step));
     if (isInFlight(slotStateAt(state.slots, task.at))) tally.running += 1;
   }
-  if (stands === 'Failed' || stands === 'Continued') {
+  if (taskState === 'Failed' || taskState === 'Continued') {
     tally.failed += 1;
-    addFew(tally.failures, task);
+    addUpToLimit(tally.failures, task);
   }
 }
 
@@ -153,8 +153,8 @@ function countCancelled(tally: Tally, { plan, state }: RunView, task: TaskSlot):
   if (state.kept.get(task.at) === undefined) return;
   tally.done += 1;
   // If the engine did not cancel this task, somebody revoked it, and that is why the run ended.
-  const wasCalledOff = isCalledOff(plan, state, { step: task.step.index, member: task.member });
-  addFew(wasCalledOff ? tally.cancelled : tally.failures, task);
+  const wasCancelledByEngine = isCancelledOrAborted(plan, state, { step: task.step.index, member: task.member });
+  addUpToLimit(wasCancelledByEngine ? tally.cancelled : tally.failures, task);
 }
 
 /** Counts a composite that failed itself: its condition could not be evaluated, or it is a map that got no list. */
@@ -163,13 +163,13 @@ function countFailedItself(tally: Tally, { plan, state }: RunView, composite: Pl
     const own = slotStateAt(state.slots, at);
     if (own !== 'Failed' && own !== 'Continued') return;
     if (hasAborted(state.slots, at)) {
-      addFew(tally.givenUp, { step, member, at });
+      addUpToLimit(tally.givenUp, { step, member, at });
       return;
     }
     tally.total += 1;
     tally.done += 1;
     tally.failed += 1;
-    addFew(tally.failures, { step, member, at });
+    addUpToLimit(tally.failures, { step, member, at });
   });
 }
 
@@ -185,7 +185,7 @@ function whyItFailed(view: RunView): FailedSlot | undefined {
   return { step: stepAt(plan, step), member, at: slotOf(plan, state.maps, step, member) };
 }
 
-function addFew<T>(list: T[], task: T): void {
+function addUpToLimit<T>(list: T[], task: T): void {
   if (list.length < limits.statusFailures) list.push(task);
 }
 
@@ -206,13 +206,13 @@ function countOrNone(members: () => number): number {
   }
 }
 
-function failureRow(run: RunIdentity, view: ShownView, { step, member, at }: FailedSlot): StepFailure {
+function failureRow(run: RunIdentity, view: RunDisplayView, { step, member, at }: FailedSlot): StepFailure {
   const stepMember = { step: step.index, member };
   return {
     ...(step.kind === 'Task' ? taskFieldsOf(run, view, { step, member, at }) : elementFieldsOf({ step, member })),
     ...(step.kind === 'Task' ? attemptOf(view, at) : {}),
     ...(step.map === -1 ? {} : itemsAt(view, step, member)),
-    ...shownError(failureAt(view, stepMember), view),
+    ...displayError(failureAt(view, stepMember), view),
   };
 }
 
@@ -240,7 +240,7 @@ function isUnstoppable(view: RunView, { step, member }: TaskSlot): boolean {
 }
 
 function taskFieldsOf(run: RunIdentity, { plan, state }: RunView, { step, member, at }: TaskSlot): NotStopped {
-  const taskId = shownIdOf(run, plan, { step: step.index, member }, readSlot(state.slots, at));
+  const taskId = displayedTaskIdOf(run, plan, { step: step.index, member }, readSlot(state.slots, at));
   return { ...elementFieldsOf({ step, member }), task: step.task, taskId };
 }
 
@@ -252,7 +252,7 @@ function elementFieldsOf({ step, member }: Pick<FailedSlot, 'step' | 'member'>) 
  * Returns the final result for status, as JSON that the API server accepts. Undefined if it is too large or not
  * available.
  */
-export function shownResult({ plan, state, evaluation }: RunView): { readonly value: unknown } | undefined {
+export function resultForStatus({ plan, state, evaluation }: RunView): { readonly value: unknown } | undefined {
   const root = evaluation.states[0] ?? 'Waiting';
   if (!isOver(root) || !isDone(root)) return undefined;
   try {

@@ -18,7 +18,7 @@ export class TaskTimes {
   readonly #before: Int32Array;
   /** When each composite ended, by slot. */
   readonly #ends = new Map<number, number>();
-  #endBeforeLast: number | undefined;
+  #endBeforeFinally: number | undefined;
 
   /** `roundsAt` has the times at which rounds 1, 2, … began. */
   constructor(plan: Plan, state: TimedState, roundsAt: readonly number[]) {
@@ -40,7 +40,7 @@ export class TaskTimes {
     const at = slotOf(this.#plan, this.#state.maps, step.index, member);
     const changed = hasEnded(slotStateAt(this.#state.slots, at)) ? ticksAt(this.#state.slots, at) : Infinity;
     const round = this.#roundsAt.findLast((begin) => begin <= changed) ?? 0;
-    const free = Math.max(this.#neededUntil(step, member), round);
+    const free = Math.max(this.#dependenciesEnd(step, member), round);
     if (step.kind !== 'Task') return free;
     const { countdownMs = 0, etaMs } = step;
     const eta = etaMs === undefined ? 0 : dueTicks(this.#state.begunAtMs, etaMs);
@@ -75,9 +75,9 @@ export class TaskTimes {
     return end;
   }
 
-  #neededUntil(step: PlanStep, member: number): number {
+  #dependenciesEnd(step: PlanStep, member: number): number {
     const { index, role, parent, dependsOn } = step;
-    if (role === 'Finally') return (this.#endBeforeLast ??= this.#endOfAll());
+    if (role === 'Finally') return (this.#endBeforeFinally ??= this.#endOfAll());
     if (parent === -1) return 0;
     if (isHandler(this.#plan, step)) return this.endOf(parent, member);
     const before = this.#before[index] ?? -1;
@@ -85,10 +85,10 @@ export class TaskTimes {
     if (dependsOn !== undefined)
       return Math.max(
         ...dependsOn.map((each) => this.endOf(each, member)),
-        this.#neededUntil(stepAt(this.#plan, parent), member),
+        this.#dependenciesEnd(stepAt(this.#plan, parent), member),
       );
     const above = stepAt(this.#plan, parent);
-    if (above.kind !== 'Chord' || above.body !== index) return this.#neededUntil(above, member);
+    if (above.kind !== 'Chord' || above.body !== index) return this.#dependenciesEnd(above, member);
     return above.header.reduce((end, each) => Math.max(end, this.endOf(each, member)), 0);
   }
 

@@ -1,16 +1,16 @@
 // Decides the `Succeeded` condition of a Workflow: its status, its reason (Running, Suspended, Failed and so on), and a
 // message that says how far the run is or why it ended.
-import { durationText } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/duration-text.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { LostStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { causeText } from '#core/why/shown-cause.ts';
-import { silenceText } from '#core/why/silent-worker.ts';
+import { describeUnresponsiveWorker } from '#core/why/silent-worker.ts';
 import type { Cause } from '#core/why/why.ts';
 import type { Cancelled } from '../state/advance.ts';
 import { endingOf } from '../evaluate/ending.ts';
 import type { Evaluation } from '../evaluate/evaluation.ts';
-import { failedElement, failureText } from './failure-text.ts';
-import { failedHandlersText } from './handler-rows.ts';
+import { describeFailedElement, describeStepFailure } from './failure-text.ts';
+import { describeFailedHandlers } from './handler-rows.ts';
 import type { Summary } from './summary.ts';
 
 /** The `Succeeded` condition, without its timestamps. */
@@ -48,7 +48,7 @@ export interface VerdictInput {
 }
 
 /** The states of a handler that has not ended, as status shows them. */
-const underWay: ReadonlySet<string> = new Set(['Held', 'Queued', 'Running', 'Retrying', 'Scheduled']);
+const inProgressStates: ReadonlySet<string> = new Set(['Held', 'Queued', 'Running', 'Retrying', 'Scheduled']);
 
 /** Returns the condition for a run. The first case that applies decides. */
 export function verdictOf(input: VerdictInput): Verdict {
@@ -57,10 +57,10 @@ export function verdictOf(input: VerdictInput): Verdict {
     return { status: stopped.reason === 'UnknownPlanVersion' ? 'Unknown' : 'False', ...stopped };
   if (evaluation.stage === 'Ended') return ended(input);
   if (error !== undefined) return waiting(error.reason, error.message);
-  return goingOn(input);
+  return inProgressVerdict(input);
 }
 
-function goingOn(input: VerdictInput): Verdict {
+function inProgressVerdict(input: VerdictInput): Verdict {
   const { evaluation, blocked } = input;
   if (input.cancelled !== '' && evaluation.stage === 'Running') return waiting('Cancelling', cancellingText(input));
   if (input.suspended && input.cancelled === '')
@@ -83,7 +83,7 @@ function waiting(reason: WorkflowReason, message: string): Verdict {
 }
 
 function progressText({ summary: { done, total }, lost }: VerdictInput): string {
-  return `${done} of ${total} tasks done${lost === undefined ? '' : `; ${lostText(lost)}`}`;
+  return `${done} of ${total} tasks done${lost === undefined ? '' : `; ${describeDataLoss(lost)}`}`;
 }
 
 function timerText({ nextDueAt, nextAttempt }: VerdictInput): string {
@@ -92,13 +92,13 @@ function timerText({ nextDueAt, nextAttempt }: VerdictInput): string {
 }
 
 function workerText({ cause, silentWorker }: VerdictInput): string {
-  if (silentWorker !== undefined) return `; ${silenceText(silentWorker)}`;
+  if (silentWorker !== undefined) return `; ${describeUnresponsiveWorker(silentWorker)}`;
   return cause === undefined ? '' : causeText(cause);
 }
 
 /** Names the handler for which the end of the run waits. */
 function handlersText(input: VerdictInput): string {
-  const [first, ...others] = input.summary.handlers.filter(({ state }) => underWay.has(state));
+  const [first, ...others] = input.summary.handlers.filter(({ state }) => inProgressStates.has(state));
   if (first === undefined) return `handlers are running${timerText(input)}`;
   const more = others.length === 0 ? '' : ` and ${others.length} more`;
   return `waiting for ${first.path}: task ${first.task}, ${first.state}${more}${timerText(input)}`;
@@ -111,7 +111,7 @@ function cancellingText(input: VerdictInput): string {
 }
 
 /** Describes the cost of data loss, for the condition and for an Event. */
-export function lostText({ times, sentAgain, runAgain }: LostStatus): string {
+export function describeDataLoss({ times, sentAgain, runAgain }: LostStatus): string {
   const often = times === 1 ? '' : ` ${times} times`;
   const sent = sentAgain === 1 ? '1 task was sent again' : `${sentAgain} tasks were sent again`;
   return `Redis lost data of it${often}: ${sent}, ${runAgain} that had ended ran again`;
@@ -119,7 +119,7 @@ export function lostText({ times, sentAgain, runAgain }: LostStatus): string {
 
 function ended(input: VerdictInput): Verdict {
   const { state, reason } = endingOf(input.evaluation.states[0] ?? 'Waiting', input.cancelled);
-  const handlers = failedHandlersText(input.summary.handlers);
+  const handlers = describeFailedHandlers(input.summary.handlers);
   const message = [outcomeText(input), input.summary.endedChains, handlers]
     .filter((part) => part !== undefined)
     .join('; ');
@@ -138,7 +138,7 @@ function outcomeText(input: VerdictInput): string {
   }
   if (why === undefined) return `${succeeded} of ${total} tasks had succeeded when ${cancelText(input)}`;
   const others = failed > 1 ? `; ${failed} tasks failed in all` : '';
-  return `${failureText(why)}${others}`;
+  return `${describeStepFailure(why)}${others}`;
 }
 
 function cancelText(input: VerdictInput): string {
@@ -146,7 +146,7 @@ function cancelText(input: VerdictInput): string {
   const when = cancelled === 'DeadlineExceeded' ? deadlineText(input) : 'it was cancelled';
   if (summary.stopped === undefined) return when;
   const did = summary.stopped.type === 'Cancelled' ? 'was waiting for a worker' : 'was running';
-  return `${when}, while ${failedElement(summary.stopped)} ${did}`;
+  return `${when}, while ${describeFailedElement(summary.stopped)} ${did}`;
 }
 
 /**
@@ -154,7 +154,7 @@ function cancelText(input: VerdictInput): string {
  * could another one, so the text includes the fix.
  */
 function deadlineText({ deadlineMs, round = 0, roundAtMs = 0 }: VerdictInput): string {
-  const deadline = deadlineMs === undefined ? 'its deadline' : `its deadline of ${durationText(deadlineMs)}`;
+  const deadline = deadlineMs === undefined ? 'its deadline' : `its deadline of ${formatDuration(deadlineMs)}`;
   if (deadlineMs === undefined || round === 0 || roundAtMs < deadlineMs) return `${deadline} passed`;
   return `round ${round} began, and ${deadline}, which counts from startedAt, had passed: raise or remove spec.deadline and raise spec.retryFailed in one change`;
 }

@@ -1,5 +1,5 @@
 // Adds to the rows of a Workflow's status where each task waits, runs or ran: its TaskQueue, WorkerPool and pod.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { plainLine } from '#core/base/plain-text.ts';
@@ -15,14 +15,14 @@ import { hasInnerMaps, stepMemberOfSlot } from '../state/expanded-map.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 
 /** The location of a task, as far as it is known. */
-type Whereabouts = Pick<StepStatus, 'member' | 'queue' | 'pool' | 'worker'>;
+type TaskLocation = Pick<StepStatus, 'member' | 'queue' | 'pool' | 'worker'>;
 
 /** The nodename of the worker that runs or ran a task, and for which attempt, by slot. */
-export type Workers = ReadonlyMap<number, { readonly attempt: number; readonly worker: string }>;
+export type WorkersBySlot = ReadonlyMap<number, { readonly attempt: number; readonly worker: string }>;
 
-export interface WhereSource {
+export interface LocationSource {
   readonly view: RunView;
-  readonly workers?: Workers | undefined;
+  readonly workers?: WorkersBySlot | undefined;
   /** Returns the TaskQueue of a slot's task, or undefined while there is none. */
   readonly queueOf?: ((slot: number) => string | undefined) | undefined;
 }
@@ -30,11 +30,11 @@ export interface WhereSource {
 type Rows = Pick<Summary, 'steps' | 'failures' | 'notStopped' | 'handlers'>;
 
 /** Adds queue, pool and worker to the rows of a status. `shown` is the status that was written last. */
-export function withWhereabouts(rows: Rows, source: WhereSource, shown: WorkflowStatus | undefined): Rows {
+export function withTaskLocations(rows: Rows, source: LocationSource, shown: WorkflowStatus | undefined): Rows {
   const before = new Map(shown?.steps?.map((row) => [row.taskId, row]));
   const handlerSteps = handlerStepsByPath(source.view, rows.handlers);
-  const of = ({ step, member = 0 }: Partial<StepMember> & { readonly step: number }): Whereabouts =>
-    whereaboutsOf(source, { step, member });
+  const of = ({ step, member = 0 }: Partial<StepMember> & { readonly step: number }): TaskLocation =>
+    locationOf(source, { step, member });
   return {
     steps: rows.steps.map((row) => {
       // The row of an inner map covers many instances. That of the outermost map says where their tasks are.
@@ -58,18 +58,18 @@ function handlerStepsByPath({ plan }: RunView, handlers: readonly HandlerStatus[
   return new Map(plan.steps.flatMap(({ role, path, index }) => (role === 'Member' ? [] : [[path, index]])));
 }
 
-function whereaboutsOf(source: WhereSource, stepMember: StepMember): Whereabouts {
+function locationOf(source: LocationSource, stepMember: StepMember): TaskLocation {
   const { plan, state, evaluation } = source.view;
   const at = slotOf(plan, state.maps, stepMember.step, stepMember.member);
   const slot = readSlot(state.slots, at);
   const isActive = evaluation.states[at] === 'Active';
-  if (stepAt(plan, stepMember.step).kind === 'Map') return isActive ? whereaboutsOfMap(source, stepMember.step) : {};
+  if (stepAt(plan, stepMember.step).kind === 'Map') return isActive ? locationOfMap(source, stepMember.step) : {};
   const wasSent = slot.state !== 'Waiting' && !withoutQueue.has(slot.state);
   return { ...queueAt(source, isActive || wasSent ? at : undefined), ...workerAt(source, stepMember, at) };
 }
 
 /** The members of a map may pass through several queues. The one in which a task is waiting is the most informative. */
-function whereaboutsOfMap(source: WhereSource, map: number): Whereabouts {
+function locationOfMap(source: LocationSource, map: number): TaskLocation {
   const { state } = source.view;
   const [slot = firstDueOf(source.view, map)] = queuedMember(state, map);
   return { ...queueAt(source, slot), ...lastOfMap(source, map) };
@@ -90,7 +90,7 @@ function firstDueOf({ plan, state, evaluation }: RunView, map: number): number |
  * Returns the worker of a map's only remaining member in flight, which users want to find. Empty while several are in
  * flight.
  */
-function lastOfMap(source: WhereSource, map: number): Pick<StepStatus, 'member' | 'pool' | 'worker'> {
+function lastOfMap(source: LocationSource, map: number): Pick<StepStatus, 'member' | 'pool' | 'worker'> {
   const { state, evaluation } = source.view;
   let last: number | undefined;
   for (const [base, end] of slotsOfMap(state.maps, map)) {
@@ -108,18 +108,18 @@ function lastOfMap(source: WhereSource, map: number): Pick<StepStatus, 'member' 
 /** States in which no queue is shown: the task was never sent, or it succeeded and its queue no longer matters. */
 const withoutQueue: ReadonlySet<SlotState> = new Set(['Succeeded', 'PassedOver']);
 
-function queueAt({ queueOf }: WhereSource, slot: number | undefined): Pick<Whereabouts, 'queue'> {
+function queueAt({ queueOf }: LocationSource, slot: number | undefined): Pick<TaskLocation, 'queue'> {
   return slot === undefined ? {} : defined({ queue: queueOf?.(slot) });
 }
 
 const failed: ReadonlySet<SlotState> = new Set(['Failed', 'Continued', 'Cancelled', 'Lost']);
 
-function workerAt({ view, workers }: WhereSource, stepMember: StepMember, at: number): Pick<Whereabouts, 'pool' | 'worker'> {
+function workerAt({ view, workers }: LocationSource, stepMember: StepMember, at: number): Pick<TaskLocation, 'pool' | 'worker'> {
   const { state, attempt } = readSlot(view.state.slots, at);
   const reported = workers?.get(at);
-  const said = failed.has(state) ? failureAt(view, stepMember).worker : undefined;
-  const worker = said ?? (reported?.attempt === attempt ? reported.worker : undefined);
-  return worker === undefined ? {} : shownWorker(worker);
+  const fromFailure = failed.has(state) ? failureAt(view, stepMember).worker : undefined;
+  const worker = fromFailure ?? (reported?.attempt === attempt ? reported.worker : undefined);
+  return worker === undefined ? {} : workerFieldsOf(worker);
 }
 
 /**
@@ -132,8 +132,8 @@ const celeryInPod = /^celery@([-a-z0-9.]+-[bcdfghjklmnpqrstvwxz2456789]{5,10}-[b
  * Extracts pool and pod from a nodename. Those of Arpeggio's workers are `pool@pod`, and a pod's name begins with its
  * pool's. Those of Celery name only the pod. Others are shown unchanged.
  */
-export function shownWorker(nodename: string): Pick<Whereabouts, 'pool' | 'worker'> {
-  const name = cutText(plainLine(nodename), limits.nodenameCharacters);
+export function workerFieldsOf(nodename: string): Pick<TaskLocation, 'pool' | 'worker'> {
+  const name = truncateText(plainLine(nodename), limits.nodenameCharacters);
   const at = name.indexOf('@');
   const [pool, pod] = [name.slice(0, at), name.slice(at + 1)];
   return at > 0 && pod.startsWith(`${pool}-`) ? { pool, worker: pod } : { worker: celeryInPod.exec(name)?.[1] ?? name };

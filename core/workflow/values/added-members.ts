@@ -3,14 +3,14 @@
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Plan, PlanStep } from '#core/canvas/plan.ts';
-import { whatFollows } from '#core/canvas/what-follows.ts';
+import { continuationOf } from '#core/canvas/what-follows.ts';
 
 
 /**
  * Allowed only in a sent canvas. In a spec, a map may iterate over the list, and it takes one item from each member.
  */
 export function mayAddToChord(plan: Plan, step: PlanStep): boolean {
-  return plan.sent !== undefined && whatFollows(plan, step).isInChord;
+  return plan.sent !== undefined && continuationOf(plan, step).isInChord;
 }
 
 /** Appends the entries of the JSON list `added` to the task's own result. */
@@ -19,6 +19,6 @@ export function withAdded(own: JsonText, added: JsonText): JsonText {
   return entries === '' ? own : (`${own}, ${entries}` as JsonText);
 }
 
-export function withoutAdded(kept: JsonText): JsonText {
-  return elements(`[${kept}]`)?.[0] ?? kept;
+export function withoutAdded(retained: JsonText): JsonText {
+  return elements(`[${retained}]`)?.[0] ?? retained;
 }

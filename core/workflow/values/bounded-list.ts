@@ -1,7 +1,7 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { wayOutOfList } from '#core/base/payload-limits.ts';
-import type { Found, LeftTexts } from '../state/left-texts.ts';
+import { listTooLargeHint } from '#core/base/payload-limits.ts';
+import type { TextOrUnfetched, UnfetchedTexts } from '../state/left-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 import { ResultTooLarge } from '../state/value-errors.ts';
 
@@ -10,12 +10,12 @@ import { ResultTooLarge } from '../state/value-errors.ts';
  * the lengths of its parts, before they are joined, because the list of a wide map may exceed the longest possible
  * string.
  */
-export class BoundedList {
+export class SizeLimitedList {
   readonly #maxLength: number;
   readonly #hasStore: boolean;
   readonly #path: string;
   readonly #values: string[] = [];
-  readonly #left: number[] = [];
+  readonly #unfetchedSlots: number[] = [];
   #length = 0;
 
   constructor(
@@ -28,18 +28,18 @@ export class BoundedList {
   }
 
   /** Throws `ResultTooLarge`. */
-  add(value: Found): void {
+  add(value: TextOrUnfetched): void {
     this.#length += value.length + 2;
     if (this.#length > this.#maxLength) {
-      const wayOut = wayOutOfList(this.#hasStore);
-      throw new ResultTooLarge(`${this.#path}: its list of results is more than ${this.#maxLength} bytes; ${wayOut}`);
+      const remedy = listTooLargeHint(this.#hasStore);
+      throw new ResultTooLarge(`${this.#path}: its list of results is more than ${this.#maxLength} bytes; ${remedy}`);
     }
     if (typeof value === 'string') this.#values.push(value);
-    else for (const slot of value.slots) this.#left.push(slot);
+    else for (const slot of value.slots) this.#unfetchedSlots.push(slot);
   }
 
-  found(): Found {
-    const left: LeftTexts = { slots: this.#left, length: this.#length };
-    return this.#left.length > 0 ? left : (`[${this.#values.join(', ')}]` as JsonText);
+  build(): TextOrUnfetched {
+    const unfetched: UnfetchedTexts = { slots: this.#unfetchedSlots, length: this.#length };
+    return this.#unfetchedSlots.length > 0 ? unfetched : (`[${this.#values.join(', ')}]` as JsonText);
   }
 }

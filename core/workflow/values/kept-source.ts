@@ -5,10 +5,10 @@ import type { StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { slotStateAt } from '../state/slots.ts';
-import { isBroken } from './whole.ts';
+import { hasToleratedFailure } from './whole.ts';
 
 /** A result that a run retains: its slot and its approximate length. */
-export interface KeptSource {
+export interface RetainedSource {
   readonly slot: number;
   readonly length: number;
 }
@@ -17,19 +17,19 @@ export interface KeptSource {
  * Returns the retained result that is, unchanged, the value of a finished element within a list. Undefined if there is
  * none.
  */
-export function keptSourceOf(plan: Plan, state: RunState, { step: index, member }: StepMember): KeptSource | undefined {
+export function retainedSourceOf(plan: Plan, state: RunState, { step: index, member }: StepMember): RetainedSource | undefined {
   for (let step = plan.steps[index]; step !== undefined;) {
     const slot = slotOf(plan, state.maps, step.index, member);
     const own = slotStateAt(state.slots, slot);
     if (own === 'PassedOver') step = step.index === index ? undefined : inputStep(plan, step);
-    else if (own === 'Continued' || isBroken(plan, state, step, member)) return undefined;
+    else if (own === 'Continued' || hasToleratedFailure(plan, state, step, member)) return undefined;
     else if (step.kind === 'Task') return sourceAt(state, slot);
     else step = lastStep(plan, step);
   }
   return undefined;
 }
 
-function sourceAt({ kept }: RunState, slot: number): KeptSource | undefined {
+function sourceAt({ kept }: RunState, slot: number): RetainedSource | undefined {
   const text = kept.get(slot);
   return text === undefined ? undefined : { slot, length: typeof text === 'number' ? text : text.length };
 }

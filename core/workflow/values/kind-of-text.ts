@@ -11,6 +11,6 @@ const kinds: Readonly<Record<string, string>> = {
 };
 
 /** Judges by the first character, without parsing. */
-export function kindOfText(text: JsonText): string {
+export function describeJsonType(text: JsonText): string {
   return kinds[text.trimStart().charAt(0)] ?? 'a number';
 }

@@ -3,7 +3,7 @@
 import { limits } from '#core/base/limits.ts';
 import { itemCount } from '#core/celery/list-parts.ts';
 import { NotAList } from '../state/items.ts';
-import { TextsLeft, type Found } from '../state/left-texts.ts';
+import { TextsLeft, type TextOrUnfetched } from '../state/left-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 
 /**
@@ -23,7 +23,7 @@ export function areCounted(known: RunState['items'], slot: number): boolean {
 export function countItems(
   known: RunState['items'],
   { slot: map, path }: { readonly slot: number; readonly path: string },
-  lists: { readonly count: number; readonly at: (index: number) => Found },
+  lists: { readonly count: number; readonly at: (index: number) => TextOrUnfetched },
 ): readonly number[] {
   const byMap = counted.get(known) ?? new Map<number, number[]>();
   counted.set(known, byMap);

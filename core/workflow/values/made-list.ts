@@ -7,10 +7,10 @@ import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { slotStateAt } from '../state/slots.ts';
 import type { StepMember } from '../state/expanded-map.ts';
-import { isBroken } from './whole.ts';
+import { hasToleratedFailure } from './whole.ts';
 
 /** The elements whose values form a list, in order. */
-export interface MadeList {
+export interface CollectedList {
   readonly path: string;
   readonly count: number;
   readonly at: (index: number) => StepMember;
@@ -23,28 +23,28 @@ export interface MadeList {
 type Ended = Pick<RunState, 'slots' | 'maps'>;
 
 /** Returns the list that is the value of a finished element, or undefined if its value is not collected from others. */
-export function madeListOf(plan: Plan, state: Ended, { step: index, member }: StepMember): MadeList | undefined {
+export function collectedListOf(plan: Plan, state: Ended, { step: index, member }: StepMember): CollectedList | undefined {
   const step = stepAt(plan, index);
   const own = slotStateAt(state.slots, slotOf(plan, state.maps, index, member));
-  if (own === 'PassedOver') return madeInputOf(plan, state, { step: index, member });
-  if (own === 'Continued' || isBroken(plan, state, step, member)) return undefined;
+  if (own === 'PassedOver') return collectedInputOf(plan, state, { step: index, member });
+  if (own === 'Continued' || hasToleratedFailure(plan, state, step, member)) return undefined;
   return ownListOf(plan, state, { step: index, member });
 }
 
-function ownListOf(plan: Plan, state: Ended, { step: index, member }: StepMember): MadeList | undefined {
+function ownListOf(plan: Plan, state: Ended, { step: index, member }: StepMember): CollectedList | undefined {
   const step = stepAt(plan, index);
   switch (step.kind) {
     case 'Task':
       return undefined;
     case 'Chain': {
       const last = step.members.at(-1);
-      if (last === undefined) return madeInputOf(plan, state, { step: index, member });
-      return madeListOf(plan, state, { step: last, member });
+      if (last === undefined) return collectedInputOf(plan, state, { step: index, member });
+      return collectedListOf(plan, state, { step: last, member });
     }
     case 'Group':
-      return sideBySide(step.path, step.members, member);
+      return listOfMembers(step.path, step.members, member);
     case 'Chord':
-      return madeListOf(plan, state, { step: step.body, member });
+      return collectedListOf(plan, state, { step: step.body, member });
     case 'Map': {
       const { count, at } = membersAt(plan, state.maps, { step: index, member });
       const grouping = groupingOf(step, state.maps.get(slotOf(plan, state.maps, index, member)));
@@ -54,38 +54,38 @@ function ownListOf(plan: Plan, state: Ended, { step: index, member }: StepMember
 }
 
 /** Like `madeListOf`, for the input of an element. */
-export function madeInputOf(plan: Plan, state: Ended, { step, member }: StepMember): MadeList | undefined {
+export function collectedInputOf(plan: Plan, state: Ended, { step, member }: StepMember): CollectedList | undefined {
   const { input, path } = stepAt(plan, step);
-  if (input.from === 'Step') return madeListOf(plan, state, { step: input.step, member });
-  if (input.from === 'Steps') return sideBySide(path, input.steps, member);
-  if (input.from === 'Item') return madeItemOf(plan, state, { step: input.map, member });
+  if (input.from === 'Step') return collectedListOf(plan, state, { step: input.step, member });
+  if (input.from === 'Steps') return listOfMembers(path, input.steps, member);
+  if (input.from === 'Item') return collectedItemOf(plan, state, { step: input.map, member });
   if (input.from !== 'Header') return undefined;
   const chord = stepAt(plan, input.chord);
-  return chord.kind === 'Chord' ? sideBySide(chord.path, chord.header, member) : undefined;
+  return chord.kind === 'Chord' ? listOfMembers(chord.path, chord.header, member) : undefined;
 }
 
 /** Like `collectedListOf`, for the list that a map iterates over. */
-export function madeItemsOf(plan: Plan, state: Ended, map: StepMember): MadeList | undefined {
+export function collectedItemsOf(plan: Plan, state: Ended, map: StepMember): CollectedList | undefined {
   const step = stepAt(plan, map.step);
   if (step.kind !== 'Map' || step.over.from !== 'Input') return undefined;
   const { named } = step.over;
-  if (named === undefined) return madeInputOf(plan, state, map);
-  return named.field === undefined ? madeListOf(plan, state, { step: named.step, member: map.member }) : undefined;
+  if (named === undefined) return collectedInputOf(plan, state, map);
+  return named.field === undefined ? collectedListOf(plan, state, { step: named.step, member: map.member }) : undefined;
 }
 
 /**
  * Like `collectedListOf`, for the item of a map's member. An inner map would otherwise build that list for each of its
  * items.
  */
-function madeItemOf(plan: Plan, state: Ended, map: StepMember): MadeList | undefined {
-  const items = madeItemsOf(plan, state, map);
+function collectedItemOf(plan: Plan, state: Ended, map: StepMember): CollectedList | undefined {
+  const items = collectedItemsOf(plan, state, map);
   if (items === undefined || items.isFlattened) return undefined;
   const item = items.at(nthIn(plan, state.maps, map));
   const isNull = slotStateAt(state.slots, slotOf(plan, state.maps, item.step, item.member)) === 'PassedOver';
-  return isNull ? undefined : madeListOf(plan, state, item);
+  return isNull ? undefined : collectedListOf(plan, state, item);
 }
 
-function sideBySide(path: string, members: readonly number[], member: number): MadeList {
+function listOfMembers(path: string, members: readonly number[], member: number): CollectedList {
   return {
     path,
     count: members.length,

@@ -1,21 +1,21 @@
 // Reassembles the results of a map with `chunk` or `batch` in the original order of its items. Cache grouping may have
 // given one member items from all over the list, so its result list is cut into parts.
 import type { JsonText } from '#core/base/json-text.ts';
-import { joinedItems, listItems, type Stretch } from '#core/celery/list-parts.ts';
-import type { Found } from '../state/left-texts.ts';
-import type { MadeList } from './made-list.ts';
+import { joinListItems, listItems, type ItemSpan } from '#core/celery/list-parts.ts';
+import type { TextOrUnfetched } from '../state/left-texts.ts';
+import type { CollectedList } from './made-list.ts';
 
 /** The next part of a list: the value of its `nth` member, or `only` some items of that. */
 export interface ListPart {
   readonly nth: number;
-  readonly only?: Stretch;
+  readonly only?: ItemSpan;
 }
 
 /** Yields the parts of a list in order. */
-export function* partsOf({ count, grouping }: MadeList): Generator<ListPart> {
+export function* partsOf({ count, grouping }: CollectedList): Generator<ListPart> {
   if (grouping === undefined) for (let nth = 0; nth < count; nth += 1) yield { nth };
   else
-    for (const { nth, ...only } of grouping.stretches())
+    for (const { nth, ...only } of grouping.ranges())
       yield only.count === grouping.sizeOf(nth) ? { nth } : { nth, only };
 }
 
@@ -24,13 +24,13 @@ export class PartCutter {
   readonly #items = new Map<number, readonly JsonText[]>();
 
   /** Returns the items without brackets. A list that has not been fetched is reported only with its first part. */
-  cut(list: Found, { nth, only }: ListPart): Found {
+  cut(list: TextOrUnfetched, { nth, only }: ListPart): TextOrUnfetched {
     if (typeof list !== 'string') return (only?.from ?? 0) === 0 ? list : ('' as JsonText);
     if (only === undefined) return withoutBrackets(list);
     const items = this.#items.get(nth) ?? listItems(list) ?? [];
     if (only.from + only.count < items.length) this.#items.set(nth, items);
     else this.#items.delete(nth);
-    return withoutBrackets(joinedItems(items.slice(only.from, only.from + only.count)));
+    return withoutBrackets(joinListItems(items.slice(only.from, only.from + only.count)));
   }
 }
 

@@ -7,16 +7,16 @@ import { stepAt, type NamedValue, type Plan } from '#core/canvas/plan.ts';
 import { fieldReference } from '#core/celery/large-value.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
-import type { Found } from '../state/left-texts.ts';
+import type { TextOrUnfetched } from '../state/left-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 import { slotStateAt } from '../state/slots.ts';
 import { NoSuchField } from '../state/value-errors.ts';
-import { kindOfText } from './kind-of-text.ts';
-import { madeListOf } from './made-list.ts';
-import { isBroken } from './whole.ts';
+import { describeJsonType } from './kind-of-text.ts';
+import { collectedListOf } from './made-list.ts';
+import { hasToleratedFailure } from './whole.ts';
 
 /** A `$result` reference with a field, which the step `by` contains. */
-interface Asked {
+interface FieldRequest {
   readonly plan: Plan;
   readonly state: RunState;
   readonly named: NamedValue;
@@ -27,20 +27,20 @@ interface Asked {
  * Returns the field. If the step has no result of its own, its value is null and so is every field. For a large value
  * it returns a reference, which the worker resolves. Throws `NoSuchField`.
  */
-export function foundField(asked: Asked, findValue: () => Found): Found {
-  const { plan, state, named, by } = asked;
+export function resolveField(request: FieldRequest, findValue: () => TextOrUnfetched): TextOrUnfetched {
+  const { plan, state, named, by } = request;
   const at = { step: named.step, member: by.member };
-  if (madeListOf(plan, state, at) !== undefined) throw noSuchField(asked, 0, 'a list');
+  if (collectedListOf(plan, state, at) !== undefined) throw noSuchField(request, 0, 'a list');
   const value = findValue();
   if (typeof value !== 'string' || (value === nullText && lacksOwnResult(plan, state, at))) return value;
-  return fieldReference(value, named.field ?? []) ?? (value.slice(...knownSpan(asked, value)) as JsonText);
+  return fieldReference(value, named.field ?? []) ?? (value.slice(...cachedSpan(request, value)) as JsonText);
 }
 
 /** Whether an element was passed over or was allowed to fail, or ends with such an element. */
 function lacksOwnResult(plan: Plan, state: RunState, at: StepMember): boolean {
   const step = stepAt(plan, at.step);
   const own = slotStateAt(state.slots, slotOf(plan, state.maps, at.step, at.member));
-  if (own === 'PassedOver' || own === 'Continued' || isBroken(plan, state, step, at.member)) return true;
+  if (own === 'PassedOver' || own === 'Continued' || hasToleratedFailure(plan, state, step, at.member)) return true;
   const last = membersOf(step).at(-1);
   return last !== undefined && lacksOwnResult(plan, state, { step: last, member: at.member });
 }
@@ -49,23 +49,23 @@ function lacksOwnResult(plan: Plan, state: RunState, at: StepMember): boolean {
 const spans = new WeakMap<RunState['items'], Map<NamedValue, { readonly slot: number; readonly span: Span }>>();
 
 /** Each member of a wide map may need the same field of a long text, which is searched only once. */
-function knownSpan(asked: Asked, value: JsonText): Span {
-  const { plan, state, named, by } = asked;
+function cachedSpan(request: FieldRequest, value: JsonText): Span {
+  const { plan, state, named, by } = request;
   const slot = slotOf(plan, state.maps, named.step, by.member);
   const ofRun = spans.get(state.items);
   const known = ofRun?.get(named);
   if (known?.slot === slot) return known.span;
-  const found = { slot, span: spanOf(asked, value) };
+  const found = { slot, span: spanOf(request, value) };
   spans.set(state.items, ofRun?.set(named, found) ?? new Map([[named, found]]));
   return found.span;
 }
 
-function spanOf(asked: Asked, value: JsonText): Span {
+function spanOf(request: FieldRequest, value: JsonText): Span {
   let [start, end] = [0, value.length];
-  for (const [depth, key] of (asked.named.field ?? []).entries()) {
+  for (const [depth, key] of (request.named.field ?? []).entries()) {
     const text = value.slice(start, end) as JsonText;
     const span = topLevelSpan(text, key);
-    if (span === undefined) throw noSuchField(asked, depth, kindOfText(text));
+    if (span === undefined) throw noSuchField(request, depth, describeJsonType(text));
     [start, end] = [start + span[0], start + span[1]];
   }
   return [start, end];
@@ -75,11 +75,11 @@ function spanOf(asked: Asked, value: JsonText): Span {
  * `kind` is the type of what the first `depth` keys led to. The keys that it does have are the user's data, and are not
  * named.
  */
-function noSuchField({ plan, named: { step, field = [] }, by }: Asked, depth: number, kind: string): NoSuchField {
+function noSuchField({ plan, named: { step, field = [] }, by }: FieldRequest, depth: number, kind: string): NoSuchField {
   const { name = '' } = stepAt(plan, step);
-  const holder = depth === 0 ? `the result of ${name}` : [name, ...field.slice(0, depth)].join('.');
+  const container = depth === 0 ? `the result of ${name}` : [name, ...field.slice(0, depth)].join('.');
   const found =
     kind === 'an object' ? `has no field ${field[depth] ?? ''}` : `is ${kind}, and only an object has fields`;
   const written = `{$result: ${[name, ...field].join('.')}}`;
-  return new NoSuchField(`${stepAt(plan, by.step).path}: ${written} finds nothing: ${holder} ${found}`);
+  return new NoSuchField(`${stepAt(plan, by.step).path}: ${written} finds nothing: ${container} ${found}`);
 }

@@ -5,30 +5,30 @@ import { isHandler } from '#core/canvas/members.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
 import { pythonRepr } from '#core/celery/python-repr.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { begunMapAt } from '../state/begun-map.ts';
+import { mapInstanceAt } from '../state/begun-map.ts';
 import type { StepMember } from '../state/expanded-map.ts';
-import { isOfEngine, readError, type Failure } from '../state/failure.ts';
+import { isEngineFailure, readError, type Failure } from '../state/failure.ts';
 import { slotOf } from '../state/layout.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
 import { failedWithin, failureAt } from '../evaluate/failed-member.ts';
 
 /** The result to store. With SUCCESS, `of` is the element whose value it is. */
-export type NeverRan =
+export type NeverRanResult =
   | { readonly status: 'FAILURE' | 'REVOKED'; readonly failure: Failure }
   | { readonly status: 'SUCCESS'; readonly of: StepMember };
 
-type BadEnd = Extract<NeverRan, { failure: Failure }>;
+type UnsuccessfulResult = Extract<NeverRanResult, { failure: Failure }>;
 
 /** The result of a cancelled task, as Celery's workers store it. */
-export const calledOff = revokedAs('revoked');
+export const revokedResult = revokedAs('revoked');
 
 /** A run counts a task that expired as failed. A Celery client expects REVOKED under its id. */
-export function endOfFailure(failure: Failure): BadEnd {
-  const hasExpired = isOfEngine(failure) && readError(failure.exc).type === 'Expired';
+export function endOfFailure(failure: Failure): UnsuccessfulResult {
+  const hasExpired = isEngineFailure(failure) && readError(failure.exc).type === 'Expired';
   return hasExpired ? revokedAs('expired') : { status: 'FAILURE', failure };
 }
 
-function revokedAs(reason: string): BadEnd {
+function revokedAs(reason: string): UnsuccessfulResult {
   const exc = stringifyJson({ exc_type: 'TaskRevokedError', exc_message: [reason], exc_module: 'celery.exceptions' });
   return { status: 'REVOKED', failure: { exc, traceback: nullText } };
 }
@@ -41,7 +41,7 @@ export class NeverRanEnds {
   readonly #view: RunView;
   readonly #idOf: (at: StepMember) => string;
   /** Memoized by the slot of a composite. A wide body would otherwise search a wide header for each of its tasks. */
-  readonly #failures = new Map<number, NeverRan>();
+  readonly #failures = new Map<number, NeverRanResult>();
 
   /** `idOf` returns the id by which the client knows a task. */
   constructor(view: RunView, idOf: (at: StepMember) => string) {
@@ -49,18 +49,18 @@ export class NeverRanEnds {
     this.#idOf = idOf;
   }
 
-  endOf({ step, member }: StepMember): NeverRan {
+  endOf({ step, member }: StepMember): NeverRanResult {
     const { plan } = this.#view;
     let inner = stepAt(plan, step);
     for (; inner.parent !== -1 && !isHandler(plan, inner); inner = stepAt(plan, inner.parent)) {
       const found = this.#ownEnd(inner, member) ?? this.#endOfParent(inner, member) ?? this.#endBefore(inner, member);
       if (found !== undefined) return found;
     }
-    return (inner.role === 'Member' ? this.#ownEnd(inner, member) : undefined) ?? calledOff;
+    return (inner.role === 'Member' ? this.#ownEnd(inner, member) : undefined) ?? revokedResult;
   }
 
   /** The end of an element that ended before it began. */
-  #ownEnd(step: PlanStep, member: number): NeverRan | undefined {
+  #ownEnd(step: PlanStep, member: number): NeverRanResult | undefined {
     const slot = this.#slotOf(step, member);
     const own = slot === undefined ? 'Waiting' : slotStateAt(this.#view.state.slots, slot);
     if (!hasEnded(own)) return undefined;
@@ -69,7 +69,7 @@ export class NeverRanEnds {
   }
 
   /** The failure of the member that this one depends on, directly or through others that were skipped. */
-  #endOfParent(step: PlanStep, member: number): NeverRan | undefined {
+  #endOfParent(step: PlanStep, member: number): NeverRanResult | undefined {
     const stateOf = (each: PlanStep) => this.#view.evaluation.states[this.#slotOf(each, member) ?? -1];
     let found: PlanStep | undefined = step;
     while (found !== undefined && stateOf(found) === 'Skipped') {
@@ -81,33 +81,33 @@ export class NeverRanEnds {
   }
 
   /** The failure that propagates from the members before this one, if one of them has failed. */
-  #endBefore(inner: PlanStep, member: number): NeverRan | undefined {
+  #endBefore(inner: PlanStep, member: number): NeverRanResult | undefined {
     const outer = stepAt(this.#view.plan, inner.parent);
     const slot = this.#slotOf(outer, member);
     const isAfterOthers = outer.kind === 'Chain' || (outer.kind === 'Chord' && outer.body === inner.index);
     if (slot === undefined || !isAfterOthers || !this.#hasFailed(outer, member)) return undefined;
     if (hasEnded(slotStateAt(this.#view.state.slots, slot)) || this.#hasFailed(inner, member)) return undefined;
-    const found = this.#failures.get(slot) ?? this.#handedOn(outer, member, inner);
+    const found = this.#failures.get(slot) ?? this.#propagated(outer, member, inner);
     this.#failures.set(slot, found);
     return found;
   }
 
   /** What a failed element propagates to the steps after it, or a chord to its body. */
-  #handedOn(step: PlanStep, member: number, to: PlanStep): NeverRan {
+  #propagated(step: PlanStep, member: number, to: PlanStep): NeverRanResult {
     const { plan } = this.#view;
     const failed = failedWithin(this.#view, { step: step.index, member });
     const end = this.#failureOf(failed);
     const isBodyGroup = to.parent === step.index && isJoin(step) && (to.kind === 'Group' || to.kind === 'Map');
     if (isBodyGroup || (end.status === 'REVOKED' && this.#view.state.cancelled !== '')) return end;
     for (let inner = stepAt(plan, failed.step); inner.index !== step.index; inner = stepAt(plan, inner.parent)) {
-      if (isSideBySide(stepAt(plan, inner.parent), inner)) return chordError(this.#idOf(failed), end.failure);
+      if (isParallelMember(stepAt(plan, inner.parent), inner)) return chordError(this.#idOf(failed), end.failure);
     }
     return end;
   }
 
-  #failureOf(at: StepMember): BadEnd {
+  #failureOf(at: StepMember): UnsuccessfulResult {
     const slot = this.#slotOf(stepAt(this.#view.plan, at.step), at.member) ?? 0;
-    if (this.#view.evaluation.states[slot] === 'Cancelled') return calledOff;
+    if (this.#view.evaluation.states[slot] === 'Cancelled') return revokedResult;
     return endOfFailure(failureAt(this.#view, at));
   }
 
@@ -119,7 +119,7 @@ export class NeverRanEnds {
   /** Undefined within a map that has not been expanded. */
   #slotOf({ index, map }: PlanStep, member: number): number | undefined {
     const { plan, state } = this.#view;
-    const hasBegun = map === -1 || begunMapAt(plan, state.maps, { step: map, member }) !== undefined;
+    const hasBegun = map === -1 || mapInstanceAt(plan, state.maps, { step: map, member }) !== undefined;
     return hasBegun ? slotOf(plan, state.maps, index, member) : undefined;
   }
 }
@@ -129,11 +129,11 @@ function isJoin(step: PlanStep): boolean {
   return step.kind === 'Chord' || (step.kind === 'Chain' && step.members.length === 2);
 }
 
-function isSideBySide(outer: PlanStep, inner: PlanStep): boolean {
+function isParallelMember(outer: PlanStep, inner: PlanStep): boolean {
   return outer.kind === 'Chord' ? outer.body !== inner.index : outer.kind !== 'Chain';
 }
 
-function chordError(id: string, { exc }: Failure): NeverRan {
+function chordError(id: string, { exc }: Failure): NeverRanResult {
   const { type, message } = readError(exc);
   const text = `Dependency ${id} raised ${type}(${message === '' ? '' : pythonRepr(message)})`;
   const error = { exc_type: 'ChordError', exc_message: [text], exc_module: 'celery.exceptions' };

@@ -2,7 +2,7 @@
 // chord or map with `onFailure: Continue` in which something failed has the value null instead.
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
-import { begunMapAt, memberAt } from '../state/begun-map.ts';
+import { mapInstanceAt, memberAt } from '../state/begun-map.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
@@ -11,47 +11,47 @@ import { slotStateAt } from '../state/slots.ts';
 type Ended = Pick<RunState, 'slots' | 'maps'>;
 
 /** Whether something failed within a composite that has `onFailure: Continue`. */
-export function isBroken(plan: Plan, state: Ended, step: PlanStep, member: number): boolean {
-  return step.onFailure === 'Continue' && step.kind !== 'Task' && !isWhole(plan, state, step, member);
+export function hasToleratedFailure(plan: Plan, state: Ended, step: PlanStep, member: number): boolean {
+  return step.onFailure === 'Continue' && step.kind !== 'Task' && !isComplete(plan, state, step, member);
 }
 
 /** Whether an element that has ended has a value, which may be the null of a tolerated failure. */
 export function hasValue(plan: Plan, state: Ended, { step: index, member }: StepMember): boolean {
   const step = stepAt(plan, index);
-  return step.kind === 'Task' ? isWhole(plan, state, step, member) : isWholeAt(plan, state, index, member);
+  return step.kind === 'Task' ? isComplete(plan, state, step, member) : isCompleteAt(plan, state, index, member);
 }
 
 /**
  * Whether everything within an element ended without a failure that is not tolerated, so that it has a value of its
  * own.
  */
-function isWhole(plan: Plan, state: Ended, step: PlanStep, member: number): boolean {
+function isComplete(plan: Plan, state: Ended, step: PlanStep, member: number): boolean {
   switch (step.kind) {
     case 'Task': {
       const own = slotStateAt(state.slots, slotOf(plan, state.maps, step.index, member));
       return own === 'Succeeded' || own === 'PassedOver' || own === 'Continued';
     }
     case 'Map':
-      return isWholeMap(plan, state, step, member);
+      return isCompleteMap(plan, state, step, member);
     default:
       // For a chord, this includes the header: a skipped body with `onFailure: Continue` would look complete.
-      return membersOf(step).every((each) => isWholeAt(plan, state, each, member));
+      return membersOf(step).every((each) => isCompleteAt(plan, state, each, member));
   }
 }
 
-function isWholeAt(plan: Plan, state: Ended, index: number, member: number): boolean {
+function isCompleteAt(plan: Plan, state: Ended, index: number, member: number): boolean {
   const step = stepAt(plan, index);
   const own = slotStateAt(state.slots, slotOf(plan, state.maps, index, member));
   if (own === 'PassedOver' || step.onFailure === 'Continue') return true;
   // It may have failed itself, before anything in it began.
-  return own !== 'Failed' && isWhole(plan, state, step, member);
+  return own !== 'Failed' && isComplete(plan, state, step, member);
 }
 
-function isWholeMap(plan: Plan, state: Ended, map: MapStep, member: number): boolean {
-  const begun = begunMapAt(plan, state.maps, { step: map.index, member });
-  if (begun === undefined) return false;
-  for (let nth = 0; nth < begun.count; nth += 1) {
-    if (!isWholeAt(plan, state, map.each, memberAt(begun, nth))) return false;
+function isCompleteMap(plan: Plan, state: Ended, map: MapStep, member: number): boolean {
+  const instance = mapInstanceAt(plan, state.maps, { step: map.index, member });
+  if (instance === undefined) return false;
+  for (let nth = 0; nth < instance.count; nth += 1) {
+    if (!isCompleteAt(plan, state, map.each, memberAt(instance, nth))) return false;
   }
   return true;
 }

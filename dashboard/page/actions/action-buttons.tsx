@@ -16,7 +16,7 @@ interface ActionButtonsProps {
  * One button for each action. A dialog confirms the actions that have a `question`, and shows the error if one fails.
  */
 export function ActionButtons({ actions, done }: ActionButtonsProps) {
-  const [asked, setAsked] = useState<Action>();
+  const [dialogAction, setDialogAction] = useState<Action>();
   const [problem, setProblem] = useState<Problem>();
   const [isBusy, setBusy] = useState(false);
   const [progress, setProgress] = useState<string>();
@@ -28,18 +28,18 @@ export function ActionButtons({ actions, done }: ActionButtonsProps) {
       .run(setProgress)
       .then(
         () => {
-          setAsked(undefined);
+          setDialogAction(undefined);
           done?.();
         },
         (error: unknown) => {
-          setAsked(action);
+          setDialogAction(action);
           setProblem(asProblem(error));
         },
       )
       .finally(() => setBusy(false));
   };
   const close = (): void => {
-    setAsked(undefined);
+    setDialogAction(undefined);
     setProblem(undefined);
   };
   return (
@@ -53,19 +53,19 @@ export function ActionButtons({ actions, done }: ActionButtonsProps) {
           onClick={() => {
             setProgress(undefined);
             if (action.question === undefined) run(action);
-            else setAsked(action);
+            else setDialogAction(action);
           }}
         >
           {action.label}
         </button>
       ))}
-      {isBusy && asked === undefined && progress !== undefined ? <span role="status">{progress}</span> : null}
-      {asked === undefined ? null : <Question action={asked} {...{ problem, progress, isBusy, run, close }} />}
+      {isBusy && dialogAction === undefined && progress !== undefined ? <span role="status">{progress}</span> : null}
+      {dialogAction === undefined ? null : <ConfirmDialog action={dialogAction} {...{ problem, progress, isBusy, run, close }} />}
     </div>
   );
 }
 
-interface QuestionProps {
+interface ConfirmDialogProps {
   readonly action: Action;
   readonly problem: Problem | undefined;
   readonly progress: string | undefined;
@@ -74,13 +74,13 @@ interface QuestionProps {
   readonly close: () => void;
 }
 
-function Question({ action, problem, progress, isBusy, run, close }: QuestionProps) {
+function ConfirmDialog({ action, problem, progress, isBusy, run, close }: ConfirmDialogProps) {
   const { label, question, note, command, isDangerous = false } = action;
   return (
     <Dialog title={question ?? label} close={close}>
       {note === undefined ? null : <p className="note">{note}</p>}
-      <Outcome problem={problem} progress={progress} />
-      {command === undefined ? null : <InTerminal command={command} />}
+      <ActionStatus problem={problem} progress={progress} />
+      {command === undefined ? null : <EquivalentCommand command={command} />}
       <footer>
         <button type="button" onClick={close}>
           {isBusy ? 'Hide' : 'Leave it'}
@@ -100,7 +100,7 @@ function Question({ action, problem, progress, isBusy, run, close }: QuestionPro
   );
 }
 
-function Outcome({ problem, progress }: Pick<QuestionProps, 'problem' | 'progress'>) {
+function ActionStatus({ problem, progress }: Pick<ConfirmDialogProps, 'problem' | 'progress'>) {
   return (
     <>
       {(progress ?? '') === '' ? null : (
@@ -118,11 +118,11 @@ function Outcome({ problem, progress }: Pick<QuestionProps, 'problem' | 'progres
 }
 
 /** A longer command is collapsed, because nobody would read it. */
-const SHOWN_CHARACTERS = 400;
+const MAX_INLINE_COMMAND_LENGTH = 400;
 
-function InTerminal({ command }: { readonly command: string }) {
+function EquivalentCommand({ command }: { readonly command: string }) {
   const title = 'The same in a terminal';
-  if (command.length <= SHOWN_CHARACTERS) return <CopyCommand command={command} label={title} />;
+  if (command.length <= MAX_INLINE_COMMAND_LENGTH) return <CopyCommand command={command} label={title} />;
   return (
     <Collapsible title={title} isOpen={false}>
       <CopyCommand command={command} />

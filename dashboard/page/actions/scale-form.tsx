@@ -19,12 +19,12 @@ export function ScaleForm({ namespace, name, spec, close }: ScaleFormProps) {
   const { autoscaling, replicas = 1 } = spec;
   const [min, setMin] = useState(String(autoscaling?.minReplicas ?? 0));
   const [max, setMax] = useState(String(autoscaling?.maxReplicas ?? replicas));
-  const [refusal, setRefusal] = useState('');
-  const { path, change, command } = scalingOf({ namespace, name, spec }, Number(min), Number(max));
+  const [errorMessage, setErrorMessage] = useState('');
+  const { path, change, command } = scaleRequestOf({ namespace, name, spec }, Number(min), Number(max));
   const save = (event: SyntheticEvent): void => {
     event.preventDefault();
     patch(path, { spec: change }).then(close, (error: unknown) => {
-      setRefusal(asProblem(error).message);
+      setErrorMessage(asProblem(error).message);
     });
   };
   return (
@@ -32,9 +32,9 @@ export function ScaleForm({ namespace, name, spec, close }: ScaleFormProps) {
       <form onSubmit={save} className="scale">
         {autoscaling === undefined ? null : <NumberField label="At least" value={min} change={setMin} />}
         <NumberField label={autoscaling === undefined ? 'Pods' : 'At most'} value={max} change={setMax} />
-        {refusal === '' ? null : (
+        {errorMessage === '' ? null : (
           <p className="refused" role="alert">
-            {refusal}
+            {errorMessage}
           </p>
         )}
         <CopyCommand command={command} label="The same in a terminal" />
@@ -55,7 +55,7 @@ export function ScaleForm({ namespace, name, spec, close }: ScaleFormProps) {
  * Builds the patch and the equivalent command. A fixed-size pool uses the `scale` subresource, because a user may be
  * allowed to scale it without being allowed to edit it.
  */
-function scalingOf({ namespace, name, spec }: Omit<ScaleFormProps, 'close'>, min: number, max: number) {
+function scaleRequestOf({ namespace, name, spec }: Omit<ScaleFormProps, 'close'>, min: number, max: number) {
   const pool = arpeggioPath('workerpools', namespace, name);
   if (spec.autoscaling === undefined) {
     const command = `kubectl scale workerpool ${name} -n ${namespace} --replicas ${max}`;

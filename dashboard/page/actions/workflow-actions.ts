@@ -3,18 +3,18 @@
 import { apiVersion } from '#core/resources/api-group.ts';
 import { copyOfRun } from '#core/resources/copy-of-run.ts';
 import { patchCommand, pluginCommand, pluralOfRun } from '#core/why/commands.ts';
-import { nextRound } from '#core/why/next-round.ts';
+import { retryPatchOf } from '#core/why/next-round.ts';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
-import { addressOf } from '../address/routes.ts';
+import { pageHref } from '../address/routes.ts';
 import { Problem } from '../connection/problem.ts';
 import { arpeggioPath, createWorkflow, dataPath, patch } from '../connection/request.ts';
 import { hasEnded } from '../text/state-signs.ts';
 import { readRun } from '../workflow/canvas-runs.ts';
 import type { Action } from './action.ts';
 
-interface Steered {
+interface ControlFields {
   readonly suspend?: boolean;
   readonly cancel?: boolean;
   readonly retryFailed?: number;
@@ -24,9 +24,9 @@ interface Steered {
   readonly promote?: boolean;
 }
 
-const repeatable: ReadonlySet<string> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
+const retryableStates: ReadonlySet<string> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
 /** The states in which cancelling or suspending has no effect. */
-const settled: ReadonlySet<string> = new Set([
+const uncancellableStates: ReadonlySet<string> = new Set([
   'Succeeded',
   'Invalid',
   'SpecChanged',
@@ -39,26 +39,26 @@ const settled: ReadonlySet<string> = new Set([
 /** The actions that apply to a run in its current state. A CanvasRun cannot be suspended. */
 export function workflowActions(workflow: Workflow): readonly Action[] {
   const actions = [
-    ...steeringOf(workflow),
-    ...(hasEnded(workflow.status?.state ?? '') ? [startingAgain(workflow)] : []),
+    ...controlActionsOf(workflow),
+    ...(hasEnded(workflow.status?.state ?? '') ? [resubmitAction(workflow)] : []),
   ];
   if (!isCanvasRun(workflow)) return actions;
-  const inRedis = actions.filter(
+  const supported = actions.filter(
     ({ label }) => label === 'Cancel' || label === 'Retry what failed' || label === 'Start again',
   );
-  return [change(workflow, 'Create its Workflow', { promote: true }), ...inRedis];
+  return [patchAction(workflow, 'Create its Workflow', { promote: true }), ...supported];
 }
 
 /**
  * The actions for a row of a list, which has no spec. Each reads the run just before it acts, and fails without a
  * change if it no longer applies.
  */
-export function rowActions({ uid, namespace, name, state }: WorkflowRow): readonly Action[] {
+export function workflowRowActions({ uid, namespace, name, state }: WorkflowRow): readonly Action[] {
   const [live, ended] = [
     state === 'Suspended' ? 'resume' : 'suspend',
-    repeatable.has(state) ? ['retry' as const] : [],
+    retryableStates.has(state) ? ['retry' as const] : [],
   ] as const;
-  const verbs = hasEnded(state) ? [...ended, 'resubmit' as const] : settled.has(state) ? [] : [live, 'cancel' as const];
+  const verbs = hasEnded(state) ? [...ended, 'resubmit' as const] : uncancellableStates.has(state) ? [] : [live, 'cancel' as const];
   return verbs.map((verb) => ({
     label: labels[verb],
     isDangerous: verb === 'cancel',
@@ -85,7 +85,7 @@ const labels = {
   resubmit: 'Start again',
 } as const;
 
-function startingAgain(workflow: Workflow): Action {
+function resubmitAction(workflow: Workflow): Action {
   const { template } = workflow.spec as WorkflowSpec;
   const { name, namespace } = workflow.metadata;
   return {
@@ -94,7 +94,7 @@ function startingAgain(workflow: Workflow): Action {
     note: `A new Workflow runs all tasks from the beginning, with the same arguments.${template === undefined ? '' : ' It reads the template anew.'}`,
     command: pluginCommand('resubmit', workflow.metadata),
     run: async () => {
-      location.hash = addressOf('workflow', { namespace, name: await createCopy(workflow) });
+      location.hash = pageHref('workflow', { namespace, name: await createCopy(workflow) });
     },
   };
 }
@@ -104,27 +104,27 @@ function createCopy(workflow: Workflow): Promise<string> {
   return createWorkflow(workflow.metadata.namespace, { apiVersion, kind: 'Workflow', ...copyOfRun(workflow) });
 }
 
-function steeringOf(workflow: Workflow): readonly Action[] {
-  const { suspend, cancel }: Steered = workflow.spec ?? {};
+function controlActionsOf(workflow: Workflow): readonly Action[] {
+  const { suspend, cancel }: ControlFields = workflow.spec ?? {};
   const state = workflow.status?.state ?? 'Pending';
-  if (repeatable.has(state)) {
-    const next = nextRound(workflow, Date.now());
-    return [change(workflow, next.deadline === null ? 'Retry without the deadline' : 'Retry what failed', next)];
+  if (retryableStates.has(state)) {
+    const next = retryPatchOf(workflow, Date.now());
+    return [patchAction(workflow, next.deadline === null ? 'Retry without the deadline' : 'Retry what failed', next)];
   }
-  if (settled.has(state) || cancel === true) return [];
+  if (uncancellableStates.has(state) || cancel === true) return [];
   const pause = suspend === true ? 'Resume' : 'Suspend';
-  return [change(workflow, pause, { suspend: suspend !== true }), cancelling(workflow)];
+  return [patchAction(workflow, pause, { suspend: suspend !== true }), cancelAction(workflow)];
 }
 
-function cancelling(workflow: Workflow): Action {
+function cancelAction(workflow: Workflow): Action {
   return {
-    ...change(workflow, 'Cancel', { cancel: true }),
+    ...patchAction(workflow, 'Cancel', { cancel: true }),
     isDangerous: true,
     question: `Cancel ${workflow.metadata.name}? Running tasks are asked to stop.`,
   };
 }
 
-function change(workflow: Workflow, label: string, spec: Steered): Action {
+function patchAction(workflow: Workflow, label: string, spec: ControlFields): Action {
   const { name, namespace } = workflow.metadata;
   const path = isCanvasRun(workflow)
     ? dataPath('canvasruns', namespace, name)

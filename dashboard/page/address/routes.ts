@@ -55,42 +55,42 @@ export type Route = {
 
 export type RouteOf<Name extends PageName> = Extract<Route, { readonly page: Name }>;
 
-const home: Route = { page: 'overview', parameters: {}, query: {} };
+const defaultRoute: Route = { page: 'overview', parameters: {}, query: {} };
 
 /** Parses a URL fragment. An unknown path leads to the overview. */
 export function parseRoute(hash: string): Route {
   const [path = '', search = ''] = hash.replace(/^#\/?/, '').split('?', 2);
   const query = Object.fromEntries(new URLSearchParams(search));
-  const words = path.split('/').map(decoded);
+  const segments = path.split('/').map(decodeSegment);
   for (const [page, pattern] of Object.entries(patterns)) {
-    const parameters = match(pattern.split('/'), words);
+    const parameters = match(pattern.split('/'), segments);
     if (parameters !== undefined) return { page, parameters, query } as Route;
   }
-  return { ...home, query };
+  return { ...defaultRoute, query };
 }
 
-function match(pattern: readonly string[], words: readonly string[]): Record<string, string> | undefined {
-  if (pattern.length !== words.length) return undefined;
+function match(pattern: readonly string[], segments: readonly string[]): Record<string, string> | undefined {
+  if (pattern.length !== segments.length) return undefined;
   const parameters: Record<string, string> = {};
   for (const [index, part] of pattern.entries()) {
-    const word = words[index] ?? '';
-    if (part.startsWith(':')) parameters[part.slice(1)] = word;
-    else if (part !== word) return undefined;
+    const segment = segments[index] ?? '';
+    if (part.startsWith(':')) parameters[part.slice(1)] = segment;
+    else if (part !== segment) return undefined;
   }
   return parameters;
 }
 
 /** Tolerates invalid escapes, because a hand-typed URL may contain a bare `%`. */
-function decoded(word: string): string {
+function decodeSegment(segment: string): string {
   try {
-    return decodeURIComponent(word);
+    return decodeURIComponent(segment);
   } catch {
-    return word;
+    return segment;
   }
 }
 
 /** The URL of a page, for the `href` of a link. Empty query values are omitted. */
-export function addressOf<Name extends PageName>(page: Name, parameters: Parameters<Name>, query: Query = {}): string {
+export function pageHref<Name extends PageName>(page: Name, parameters: Parameters<Name>, query: Query = {}): string {
   const values: Readonly<Record<string, string>> = parameters;
   const path = patterns[page]
     .split('/')
@@ -101,6 +101,6 @@ export function addressOf<Name extends PageName>(page: Name, parameters: Paramet
 }
 
 /** The URL of the same page with some query values changed. */
-export function addressWith(route: Route, changes: Query): string {
-  return addressOf(route.page, route.parameters as Parameters, { ...route.query, ...changes });
+export function hrefWithQuery(route: Route, changes: Query): string {
+  return pageHref(route.page, route.parameters as Parameters, { ...route.query, ...changes });
 }

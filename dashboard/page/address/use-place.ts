@@ -1,6 +1,6 @@
 // React access to the current route, which is stored in the URL fragment.
 import { useMemo, useSyncExternalStore } from 'react';
-import { addressWith, parseRoute, type Route, type Query } from './routes.ts';
+import { hrefWithQuery, parseRoute, type Route, type Query } from './routes.ts';
 
 function subscribe(listener: () => void): () => void {
   window.addEventListener('hashchange', listener);
@@ -19,6 +19,6 @@ export function useRoute(): Route {
 
 /** Changes the URL's query without adding a history entry. Used for filters that change on every keystroke. */
 export function replaceQuery(route: Route, changes: Query): void {
-  history.replaceState(null, '', addressWith(route, changes));
+  history.replaceState(null, '', hrefWithQuery(route, changes));
   window.dispatchEvent(new PopStateEvent('popstate'));
 }

@@ -2,14 +2,14 @@
 // the arrow keys.
 import { useMemo, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { Tone } from '../text/state-signs.ts';
-import { gapsOf, pathsOf, SIZE, stretchesOf, ticksOf, xOf, type Moment, type Span } from './chart-model.ts';
+import { gapsOf, pathsOf, VIEWBOX_SIZE, segmentsOf, ticksOf, xOf, type DataPoint, type ChartRange } from './chart-model.ts';
 import type { Scale } from './scales.ts';
 
 export interface Series {
   readonly title: string;
   readonly tone: Tone;
   /** The data points, oldest first. */
-  readonly moments: readonly Moment[];
+  readonly moments: readonly DataPoint[];
   /** Draws a dashed line without an area: for a limit or a second view of the same thing. */
   readonly isDashed?: boolean;
 }
@@ -17,7 +17,7 @@ export interface Series {
 interface ChartProps {
   readonly title: string;
   readonly lines: readonly Series[];
-  readonly span: Span;
+  readonly span: ChartRange;
   readonly scale: Scale;
   /** Times to mark with a vertical line, such as releases. */
   readonly marks?: readonly number[];
@@ -27,78 +27,78 @@ interface ChartProps {
 
 /** The legend shows the peak of each series, or the values at the cursor if there is one. */
 export function Chart({ title, lines, span, scale, marks = [], absence }: ChartProps) {
-  const [chosenMs, choose] = useState<number>();
-  const stretches = useMemo(() => lines.map(({ moments }) => stretchesOf(moments, span)), [lines, span]);
+  const [cursorMs, setCursorMs] = useState<number>();
+  const stretches = useMemo(() => lines.map(({ moments }) => segmentsOf(moments, span)), [lines, span]);
   const peaks = stretches.map((each) => peakOf(each.flat()));
-  const top = scale.topOf(Math.max(0, ...peaks.map((peak) => peak ?? 0)));
-  const values = chosenMs === undefined ? peaks : lines.map((line) => valueAt(line, chosenMs));
+  const top = scale.axisMaxOf(Math.max(0, ...peaks.map((peak) => peak ?? 0)));
+  const values = cursorMs === undefined ? peaks : lines.map((line) => valueAt(line, cursorMs));
   return (
     <figure className="chart" aria-label={title}>
       <figcaption>
         <h3>{title}</h3>
-        <span className="faint">{chosenMs === undefined ? 'highest' : clockOf(chosenMs, span)}</span>
+        <span className="faint">{cursorMs === undefined ? 'highest' : formatClockTime(cursorMs, span)}</span>
         {lines.map((line, index) => (
           <span key={line.title} className="chart-key">
             <i className={`tone-${line.tone}${line.isDashed === true ? ' dashed' : ''}`} />
-            {line.title} <strong>{wordsOf(values[index], scale, absence)}</strong>
+            {line.title} <strong>{formatLegendValue(values[index], scale, absence)}</strong>
           </span>
         ))}
       </figcaption>
       <div className="chart-scale" aria-hidden="true">
         {[top, top / 2, 0].map((value) => (
-          <span key={value}>{value === 0 ? '0' : scale.wordsOf(value)}</span>
+          <span key={value}>{value === 0 ? '0' : scale.format(value)}</span>
         ))}
       </div>
-      <div className="chart-plot" tabIndex={0} {...choosing(span, chosenMs, choose)}>
+      <div className="chart-plot" tabIndex={0} {...cursorHandlers(span, cursorMs, setCursorMs)}>
         {absence === undefined ? <Gaps lines={lines} span={span} /> : null}
-        <Drawing {...{ lines, stretches, span, top }} />
+        <SeriesPaths {...{ lines, stretches, span, top }} />
         {marks.map((atMs) => (
           <span key={atMs} className="chart-mark" style={{ left: percent(xOf(atMs, span)) }} />
         ))}
-        {chosenMs === undefined ? null : (
-          <span className="chart-cursor" style={{ left: percent(xOf(chosenMs + span.stepMs / 2, span)) }} />
+        {cursorMs === undefined ? null : (
+          <span className="chart-cursor" style={{ left: percent(xOf(cursorMs + span.stepMs / 2, span)) }} />
         )}
       </div>
-      <Times span={span} />
+      <TimeAxis span={span} />
     </figure>
   );
 }
 
-function peakOf(moments: readonly Moment[]): number | undefined {
+function peakOf(moments: readonly DataPoint[]): number | undefined {
   return moments.length === 0 ? undefined : Math.max(...moments.map(({ value = 0 }) => value));
 }
 
-function valueAt({ moments }: Series, chosenMs: number): number | undefined {
-  return moments.find(({ atMs }) => atMs === chosenMs)?.value;
+function valueAt({ moments }: Series, cursorMs: number): number | undefined {
+  return moments.find(({ atMs }) => atMs === cursorMs)?.value;
 }
 
-function wordsOf(value: number | undefined, scale: Scale, absence = 'not known'): string {
-  return value === undefined ? absence : scale.wordsOf(value);
+function formatLegendValue(value: number | undefined, scale: Scale, absence = 'not known'): string {
+  return value === undefined ? absence : scale.format(value);
 }
 
-const percent = (x: number): string => `${(100 * x) / SIZE}%`;
+const percent = (x: number): string => `${(100 * x) / VIEWBOX_SIZE}%`;
 const keySteps: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, PageUp: -10, PageDown: 10 };
 
-function choosing({ fromMs, toMs, stepMs }: Span, chosenMs: number | undefined, choose: (atMs?: number) => void) {
-  const chooseNear = (atMs: number): void => {
-    choose(Math.floor(Math.min(toMs - 1, Math.max(fromMs, atMs)) / stepMs) * stepMs);
+function cursorHandlers({ fromMs, toMs, stepMs }: ChartRange, cursorMs: number | undefined, setCursorMs: (atMs?: number) => void) {
+  const moveCursorTo = (atMs: number): void => {
+    setCursorMs(Math.floor(Math.min(toMs - 1, Math.max(fromMs, atMs)) / stepMs) * stepMs);
   };
   const point = ({ currentTarget, clientX }: PointerEvent): void => {
     const { left, width } = currentTarget.getBoundingClientRect();
-    chooseNear(fromMs + ((toMs - fromMs) * (clientX - left)) / width);
+    moveCursorTo(fromMs + ((toMs - fromMs) * (clientX - left)) / width);
   };
   return {
     onPointerMove: point,
     onPointerDown: point,
     onPointerLeave: ({ pointerType }: PointerEvent) => {
-      if (pointerType === 'mouse') choose();
+      if (pointerType === 'mouse') setCursorMs();
     },
-    onBlur: () => choose(),
+    onBlur: () => setCursorMs(),
     onKeyDown: (event: KeyboardEvent) => {
       const steps = keySteps[event.key];
       if (steps === undefined) return;
       event.preventDefault();
-      chooseNear((chosenMs ?? toMs) + steps * stepMs);
+      moveCursorTo((cursorMs ?? toMs) + steps * stepMs);
     },
   };
 }
@@ -112,23 +112,23 @@ function Gaps({ lines, span }: Pick<ChartProps, 'lines' | 'span'>) {
     const [left, right] = [xOf(fromMs, span), xOf(toMs, span)];
     return (
       <span key={fromMs} className="chart-gap" style={{ left: percent(left), width: percent(right - left) }}>
-        {right - left > SIZE / 3 ? 'not known' : null}
+        {right - left > VIEWBOX_SIZE / 3 ? 'not known' : null}
       </span>
     );
   });
 }
 
-interface DrawingProps extends Pick<ChartProps, 'lines' | 'span'> {
-  readonly stretches: readonly (readonly (readonly Moment[])[])[];
+interface SeriesPathsProps extends Pick<ChartProps, 'lines' | 'span'> {
+  readonly stretches: readonly (readonly (readonly DataPoint[])[])[];
   readonly top: number;
 }
 
 /** Draws the series in reverse order, so that the first one is on top. */
-function Drawing({ lines, stretches, span, top }: DrawingProps) {
+function SeriesPaths({ lines, stretches, span, top }: SeriesPathsProps) {
   return (
-    <svg viewBox={`0 0 ${SIZE} ${SIZE}`} preserveAspectRatio="none" aria-hidden="true">
+    <svg viewBox={`0 0 ${VIEWBOX_SIZE} ${VIEWBOX_SIZE}`} preserveAspectRatio="none" aria-hidden="true">
       {lines.map(({ title, tone, isDashed = false }, index) => {
-        const paths = (stretches[index] ?? []).map((stretch) => pathsOf(stretch, span, top));
+        const paths = (stretches[index] ?? []).map((segment) => pathsOf(segment, span, top));
         return (
           <g key={title} className={`tone-${tone}`}>
             {isDashed ? null : <path className="chart-area" d={paths.map(({ area }) => area).join('')} />}
@@ -140,20 +140,20 @@ function Drawing({ lines, stretches, span, top }: DrawingProps) {
   );
 }
 
-function Times({ span }: { readonly span: Span }) {
+function TimeAxis({ span }: { readonly span: ChartRange }) {
   const offsetMs = -60_000 * new Date(span.toMs).getTimezoneOffset();
   return (
     <div className="chart-times" aria-hidden="true">
       {ticksOf(span, offsetMs).map((atMs) => (
         <span key={atMs} style={{ left: percent(xOf(atMs, span)) }}>
-          {clockOf(atMs, span)}
+          {formatClockTime(atMs, span)}
         </span>
       ))}
     </div>
   );
 }
 
-function clockOf(atMs: number, { fromMs, toMs }: Span): string {
+function formatClockTime(atMs: number, { fromMs, toMs }: ChartRange): string {
   const day = toMs - fromMs > 86_400_000 ? ({ weekday: 'short' } as const) : {};
   return new Date(atMs).toLocaleString('en-GB', { ...day, hour: '2-digit', minute: '2-digit' });
 }

@@ -1,22 +1,22 @@
 // The vertical axes of the dashboard's charts, for counts, rates and durations.
-import { rateWords } from '../text/counts.ts';
-import { spanWords } from '../text/time-words.ts';
-import { countTop, rateTop, secondsTop } from './chart-model.ts';
+import { formatRate } from '../text/counts.ts';
+import { formatTimeSpan } from '../text/time-words.ts';
+import { countAxisMax, rateAxisMax, secondsAxisMax } from './chart-model.ts';
 
 /** How an axis rounds its maximum and formats its values. */
 export interface Scale {
-  readonly topOf: (maxValue: number) => number;
-  readonly wordsOf: (value: number) => string;
+  readonly axisMaxOf: (maxValue: number) => number;
+  readonly format: (value: number) => string;
 }
 
 export const countScale: Scale = {
-  topOf: countTop,
-  wordsOf: (value) => value.toLocaleString('en', { maximumFractionDigits: 1 }),
+  axisMaxOf: countAxisMax,
+  format: (value) => value.toLocaleString('en', { maximumFractionDigits: 1 }),
 };
 
-export const rateScale: Scale = { topOf: rateTop, wordsOf: rateWords };
+export const rateScale: Scale = { axisMaxOf: rateAxisMax, format: formatRate };
 
 export const secondsScale: Scale = {
-  topOf: secondsTop,
-  wordsOf: (seconds) => (seconds === 0 ? '0' : spanWords(seconds * 1_000)),
+  axisMaxOf: secondsAxisMax,
+  format: (seconds) => (seconds === 0 ? '0' : formatTimeSpan(seconds * 1_000)),
 };

@@ -60,7 +60,7 @@ const charts: Readonly<Record<'queue' | 'pool', readonly TrendChart[]>> = {
   ],
 };
 
-const spans = [
+const rangeChoices = [
   ['1', '1 hour'],
   ['6', '6 hours'],
   ['24', '24 hours'],
@@ -74,12 +74,12 @@ export function TrendCharts({ place }: { readonly place: RouteOf<'queue' | 'pool
   const { value, problem } = useRemote(path, (signal) => readJson<{ points: readonly Point[] }>(path, signal), {
     everyMs: REFRESH_MS,
   });
-  const [hours] = spans.find(([each]) => each === place.query['hours']) ?? spans[0];
+  const [hours] = rangeChoices.find(([each]) => each === place.query['hours']) ?? rangeChoices[0];
   return (
     <>
       <div className="section-head">
         <h2>The last hours</h2>
-        <ChoiceChips label="Time of the charts" place={place} name="hours" choices={spans} chosen={hours} />
+        <ChoiceChips label="Time of the charts" place={place} name="hours" choices={rangeChoices} chosen={hours} />
       </div>
       {problem === undefined ? null : <p className="faint">The charts cannot be read: {problem.message}</p>}
       {value !== undefined ? (
@@ -97,24 +97,24 @@ interface ChartsProps {
   readonly hours: number;
 }
 
-function Charts({ charts: wanted, points, hours }: ChartsProps) {
+function Charts({ charts: definitions, points, hours }: ChartsProps) {
   // The browser's clock may be behind the operator's.
   const toMs = Math.max(useMinute(), Date.parse(points.at(-1)?.at ?? '') + minuteMs || 0);
   const span = useMemo(() => ({ fromMs: toMs - hours * 60 * minuteMs, toMs, stepMs: minuteMs }), [toMs, hours]);
-  const drawn = useMemo(
+  const withData = useMemo(
     () =>
-      wanted.map((chart) => ({
+      definitions.map((chart) => ({
         ...chart,
         lines: chart.lines.map((line) => ({
           ...line,
           moments: points.map((point) => ({ atMs: Date.parse(point.at), value: point[line.measure] })),
         })),
       })),
-    [wanted, points],
+    [definitions, points],
   );
   return (
     <div className="charts">
-      {drawn.map((chart) => (
+      {withData.map((chart) => (
         <Chart key={chart.title} {...chart} span={span} />
       ))}
     </div>

@@ -2,7 +2,7 @@
 import { useSyncExternalStore } from 'react';
 
 /** A mutable value that notifies its subscribers when it changes. */
-export class Cell<Value> {
+export class Observable<Value> {
   #value: Value;
   readonly #listeners = new Set<() => void>();
 
@@ -24,6 +24,6 @@ export class Cell<Value> {
   };
 }
 
-export function useCell<Value>(cell: Cell<Value>): Value {
-  return useSyncExternalStore(cell.subscribe, cell.get);
+export function useObservable<Value>(observable: Observable<Value>): Value {
+  return useSyncExternalStore(observable.subscribe, observable.get);
 }

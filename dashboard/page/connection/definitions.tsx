@@ -1,20 +1,20 @@
 // Polls the CronWorkflows and WorkflowTemplates of the selected namespaces, and provides them to the menu and the
 // overview through a React context. The change stream does not carry these kinds.
 import { createContext, useMemo, type ReactNode } from 'react';
-import type { ScheduleSeen } from '#core/why/why-schedule.ts';
-import type { TemplateSeen } from '#core/why/why-template.ts';
-import { askEach } from './every-namespace.ts';
+import type { ObservedSchedule } from '#core/why/why-schedule.ts';
+import type { ObservedTemplate } from '#core/why/why-template.ts';
+import { mapSettled } from './every-namespace.ts';
 import { useNamespaces } from './namespace.ts';
 import { asProblem } from './problem.ts';
 import { listPath, readAll } from './request.ts';
 import { useRemote } from './use-remote.ts';
 
-const RENEW_MS = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 
 /** The schedules and templates of the selected namespaces. */
 export interface Definitions {
-  readonly schedules: readonly ScheduleSeen[];
-  readonly templates: readonly TemplateSeen[];
+  readonly schedules: readonly ObservedSchedule[];
+  readonly templates: readonly ObservedTemplate[];
   /** Error messages for the lists that could not be read. */
   readonly unread: readonly string[];
 }
@@ -23,27 +23,27 @@ export interface Definitions {
 export const DefinitionsContext = createContext<Definitions | undefined>(undefined);
 
 /** Loads the definitions in one component, so that its descendants share the requests. */
-export function WithDefinitions({ children }: { readonly children: ReactNode }) {
+export function DefinitionsProvider({ children }: { readonly children: ReactNode }) {
   const namespaces = useNamespaces();
   const { value } = useRemote(
     `definitions ${namespaces.join(' ')}`,
     (signal) =>
       Promise.all([
-        readKind<ScheduleSeen>('cronworkflows', namespaces, signal),
-        readKind<TemplateSeen>('workflowtemplates', namespaces, signal),
+        readKind<ObservedSchedule>('cronworkflows', namespaces, signal),
+        readKind<ObservedTemplate>('workflowtemplates', namespaces, signal),
       ]),
-    { everyMs: RENEW_MS },
+    { everyMs: POLL_INTERVAL_MS },
   );
   const definitions = useMemo(() => {
     if (value === undefined) return undefined;
     const [schedules, templates] = value;
-    const unread = [...unreadText('Schedules', schedules.unread), ...unreadText('Templates', templates.unread)];
+    const unread = [...describeReadErrors('Schedules', schedules.unread), ...describeReadErrors('Templates', templates.unread)];
     return { schedules: schedules.items, templates: templates.items, unread };
   }, [value]);
   return <DefinitionsContext value={definitions}>{children}</DefinitionsContext>;
 }
 
-function unreadText(what: string, [first, ...others]: readonly string[]): readonly string[] {
+function describeReadErrors(what: string, [first, ...others]: readonly string[]): readonly string[] {
   if (first === undefined) return [];
   return [`${what} could not be read in ${first}${others.length === 0 ? '' : `, nor in ${others.length} more`}`];
 }
@@ -53,14 +53,14 @@ function unreadText(what: string, [first, ...others]: readonly string[]): readon
  * namespace if that fails, for example for lack of permission.
  */
 async function readKind<Item>(plural: string, namespaces: readonly string[], signal: AbortSignal) {
-  const everywhere = `k8s/apis/arpeggio.dev/v1alpha1/${plural}`;
-  const all = namespaces.length > 1 ? await readAll<Item>(everywhere, signal).catch(() => undefined) : undefined;
+  const clusterWidePath = `k8s/apis/arpeggio.dev/v1alpha1/${plural}`;
+  const all = namespaces.length > 1 ? await readAll<Item>(clusterWidePath, signal).catch(() => undefined) : undefined;
   if (all !== undefined) return { items: all, unread: [] };
-  const answers = await askEach(namespaces, (namespace) => readAll<Item>(listPath(plural, namespace), signal));
+  const results = await mapSettled(namespaces, (namespace) => readAll<Item>(listPath(plural, namespace), signal));
   return {
-    items: answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : [])),
-    unread: answers.flatMap((answer, at) =>
-      answer.status === 'rejected' ? [`${namespaces[at] ?? ''} (${asProblem(answer.reason).message})`] : [],
+    items: results.flatMap((result) => (result.status === 'fulfilled' ? result.value : [])),
+    unread: results.flatMap((result, at) =>
+      result.status === 'rejected' ? [`${namespaces[at] ?? ''} (${asProblem(result.reason).message})`] : [],
     ),
   };
 }

@@ -4,7 +4,7 @@ export class EventStreamReader {
   #data: string[] = [];
 
   /** Consumes the next chunk of text, and returns the data of each event that the chunk completes. */
-  take(text: string): readonly string[] {
+  push(text: string): readonly string[] {
     const lines = (this.#partialLine + text).split(/\r\n|\n|\r(?!$)/);
     this.#partialLine = lines.pop() ?? '';
     return lines.flatMap((line) => this.#parseLine(line));

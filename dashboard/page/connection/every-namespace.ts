@@ -7,20 +7,20 @@ import { asProblem } from './problem.ts';
 const maxConcurrency = 6;
 
 /** Like `Promise.allSettled` over the subjects, with limited concurrency. The results are in input order. */
-export async function askEach<Subject, Answer>(
+export async function mapSettled<Subject, Result>(
   subjects: readonly Subject[],
-  ask: (subject: Subject) => Promise<Answer>,
-): Promise<readonly PromiseSettledResult<Answer>[]> {
-  const answers: PromiseSettledResult<Answer>[] = [];
-  const left = [...subjects.entries()];
+  send: (subject: Subject) => Promise<Result>,
+): Promise<readonly PromiseSettledResult<Result>[]> {
+  const results: PromiseSettledResult<Result>[] = [];
+  const pending = [...subjects.entries()];
   const work = async (): Promise<void> => {
-    for (let next = left.shift(); next !== undefined; next = left.shift()) {
+    for (let next = pending.shift(); next !== undefined; next = pending.shift()) {
       const [index, subject] = next;
-      [answers[index]] = await Promise.allSettled([ask(subject)]);
+      [results[index]] = await Promise.allSettled([send(subject)]);
     }
   };
   await Promise.all(Array.from({ length: maxConcurrency }, work));
-  return answers;
+  return results;
 }
 
 /**
@@ -31,9 +31,9 @@ export async function readAcrossNamespaces<Item>(
   namespaces: readonly string[],
   read: (namespace: string) => Promise<readonly Item[]>,
 ): Promise<readonly Item[]> {
-  const answers = await askEach(namespaces, read);
-  const [refused] = answers.flatMap((answer) => (answer.status === 'rejected' ? [asProblem(answer.reason)] : []));
-  const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
-  if (lists.length === 0 && refused !== undefined) throw refused;
+  const results = await mapSettled(namespaces, read);
+  const [firstProblem] = results.flatMap((result) => (result.status === 'rejected' ? [asProblem(result.reason)] : []));
+  const lists = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  if (lists.length === 0 && firstProblem !== undefined) throw firstProblem;
   return lists.flat();
 }

@@ -2,15 +2,15 @@
 // Events). It reconnects with exponential backoff, and disconnects while the tab is hidden.
 import type { Change, Topic } from '../../messages.ts';
 import { RowStore } from '../rows/row-store.ts';
-import { Cell } from './cell.ts';
+import { Observable } from './cell.ts';
 import { EventStreamReader } from './event-stream.ts';
 import { asProblem, type Problem } from './problem.ts';
 import { request } from './request.ts';
 
 /** The server sends a heartbeat every 15 s. The connection counts as dead after three missed heartbeats. */
-const SILENT_MS = 45_000;
-const SLOWEST_RETRY_MS = 15_000;
-const HIDDEN_MS = 5_000;
+const HEARTBEAT_TIMEOUT_MS = 45_000;
+const MAX_RETRY_DELAY_MS = 15_000;
+const HIDDEN_TIMEOUT_MS = 5_000;
 
 export interface Connection {
   readonly phase: 'Connecting' | 'Live' | 'Lost';
@@ -22,25 +22,25 @@ export interface Connection {
 const topics: readonly Topic[] = ['workflows', 'queues', 'pools', 'workers'];
 
 const store = new RowStore();
-export const lists = new Cell(store.lists());
-export const connection = new Cell<Connection>({ phase: 'Connecting' });
+export const lists = new Observable(store.lists());
+export const connection = new Observable<Connection>({ phase: 'Connecting' });
 
 /** Subscribes to the changes of a namespace, or of all if it is empty. Returns the function that unsubscribes. */
-export function followCluster(namespace: string): () => void {
+export function subscribeToCluster(namespace: string): () => void {
   const stopped = new AbortController();
   store.clear();
   lists.set(store.lists());
   connection.set({ phase: 'Connecting' });
-  void follow(namespace, stopped.signal);
+  void streamWithReconnect(namespace, stopped.signal);
   return () => {
     stopped.abort();
   };
 }
 
-async function follow(namespace: string, stopped: AbortSignal): Promise<void> {
+async function streamWithReconnect(namespace: string, stopped: AbortSignal): Promise<void> {
   let failures = 0;
   while (!stopped.aborted) {
-    await visible(stopped);
+    await waitUntilVisible(stopped);
     const problem = await readStream(namespace, stopped);
     if (problem === undefined) {
       failures = 0;
@@ -48,25 +48,25 @@ async function follow(namespace: string, stopped: AbortSignal): Promise<void> {
     }
     const { heardAtMs } = connection.get();
     connection.set({ phase: 'Lost', problem, ...(heardAtMs === undefined ? {} : { heardAtMs }) });
-    failures = heardAtMs !== undefined && Date.now() - heardAtMs < SILENT_MS ? 1 : failures + 1;
-    await pause(Math.min(SLOWEST_RETRY_MS, 500 * 2 ** failures), stopped);
+    failures = heardAtMs !== undefined && Date.now() - heardAtMs < HEARTBEAT_TIMEOUT_MS ? 1 : failures + 1;
+    await sleep(Math.min(MAX_RETRY_DELAY_MS, 500 * 2 ** failures), stopped);
   }
 }
 
 /** Reads one stream until it ends. Returns the reason, or undefined if it was closed because the tab is hidden. */
 async function readStream(namespace: string, stopped: AbortSignal): Promise<Problem | undefined> {
-  const own = new AbortController();
-  const watch = watchdog(own);
+  const controller = new AbortController();
+  const watch = watchdog(controller);
   const query = new URLSearchParams({ topics: topics.join(','), ...(namespace === '' ? {} : { namespace }) });
   try {
-    const signal = AbortSignal.any([own.signal, stopped]);
+    const signal = AbortSignal.any([controller.signal, stopped]);
     const { body } = await request(`api/changes?${query.toString()}`, { signal });
     if (body === null) return asProblem(undefined);
     const events = new EventStreamReader();
     const reader = body.pipeThrough(new TextDecoderStream()).getReader();
-    for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+    for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
       watch.heard();
-      const changes = events.take(piece.value).map((data) => JSON.parse(data) as Change);
+      const changes = events.push(chunk.value).map((data) => JSON.parse(data) as Change);
       connection.set({ phase: 'Live', heardAtMs: Date.now() });
       if (changes.length === 0) continue;
       store.apply(changes);
@@ -86,8 +86,8 @@ function watchdog(stream: AbortController) {
   let hiddenAtMs: number | undefined;
   const timer = setInterval(() => {
     hiddenAtMs = document.hidden ? (hiddenAtMs ?? Date.now()) : undefined;
-    const isUnseen = hiddenAtMs !== undefined && Date.now() - hiddenAtMs > HIDDEN_MS;
-    if (isUnseen || Date.now() - heardAtMs > SILENT_MS) stream.abort();
+    const isHiddenTooLong = hiddenAtMs !== undefined && Date.now() - hiddenAtMs > HIDDEN_TIMEOUT_MS;
+    if (isHiddenTooLong || Date.now() - heardAtMs > HEARTBEAT_TIMEOUT_MS) stream.abort();
   }, 1_000);
   return {
     heard: () => {
@@ -100,7 +100,7 @@ function watchdog(stream: AbortController) {
   };
 }
 
-function visible(stopped: AbortSignal): Promise<void> {
+function waitUntilVisible(stopped: AbortSignal): Promise<void> {
   if (!document.hidden) return Promise.resolve();
   return new Promise((resolve) => {
     const done = (): void => {
@@ -112,7 +112,7 @@ function visible(stopped: AbortSignal): Promise<void> {
   });
 }
 
-function pause(ms: number, stopped: AbortSignal): Promise<void> {
+function sleep(ms: number, stopped: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, ms);
     stopped.addEventListener(

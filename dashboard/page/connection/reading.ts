@@ -13,13 +13,13 @@ const BACKOFF_FACTOR = 4;
  * Refreshes that are requested during a fetch are coalesced into one more fetch after it. So a slow server never gets
  * requests faster than it responds, and every change is eventually seen.
  */
-export class Reading<Value> {
+export class Poller<Value> {
   readonly #read: (signal: AbortSignal) => Promise<Value>;
   readonly #callbacks: PollCallbacks<Value>;
   readonly #stopped = new AbortController();
   readonly #nowMs: () => number;
   #isBusy = false;
-  #isAsked = false;
+  #isRefreshRequested = false;
   #nextPollAtMs = -Infinity;
 
   constructor(
@@ -32,29 +32,29 @@ export class Reading<Value> {
     this.#nowMs = nowMs;
   }
 
-  ask(): void {
-    this.#isAsked = true;
-    if (!this.#isBusy) void this.#work();
+  refresh(): void {
+    this.#isRefreshRequested = true;
+    if (!this.#isBusy) void this.#fetchLoop();
   }
 
   /**
    * A periodic refresh. It is skipped during a request and the pause after it, so that slow requests are made less
    * often.
    */
-  renew(): void {
-    if (!this.#isBusy && this.#nowMs() >= this.#nextPollAtMs) this.ask();
+  refreshIfDue(): void {
+    if (!this.#isBusy && this.#nowMs() >= this.#nextPollAtMs) this.refresh();
   }
 
   stop(): void {
     this.#stopped.abort();
   }
 
-  async #work(): Promise<void> {
+  async #fetchLoop(): Promise<void> {
     const { signal } = this.#stopped;
     const isStopped = (): boolean => signal.aborted;
     this.#isBusy = true;
-    while (this.#isAsked && !isStopped()) {
-      this.#isAsked = false;
+    while (this.#isRefreshRequested && !isStopped()) {
+      this.#isRefreshRequested = false;
       const beganMs = this.#nowMs();
       try {
         const value = await this.#read(signal);

@@ -1,6 +1,6 @@
 // The dashboard page's HTTP client. It sends authenticated requests to the dashboard's server, and builds the paths
 // that the server proxies to the Kubernetes API and the data API.
-import { warningsIn } from '#core/base/http-warnings.ts';
+import { parseWarningHeader } from '#core/base/http-warnings.ts';
 import { parseJson } from '#core/base/json-text.ts';
 import { Problem, problemOf } from './problem.ts';
 import { token } from './token.ts';
@@ -28,11 +28,11 @@ export async function readJson<Value>(path: string, signal?: AbortSignal): Promi
  * Like `readJson`, but preserves the exact digits of numbers. Use it for an object that is displayed verbatim or sent
  * back.
  */
-export async function readExactly<Value>(path: string, signal?: AbortSignal): Promise<Value> {
-  return parseExactly(await (await request(path, signal === undefined ? {} : { signal })).text()) as Value;
+export async function readLosslessJson<Value>(path: string, signal?: AbortSignal): Promise<Value> {
+  return parseLosslessJson(await (await request(path, signal === undefined ? {} : { signal })).text()) as Value;
 }
 
-export function parseExactly(text: string): unknown {
+export function parseLosslessJson(text: string): unknown {
   // Older browsers cannot preserve the source text of a number.
   return 'rawJSON' in JSON ? parseJson(text) : JSON.parse(text);
 }
@@ -57,7 +57,7 @@ export async function readPage<Item>(
     items: readonly Item[];
     metadata?: { continue?: string };
   };
-  const [warning] = items.length === 0 ? warningsIn(response.headers.get('warning') ?? '') : [];
+  const [warning] = items.length === 0 ? parseWarningHeader(response.headers.get('warning') ?? '') : [];
   if (warning !== undefined) throw new Problem('Refused', warning);
   return { items, next: metadata?.continue ?? '' };
 }
@@ -100,19 +100,19 @@ export async function createWorkflow(namespace: string, workflow: object): Promi
   return ((await response.json()) as { metadata: { name: string } }).metadata.name;
 }
 
-const part = encodeURIComponent;
+const encode = encodeURIComponent;
 
 /** The proxied Kubernetes API path that lists a resource of the `arpeggio.dev` group. */
 export function listPath(resource: string, namespace: string): string {
-  return `k8s/apis/arpeggio.dev/v1alpha1/namespaces/${part(namespace)}/${resource}`;
+  return `k8s/apis/arpeggio.dev/v1alpha1/namespaces/${encode(namespace)}/${resource}`;
 }
 
 export function arpeggioPath(resource: string, namespace: string, name: string): string {
-  return `${listPath(resource, namespace)}/${part(name)}`;
+  return `${listPath(resource, namespace)}/${encode(name)}`;
 }
 
 /** The proxied path of a resource of the data API, which serves the contents of queues and runs. */
 export function dataPath(resource: string, namespace: string, name?: string): string {
-  const list = `k8s/apis/data.arpeggio.dev/v1alpha1/namespaces/${part(namespace)}/${resource}`;
-  return name === undefined ? list : `${list}/${part(name)}`;
+  const list = `k8s/apis/data.arpeggio.dev/v1alpha1/namespaces/${encode(namespace)}/${resource}`;
+  return name === undefined ? list : `${list}/${encode(name)}`;
 }

@@ -5,13 +5,13 @@ import type { Session } from '../../messages.ts';
 
 export const SessionContext = createContext<Session>({ user: '', namespaces: [], version: '' });
 
-export type Changeable = keyof NonNullable<Session['mayChange']>;
+export type ChangeableKind = keyof NonNullable<Session['mayChange']>;
 
 /** Whether the user may change objects of a kind. If the server sent no permissions, the page lets the user try. */
-export function useMayChange(kind: Changeable, namespace: string): boolean {
+export function useMayChange(kind: ChangeableKind, namespace: string): boolean {
   return mayChangeIn(useContext(SessionContext), kind, namespace);
 }
 
-export function mayChangeIn({ mayChange }: Session, kind: Changeable, namespace: string): boolean {
+export function mayChangeIn({ mayChange }: Session, kind: ChangeableKind, namespace: string): boolean {
   return mayChange?.[kind]?.includes(namespace) ?? mayChange === undefined;
 }

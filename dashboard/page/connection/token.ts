@@ -1,12 +1,12 @@
 // Stores the user's Kubernetes bearer token in `sessionStorage`, and accepts one that is passed in the URL fragment.
-import { Cell } from './cell.ts';
+import { Observable } from './cell.ts';
 
 const KEY = 'arpeggio.token';
 
 /** The user's token. It lasts until the tab is closed. */
-export const token = new Cell<string>(sessionStorage.getItem(KEY) ?? '');
+export const token = new Observable<string>(sessionStorage.getItem(KEY) ?? '');
 
-export function keepToken(value: string): void {
+export function storeToken(value: string): void {
   if (value === '') sessionStorage.removeItem(KEY);
   else sessionStorage.setItem(KEY, value);
   token.set(value);
@@ -16,11 +16,11 @@ export function keepToken(value: string): void {
  * Stores the token from a URL that ends in `#token=…`, and removes it from the URL so that nobody copies it with a
  * link.
  */
-export function takeTokenFromAddress(): void {
+export function consumeTokenFromUrl(): void {
   const given = tokenIn(location.hash);
   if (given === undefined) return;
   history.replaceState(null, '', '#/');
-  keepToken(given);
+  storeToken(given);
 }
 
 export function tokenIn(hash: string): string | undefined {

@@ -2,7 +2,7 @@
 // changes, and keeps the last good value if a reload fails.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { asProblem, type Problem } from './problem.ts';
-import { Reading } from './reading.ts';
+import { Poller } from './reading.ts';
 
 export interface Remote<Value> {
   /** The last value that was loaded. It is retained when a later request fails. */
@@ -23,7 +23,7 @@ export interface RemoteOptions {
   readonly everyMs?: number | undefined;
 }
 
-type Kept<Value> = { readonly key: string; readonly value?: Value; readonly problem?: Problem };
+type RemoteState<Value> = { readonly key: string; readonly value?: Value; readonly problem?: Problem };
 
 /**
  * Loads a value and keeps it fresh. `key` identifies the resource: when it changes, the old value is discarded
@@ -34,31 +34,31 @@ export function useRemote<Value>(
   read: (signal: AbortSignal) => Promise<Value>,
   { version, everyMs }: RemoteOptions = {},
 ): Remote<Value> {
-  const [kept, setKept] = useState<Kept<Value>>({ key: '' });
-  const latest = useRef(read);
-  latest.current = read;
-  const reading = useRef<Reading<Value>>(undefined);
+  const [state, setState] = useState<RemoteState<Value>>({ key: '' });
+  const latestRead = useRef(read);
+  latestRead.current = read;
+  const pollerRef = useRef<Poller<Value>>(undefined);
   useEffect(() => {
     if (key === undefined) return undefined;
-    const own = new Reading<Value>((signal) => latest.current(signal), {
-      done: (value) => setKept({ key, value }),
+    const poller = new Poller<Value>((signal) => latestRead.current(signal), {
+      done: (value) => setState({ key, value }),
       failed: (error) =>
-        setKept((before) => ({ ...(before.key === key ? before : {}), key, problem: asProblem(error) })),
+        setState((before) => ({ ...(before.key === key ? before : {}), key, problem: asProblem(error) })),
     });
-    reading.current = own;
-    return () => own.stop();
+    pollerRef.current = poller;
+    return () => poller.stop();
   }, [key]);
-  const reload = useCallback(() => reading.current?.ask(), []);
+  const reload = useCallback(() => pollerRef.current?.refresh(), []);
   useEffect(reload, [key, version, reload]);
   useEffect(() => {
     if (everyMs === undefined) return undefined;
     const timer = setInterval(() => {
-      if (!document.hidden) reading.current?.renew();
+      if (!document.hidden) pollerRef.current?.refreshIfDue();
     }, everyMs);
     return () => {
       clearInterval(timer);
     };
   }, [everyMs]);
-  const isCurrent = kept.key === key;
-  return { ...(isCurrent ? kept : {}), isLoading: key !== undefined && !isCurrent, reload };
+  const isCurrent = state.key === key;
+  return { ...(isCurrent ? state : {}), isLoading: key !== undefined && !isCurrent, reload };
 }

@@ -1,6 +1,6 @@
 // The table in which the dashboard shows costs, which are durations such as slot time and GPU time.
 import type { ReactNode } from 'react';
-import { spanWords } from '../text/time-words.ts';
+import { formatTimeSpan } from '../text/time-words.ts';
 
 export interface CostRow {
   readonly key: string;
@@ -35,7 +35,7 @@ export function CostTable({ label, columns, rows }: CostTableProps) {
               <th scope="row">{title}</th>
               {seconds.map((each, at) => (
                 <td key={columns[at + 1]}>
-                  <span>{costWords(each)}</span>
+                  <span>{formatCost(each)}</span>
                 </td>
               ))}
             </tr>
@@ -47,9 +47,9 @@ export function CostTable({ label, columns, rows }: CostTableProps) {
 }
 
 /** Formats a duration. Long ones are shown in hours instead of days, because devices are billed by the hour. */
-function costWords(seconds: number | undefined): string {
+function formatCost(seconds: number | undefined): string {
   if (seconds === undefined) return '–';
   if (seconds === 0) return '0';
-  if (seconds < 3_600) return spanWords(seconds * 1_000);
+  if (seconds < 3_600) return formatTimeSpan(seconds * 1_000);
   return `${(seconds / 3_600).toLocaleString('en', { maximumFractionDigits: 1 })} h`;
 }

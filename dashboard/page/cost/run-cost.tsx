@@ -2,14 +2,14 @@
 // cost section of a past run.
 import { useMemo } from 'react';
 import { numberedElements, type GraphElement } from '#core/canvas/graph-element.ts';
-import { numbersIn } from '#core/cost/run-cost.ts';
-import type { ShownCost, ShownUse } from '#core/resources/cost.ts';
+import { costNumbersOf } from '#core/cost/run-cost.ts';
+import type { CostReport, UsageReport } from '#core/resources/cost.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading } from '../parts/notice.tsx';
-import { drawnGraph } from '../workflow/drawn-graph.ts';
+import { tryGraphOf } from '../workflow/drawn-graph.ts';
 import type { PastRun } from '../workflow/past-runs.ts';
 import { CostTable } from './cost-table.tsx';
 
@@ -22,17 +22,17 @@ const REFRESH_MS = 3_000;
 export function CostView({ workflow }: { readonly workflow: Workflow }) {
   const { metadata, status = {} } = workflow;
   const path = dataPath('pastworkflows', metadata.namespace, `${metadata.name}:${runUidOf(workflow)}`);
-  const shown = numbersIn(status.cost);
-  const isAsked = status.finishedAt !== undefined && (shown === undefined || status.cost?.settled !== true);
+  const statusCost = costNumbersOf(status.cost);
+  const needsHistory = status.finishedAt !== undefined && (statusCost === undefined || status.cost?.settled !== true);
   const { value, isLoading } = useRemote(
-    isAsked ? `cost ${path}` : undefined,
+    needsHistory ? `cost ${path}` : undefined,
     (signal) => readJson<PastRun>(path, signal),
     { everyMs: REFRESH_MS },
   );
   if (isLoading) return <Loading what="the cost" />;
   return (
     <>
-      <RunCost cost={value?.cost ?? shown} spec={workflow.spec} />
+      <RunCost cost={value?.cost ?? statusCost} spec={workflow.spec} />
       {status.finishedAt === undefined ? <p className="faint">While it runs, this may be some minutes old.</p> : null}
     </>
   );
@@ -42,11 +42,11 @@ export function CostView({ workflow }: { readonly workflow: Workflow }) {
  * The cost table of a run and its steps. Without a `spec`, steps are identified by their number instead of their name
  * and path.
  */
-export function RunCost({ cost, spec }: { readonly cost: ShownCost | undefined; readonly spec: unknown }) {
+export function RunCost({ cost, spec }: { readonly cost: CostReport | undefined; readonly spec: unknown }) {
   const elements = useMemo(() => elementsOf(spec), [spec]);
   if (cost === undefined) return <p className="costs faint">No cost is recorded. Only workers of pools record it.</p>;
   const hasGpus = cost.gpuSeconds !== undefined;
-  const secondsOf = ({ slotSeconds, gpuSeconds }: ShownUse) => [
+  const secondsOf = ({ slotSeconds, gpuSeconds }: UsageReport) => [
     ...(hasGpus ? [gpuSeconds?.running, gpuSeconds?.idle] : []),
     ...[slotSeconds.running, slotSeconds.idle],
   ];
@@ -65,7 +65,7 @@ export function RunCost({ cost, spec }: { readonly cost: ShownCost | undefined; 
 }
 
 function elementsOf(spec: unknown): readonly GraphElement[] {
-  const graph = drawnGraph(spec);
+  const graph = tryGraphOf(spec);
   return graph === undefined ? [] : numberedElements(graph);
 }
 

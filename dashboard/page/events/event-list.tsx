@@ -1,7 +1,7 @@
 // Polls and lists the Kubernetes Events of one object, on the pages of a run and of a pool.
 import { useRemote } from '../connection/use-remote.ts';
-import { Ago } from '../parts/ago.tsx';
-import { spaced } from '../text/state-signs.ts';
+import { RelativeTime } from '../parts/ago.tsx';
+import { toSentenceCase } from '../text/state-signs.ts';
 import { countOfEvent, readEvents, timeOfEvent } from './object-events.ts';
 
 const REFRESH_MS = 10_000;
@@ -23,9 +23,9 @@ export function EventList({ namespace, name }: EventListProps) {
       {value.map((event) => (
         <li key={event.metadata.uid}>
           <span className="faint">
-            <Ago time={timeOfEvent(event)} />
+            <RelativeTime time={timeOfEvent(event)} />
           </span>
-          <strong className={event.type === 'Warning' ? 'tone-held' : undefined}>{spaced(event.reason ?? '')}</strong>
+          <strong className={event.type === 'Warning' ? 'tone-held' : undefined}>{toSentenceCase(event.reason ?? '')}</strong>
           <span>
             {event.message}
             {countOfEvent(event) > 1 ? <span className="faint"> ({countOfEvent(event)} times)</span> : null}

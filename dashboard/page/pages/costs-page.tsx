@@ -8,10 +8,10 @@ import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Notice } from '../parts/notice.tsx';
 import { ListState } from '../tasks/list-state.tsx';
 import { useTaskList, type PoolCost } from '../tasks/task-lists.ts';
-import { selectorOf } from '../tasks/task-selector.ts';
+import { fieldSelectorOf } from '../tasks/task-selector.ts';
 
 const REFRESH_MS = 30_000;
-const times = [
+const periodChoices = [
   ['0s', 'Today'],
   ['168h', '7 days'],
   ['720h', '30 days'],
@@ -26,14 +26,14 @@ const units = [
 
 export function CostsPage({ place }: { readonly place: Route }) {
   const { since = '720h' } = place.query;
-  const list = useTaskList('poolcosts', { selector: selectorOf({ since }), everyMs: REFRESH_MS });
+  const list = useTaskList('poolcosts', { selector: fieldSelectorOf({ since }), everyMs: REFRESH_MS });
   return (
     <section className="page" aria-labelledby="title">
       <header className="page-head">
         <h1 id="title">Costs</h1>
       </header>
       <div className="filters">
-        <ChoiceChips label="Since when" place={place} name="since" choices={times} chosen={since} />
+        <ChoiceChips label="Since when" place={place} name="since" choices={periodChoices} chosen={since} />
       </div>
       <ListState list={list} what="costs" command="kubectl get poolcosts -A -o wide">
         {({ items }) => <Costs pools={items} />}
@@ -64,13 +64,13 @@ function Costs({ pools }: { readonly pools: readonly PoolCost[] }) {
 /** One row with the total of each namespace, followed by a row for each of its pools. */
 function rowsOf(all: readonly PoolCost[], unit: (typeof units)[number][0]): readonly CostRow[] {
   const pools = all.filter((each) => each[unit] !== undefined);
-  const sumsOf = (some: readonly PoolCost[]): readonly number[] =>
-    parts.map((part) => some.reduce((sum, each) => sum + (each[unit]?.[part] ?? 0), 0));
+  const sumsOf = (summed: readonly PoolCost[]): readonly number[] =>
+    parts.map((part) => summed.reduce((sum, each) => sum + (each[unit]?.[part] ?? 0), 0));
   return [...new Set(pools.map(({ metadata }) => metadata.namespace))].flatMap((namespace) => {
-    const own = pools.filter(({ metadata }) => metadata.namespace === namespace);
+    const namespacePools = pools.filter(({ metadata }) => metadata.namespace === namespace);
     return [
-      { key: namespace, title: namespace, seconds: sumsOf(own) },
-      ...own.map((each) => ({
+      { key: namespace, title: namespace, seconds: sumsOf(namespacePools) },
+      ...namespacePools.map((each) => ({
         key: `${namespace}/${each.pool}`,
         title: <span className="costs-pool">{each.pool === '' ? 'workers whose pod is unknown' : each.pool}</span>,
         seconds: sumsOf([each]),

@@ -1,17 +1,17 @@
 // The dashboard page for one failure group, which is all failures of a task with the same kind of error. It shows
 // counts, the latest traceback and log, and recent attempts.
-import { KeptMessages } from '../actions/kept-messages.tsx';
-import { addressOf, type RouteOf } from '../address/routes.ts';
+import { ResendFailedTasks } from '../actions/kept-messages.tsx';
+import { pageHref, type RouteOf } from '../address/routes.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { Numbers } from '../parts/numbers.tsx';
+import { StatRow } from '../parts/numbers.tsx';
 import { AttemptList } from '../tasks/attempt-lines.tsx';
 import type { TaskFailure } from '../tasks/task-lists.ts';
 import { Traceback } from '../tasks/traceback.tsx';
-import { countWords } from '../text/counts.ts';
-import { Evidence } from '../workflow/evidence.tsx';
+import { formatCount } from '../text/counts.ts';
+import { AttemptOutput } from '../workflow/evidence.tsx';
 
 /** Loads the group once and does not poll, so that a traceback does not change while the user reads it. */
 export function FailurePage({ place }: { readonly place: RouteOf<'failure'> }) {
@@ -31,13 +31,13 @@ function Failure({ failure, reload }: { readonly failure: TaskFailure; readonly 
   const { metadata, errorType, tracebackOf } = failure;
   const { namespace } = metadata;
   const { task, error, count, retried, firstSeenTime, lastSeenTime, firstImage, examples, traceback } = failure;
-  const shown = examples.find(({ taskId }) => taskId === tracebackOf) ?? examples[0];
+  const example = examples.find(({ taskId }) => taskId === tracebackOf) ?? examples[0];
   return (
     <section className="page page-task" aria-labelledby="title">
       <div className="title-row">
         <div>
           <p className="crumbs">
-            <a href={addressOf('failures', {})}>Failures</a> / {namespace}
+            <a href={pageHref('failures', {})}>Failures</a> / {namespace}
           </p>
           <h1 id="title">{task}</h1>
         </div>
@@ -45,32 +45,32 @@ function Failure({ failure, reload }: { readonly failure: TaskFailure; readonly 
           Look again
         </button>
       </div>
-      <p className="why why-bad error-text">{shown?.error ?? error}</p>
-      <Numbers
+      <p className="why why-bad error-text">{example?.error ?? error}</p>
+      <StatRow
         figures={[
-          ['Times', countWords(count)],
-          ['Of these retried', countWords(retried)],
-          ['Last seen', <Ago time={lastSeenTime} />],
-          ['First seen', <Ago time={firstSeenTime} />],
+          ['Times', formatCount(count)],
+          ['Of these retried', formatCount(retried)],
+          ['Last seen', <RelativeTime time={lastSeenTime} />],
+          ['First seen', <RelativeTime time={firstSeenTime} />],
           ...(firstImage === undefined ? [] : [['First in', firstImage] as const]),
         ]}
       />
-      <KeptMessages namespace={namespace} task={task} error={error} />
+      <ResendFailedTasks namespace={namespace} task={task} error={error} />
       <Traceback namespace={namespace} traceback={traceback} />
-      {shown === undefined ? null : (
-        <Evidence
-          key={shown.attempt}
+      {example === undefined ? null : (
+        <AttemptOutput
+          key={example.attempt}
           namespace={namespace}
-          taskId={shown.taskId}
-          worker={shown.pod}
-          state={shown.state}
+          taskId={example.taskId}
+          worker={example.pod}
+          state={example.state}
           hasTraceback={traceback !== undefined}
           isOpen
         />
       )}
       <div className="section-head">
         <h2>The latest</h2>
-        <a href={addressOf('tasks', {}, { task, q: errorType })}>All that are kept</a>
+        <a href={pageHref('tasks', {}, { task, q: errorType })}>All that are kept</a>
       </div>
       <AttemptList namespace={namespace} lines={examples} />
     </section>

@@ -2,20 +2,20 @@
 // it also finds tasks that ran outside a pool.
 import { useContext, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
-import { addressOf, addressWith, type Route } from '../address/routes.ts';
-import { askEach } from '../connection/every-namespace.ts';
+import { pageHref, hrefWithQuery, type Route } from '../address/routes.ts';
+import { mapSettled } from '../connection/every-namespace.ts';
 import { asProblem, Problem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { SessionContext } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { Ago } from '../parts/ago.tsx';
-import { Facts } from '../parts/facts.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
+import { DetailList } from '../parts/facts.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
 import { resultCommand } from '../text/task-commands.ts';
-import { WaitingMatches } from '../waiting/waiting-matches.tsx';
-import { Evidence } from '../workflow/evidence.tsx';
+import { WaitingTaskSearch } from '../waiting/waiting-matches.tsx';
+import { AttemptOutput } from '../workflow/evidence.tsx';
 
-interface Found {
+interface FoundResult {
   readonly namespace: string;
   readonly result: TaskResultFields;
 }
@@ -23,12 +23,12 @@ interface Found {
 export function FindTaskPage({ place }: { readonly place: Route }) {
   const id = place.query['id'] ?? '';
   const [text, setText] = useState(id);
-  const [searches, setSearches] = useState(0);
+  const [searchCount, setSearchCount] = useState(0);
   const search = (event: SyntheticEvent): void => {
     event.preventDefault();
     // Searching for the same id does not change the URL, so force a reload: the task may have progressed.
-    if (text.trim() === id) setSearches(searches + 1);
-    if (text.trim() !== '') location.hash = addressWith(place, { id: text.trim() });
+    if (text.trim() === id) setSearchCount(searchCount + 1);
+    if (text.trim() !== '') location.hash = hrefWithQuery(place, { id: text.trim() });
   };
   return (
     <section className="page" aria-labelledby="title">
@@ -49,15 +49,15 @@ export function FindTaskPage({ place }: { readonly place: Route }) {
           Find
         </button>
       </form>
-      {id === '' ? null : <WaitingMatches key={searches} query={{ id }} />}
-      {id === '' ? null : <FoundTask id={id} version={searches} />}
+      {id === '' ? null : <WaitingTaskSearch key={searchCount} query={{ id }} />}
+      {id === '' ? null : <FoundTask id={id} version={searchCount} />}
     </section>
   );
 }
 
 function FoundTask({ id, version }: { readonly id: string; readonly version: number }) {
   const { namespaces } = useContext(SessionContext);
-  const { value, problem, isLoading, reload } = useRemote(`task ${id}`, (signal) => find(id, namespaces, signal), {
+  const { value, problem, isLoading, reload } = useRemote(`task ${id}`, (signal) => findResult(id, namespaces, signal), {
     version,
   });
   if (isLoading) return <Loading what="the task" />;
@@ -72,9 +72,9 @@ function FoundTask({ id, version }: { readonly id: string; readonly version: num
  * Shows the stored result of a task, or `children` if there is none. A task that no pool started can still have a
  * result, such as the body of a failed chord.
  */
-export function ResultOr({ id, children }: { readonly id: string; readonly children: ReactNode }) {
+export function StoredResultOrFallback({ id, children }: { readonly id: string; readonly children: ReactNode }) {
   const { namespaces } = useContext(SessionContext);
-  const { value, isLoading } = useRemote(`task ${id}`, (signal) => find(id, namespaces, signal));
+  const { value, isLoading } = useRemote(`task ${id}`, (signal) => findResult(id, namespaces, signal));
   if (isLoading) return <Loading what="the stored results" />;
   if (value === undefined) return children;
   return (
@@ -85,41 +85,41 @@ export function ResultOr({ id, children }: { readonly id: string; readonly child
   );
 }
 
-function StoredResult({ id, namespace, result }: Found & { readonly id: string }) {
+function StoredResult({ id, namespace, result }: FoundResult & { readonly id: string }) {
   const { workflow, worker, state, doneTime, expirationTime, error } = result;
   return (
     <article className="failure">
       <h2>{error ?? state}</h2>
-      <Facts
+      <DetailList
         facts={[
           ['Namespace', namespace],
           ['State', state],
           [
             'Workflow',
             workflow === undefined ? undefined : (
-              <a href={addressOf('workflow', { namespace, name: workflow })}>{workflow}</a>
+              <a href={pageHref('workflow', { namespace, name: workflow })}>{workflow}</a>
             ),
           ],
           ['Worker', worker],
-          ['Attempts', <a href={addressOf('tasks', {}, { q: id })}>In the list of tasks</a>],
-          ['Ended', doneTime === undefined ? undefined : <Ago time={doneTime} />],
-          ['Forgotten', expirationTime === undefined ? undefined : <Ago time={expirationTime} />],
+          ['Attempts', <a href={pageHref('tasks', {}, { q: id })}>In the list of tasks</a>],
+          ['Ended', doneTime === undefined ? undefined : <RelativeTime time={doneTime} />],
+          ['Forgotten', expirationTime === undefined ? undefined : <RelativeTime time={expirationTime} />],
         ]}
       />
-      <Evidence key={state} namespace={namespace} taskId={id} worker={worker} isOpen />
+      <AttemptOutput key={state} namespace={namespace} taskId={id} worker={worker} isOpen />
     </article>
   );
 }
 
 /** Queries every namespace, because a task id does not identify one. */
-async function find(id: string, namespaces: readonly string[], signal: AbortSignal): Promise<Found> {
-  const answers = await askEach(namespaces, async (namespace) => ({
+async function findResult(id: string, namespaces: readonly string[], signal: AbortSignal): Promise<FoundResult> {
+  const responses = await mapSettled(namespaces, async (namespace) => ({
     namespace,
     result: await readJson<TaskResultFields>(dataPath('taskresults', namespace, id), signal),
   }));
-  const found = answers.find((answer) => answer.status === 'fulfilled');
+  const found = responses.find((response) => response.status === 'fulfilled');
   if (found !== undefined) return found.value;
-  const problems = answers.flatMap((answer) => (answer.status === 'rejected' ? [asProblem(answer.reason)] : []));
+  const problems = responses.flatMap((response) => (response.status === 'rejected' ? [asProblem(response.reason)] : []));
   throw (
     problems.find(({ kind }) => kind !== 'Missing') ??
     new Problem('Missing', 'No result store has this id. The task has not begun, or its result has expired.')

@@ -2,15 +2,15 @@
 // failed tasks, each with its reason, and lets the user resend or drop them.
 import { useContext } from 'react';
 import { ActionButtons } from '../actions/action-buttons.tsx';
-import { allLettersActions, letterActions, readLetters, type Letter } from '../actions/letter-actions.ts';
+import { bulkDeadLetterActions, deadLetterActions, readDeadLetters, type DeadLetterObject } from '../actions/letter-actions.ts';
 import type { Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
-import { useCell } from '../connection/cell.ts';
+import { useObservable } from '../connection/cell.ts';
 import { readAcrossNamespaces } from '../connection/every-namespace.ts';
 import { lists } from '../connection/live.ts';
 import { mayChangeIn, SessionContext, useMayChange } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 import { Arguments } from '../parts/arguments.tsx';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
@@ -19,20 +19,20 @@ import { SearchField } from '../parts/search-field.tsx';
 const MAX_CARDS = 200;
 const REFRESH_MS = 10_000;
 
-export function LettersPage({ place }: { readonly place: Route }) {
-  const { queues } = useCell(lists);
+export function DeadLettersPage({ place }: { readonly place: Route }) {
+  const { queues } = useObservable(lists);
   const { q = '' } = place.query;
   // Query only the namespaces whose queues have dead letters.
-  const full = (queues ?? []).filter(({ dead = 0 }) => dead > 0);
-  const namespaces = [...new Set(full.map(({ namespace }) => namespace))];
+  const queuesWithDeadLetters = (queues ?? []).filter(({ dead = 0 }) => dead > 0);
+  const namespaces = [...new Set(queuesWithDeadLetters.map(({ namespace }) => namespace))];
   const { value, problem, reload } = useRemote(
     queues === undefined ? undefined : `letters ${namespaces.join(' ')}`,
-    (signal) => readAcrossNamespaces(namespaces, (name) => readLetters(name, {}, signal)),
+    (signal) => readAcrossNamespaces(namespaces, (name) => readDeadLetters(name, {}, signal)),
     { everyMs: REFRESH_MS },
   );
-  const shown = value?.filter((letter) => textOf(letter).includes(q.toLowerCase()));
+  const shown = value?.filter((letter) => searchTextOf(letter).includes(q.toLowerCase()));
   const session = useContext(SessionContext);
-  const own = (shown ?? []).filter(({ metadata }) => mayChangeIn(session, 'letters', metadata.namespace));
+  const changeable = (shown ?? []).filter(({ metadata }) => mayChangeIn(session, 'letters', metadata.namespace));
   return (
     <section className="page" aria-labelledby="title">
       <header className="page-head">
@@ -46,12 +46,12 @@ export function LettersPage({ place }: { readonly place: Route }) {
           }}
         />
       </header>
-      <ActionButtons actions={own.length > 1 ? allLettersActions(own, value) : []} done={reload} />
+      <ActionButtons actions={changeable.length > 1 ? bulkDeadLetterActions(changeable, value) : []} done={reload} />
       {problem === undefined ? null : (
         <ProblemNotice problem={problem} retry={reload} command="kubectl get deadletters -A" />
       )}
       {shown !== undefined ? (
-        <Letters letters={shown} reload={reload} />
+        <DeadLetterList letters={shown} reload={reload} />
       ) : problem === undefined ? (
         <Loading what="dead letters" />
       ) : null}
@@ -59,7 +59,7 @@ export function LettersPage({ place }: { readonly place: Route }) {
   );
 }
 
-function Letters({ letters, reload }: { readonly letters: readonly Letter[]; readonly reload: () => void }) {
+function DeadLetterList({ letters, reload }: { readonly letters: readonly DeadLetterObject[]; readonly reload: () => void }) {
   if (letters.length === 0)
     return (
       <Notice title="No dead letters">
@@ -73,7 +73,7 @@ function Letters({ letters, reload }: { readonly letters: readonly Letter[]; rea
   return (
     <>
       {newest.map((letter) => (
-        <LetterCard key={`${letter.metadata.namespace} ${letter.metadata.name}`} letter={letter} done={reload} />
+        <DeadLetterCard key={`${letter.metadata.namespace} ${letter.metadata.name}`} letter={letter} done={reload} />
       ))}
       {letters.length > MAX_CARDS ? (
         <p className="faint">
@@ -84,11 +84,11 @@ function Letters({ letters, reload }: { readonly letters: readonly Letter[]; rea
   );
 }
 
-function textOf({ queue, task, taskId, reason, message, metadata }: Letter): string {
+function searchTextOf({ queue, task, taskId, reason, message, metadata }: DeadLetterObject): string {
   return [queue, task, taskId, reason, message, metadata.namespace].join('\n').toLowerCase();
 }
 
-function LetterCard({ letter, done }: { readonly letter: Letter; readonly done: () => void }) {
+function DeadLetterCard({ letter, done }: { readonly letter: DeadLetterObject; readonly done: () => void }) {
   const { metadata, queue, task, taskId, reason, message, count, lastTime } = letter;
   const { namespace } = metadata;
   const mayChange = useMayChange('letters', namespace);
@@ -96,13 +96,13 @@ function LetterCard({ letter, done }: { readonly letter: Letter; readonly done: 
     <article className="failure">
       <div className="title-row">
         <h2>{task === '' ? 'A message without a task' : task}</h2>
-        {mayChange ? <ActionButtons actions={letterActions(metadata)} done={done} /> : null}
+        {mayChange ? <ActionButtons actions={deadLetterActions(metadata)} done={done} /> : null}
       </div>
       <p className="error-text">
         <strong>{reason}</strong>: {message}
       </p>
       <p className="faint">
-        queue {queue} in {namespace} · died {count === 1 ? 'once' : `${count} times`} · <Ago time={lastTime} /> ·{' '}
+        queue {queue} in {namespace} · died {count === 1 ? 'once' : `${count} times`} · <RelativeTime time={lastTime} /> ·{' '}
         {taskId}
       </p>
       <Arguments {...letter} />

@@ -1,17 +1,17 @@
 // The dashboard's start page. It lists the problems that need attention, one entry for each root cause, followed by
 // task activity and the number of Workflows in each state.
 import { useContext, useMemo } from 'react';
-import { addressOf } from '../address/routes.ts';
-import { useCell } from '../connection/cell.ts';
+import { pageHref } from '../address/routes.ts';
+import { useObservable } from '../connection/cell.ts';
 import { DefinitionsContext, type Definitions } from '../connection/definitions.tsx';
 import { lists } from '../connection/live.ts';
 import { useMinute } from '../connection/use-now.ts';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
-import { StateMark } from '../parts/state-mark.tsx';
+import { StateIcon } from '../parts/state-mark.tsx';
 import { Diagnosis } from '../parts/why-lines.tsx';
-import { attentionOf, type Attention } from '../rows/attention.ts';
-import { filterWorkflows, standings, standingWords } from '../rows/workflow-filter.ts';
+import { attentionItemsOf, type AttentionItem } from '../rows/attention.ts';
+import { filterWorkflows, runCategories, runCategoryLabels } from '../rows/workflow-filter.ts';
 import { TaskOverview } from '../tasks/task-overview.tsx';
 import { StrayQueues } from '../waiting/stray-queues.tsx';
 import { useRunRows } from '../workflow/canvas-runs.ts';
@@ -20,13 +20,13 @@ const MAX_ATTENTION_ITEMS = 100;
 const MAX_AFFECTED_LINKS = 5;
 
 export function OverviewPage() {
-  const known = useCell(lists);
+  const liveLists = useObservable(lists);
   const minute = useMinute();
   const { rows: workflows, hasMore } = useRunRows('');
   const definitions = useContext(DefinitionsContext);
   const troubles = useMemo(
-    () => attentionOf({ ...known, ...definitions, workflows }, minute),
-    [known, definitions, workflows, minute],
+    () => attentionItemsOf({ ...liveLists, ...definitions, workflows }, minute),
+    [liveLists, definitions, workflows, minute],
   );
   const { counts } = useMemo(() => filterWorkflows(workflows ?? [], { words: '' }), [workflows]);
   if (workflows === undefined) return <Loading what="the overview" />;
@@ -34,16 +34,16 @@ export function OverviewPage() {
     <section className="page" aria-labelledby="title">
       <h1 id="title">Overview</h1>
       <h2>Needs attention</h2>
-      <Troubles troubles={troubles} definitions={definitions} />
+      <AttentionList troubles={troubles} definitions={definitions} />
       <StrayQueues />
       <h2>Tasks</h2>
       <TaskOverview />
       <h2>Workflows</h2>
       <ul className="tiles">
-        {standings.map((name) => (
+        {runCategories.map((name) => (
           <li key={name}>
-            <a href={addressOf('workflows', {}, { show: name })} className={`tile tile-${name}`}>
-              <strong>{counts[name].toLocaleString('en')}</strong> {standingWords[name].toLowerCase()}
+            <a href={pageHref('workflows', {}, { show: name })} className={`tile tile-${name}`}>
+              <strong>{counts[name].toLocaleString('en')}</strong> {runCategoryLabels[name].toLowerCase()}
             </a>
           </li>
         ))}
@@ -53,16 +53,16 @@ export function OverviewPage() {
   );
 }
 
-interface TroublesProps {
-  readonly troubles: readonly Attention[];
+interface AttentionListProps {
+  readonly troubles: readonly AttentionItem[];
   readonly definitions: Definitions | undefined;
 }
 
 /**
  * Reports that all is well only after the schedules and templates have loaded, and lists those that could not be read.
  */
-function Troubles({ troubles, definitions }: TroublesProps) {
-  const unread = definitions?.unread.map((text) => (
+function AttentionList({ troubles, definitions }: AttentionListProps) {
+  const readErrors = definitions?.unread.map((text) => (
     <p key={text} className="faint">
       {text}
     </p>
@@ -72,11 +72,11 @@ function Troubles({ troubles, definitions }: TroublesProps) {
       <>
         <ul className="attention">
           {troubles.slice(0, MAX_ATTENTION_ITEMS).map(({ key, ...trouble }) => (
-            <Trouble key={key} {...trouble} />
+            <AttentionEntry key={key} {...trouble} />
           ))}
         </ul>
         {troubles.length > MAX_ATTENTION_ITEMS ? <p className="faint">{(troubles.length - MAX_ATTENTION_ITEMS).toLocaleString('en')} more</p> : null}
-        {unread}
+        {readErrors}
       </>
     );
   if (definitions === undefined) return <Loading what="schedules and templates" />;
@@ -85,16 +85,16 @@ function Troubles({ troubles, definitions }: TroublesProps) {
       <p>
         The queues, pools, schedules and templates that you can see work, and no workflow failed within the last day.
       </p>
-      {unread}
+      {readErrors}
     </Notice>
   );
 }
 
-function Trouble({ state, kind, name, namespace, why, href, since, sufferers }: Omit<Attention, 'key'>) {
+function AttentionEntry({ state, kind, name, namespace, why, href, since, sufferers }: Omit<AttentionItem, 'key'>) {
   const more = sufferers.length - MAX_AFFECTED_LINKS;
   return (
     <li>
-      <StateMark state={state} isAlone />
+      <StateIcon state={state} isAlone />
       <div>
         <p>
           <a className="subject" href={href}>
@@ -118,7 +118,7 @@ function Trouble({ state, kind, name, namespace, why, href, since, sufferers }: 
           </p>
         )}
       </div>
-      <Ago time={since} />
+      <RelativeTime time={since} />
     </li>
   );
 }

@@ -1,16 +1,16 @@
 // The dashboard page for one ended run from the run history: its outcome, failures, step durations and cost. It works
 // even if the Workflow has been deleted.
-import { addressOf, type RouteOf } from '../address/routes.ts';
+import { pageHref, type RouteOf } from '../address/routes.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { RunCost } from '../cost/run-cost.tsx';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { Numbers } from '../parts/numbers.tsx';
-import { ObjectHead } from '../parts/object-head.tsx';
-import { Took } from '../parts/took.tsx';
+import { StatRow } from '../parts/numbers.tsx';
+import { ObjectHeader } from '../parts/object-head.tsx';
+import { ElapsedTime } from '../parts/took.tsx';
 import { Durations } from '../workflow/durations.tsx';
-import { Failures } from '../workflow/failures.tsx';
+import { RunFailures } from '../workflow/failures.tsx';
 import type { PastRun } from '../workflow/past-runs.ts';
 
 export function PastRunPage({ place }: { readonly place: RouteOf<'pastRun'> }) {
@@ -26,23 +26,23 @@ export function PastRunPage({ place }: { readonly place: RouteOf<'pastRun'> }) {
   const { workflow, state, message, done, total, failed, startedAt, finishedAt, failures = [] } = value;
   return (
     <section className="page" aria-labelledby="title">
-      <ObjectHead
+      <ObjectHeader
         {...{ namespace, name: workflow, state }}
         list="Past runs"
-        listHref={addressOf('pastRuns', {})}
+        listHref={pageHref('pastRuns', {})}
         why={state === 'Succeeded' || failures.length > 0 ? undefined : { sentence: message }}
       >
-        <a href={addressOf('workflow', { namespace, name: workflow })}>The Workflow of this name</a>
-      </ObjectHead>
-      <Numbers
+        <a href={pageHref('workflow', { namespace, name: workflow })}>The Workflow of this name</a>
+      </ObjectHeader>
+      <StatRow
         figures={[
           ['Tasks', `${done} of ${total}`],
           ['Failed', failed],
-          ['Ended', <Ago time={finishedAt} />],
-          ['Took', <Took from={startedAt} to={finishedAt} />],
+          ['Ended', <RelativeTime time={finishedAt} />],
+          ['Took', <ElapsedTime from={startedAt} to={finishedAt} />],
         ]}
       />
-      <Failures
+      <RunFailures
         namespace={namespace}
         failures={failures.map((failure, step) => ({ step, ...failure }))}
         count={failed}

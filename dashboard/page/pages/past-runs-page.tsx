@@ -1,28 +1,28 @@
 // The dashboard's Past runs page: a searchable list of ended runs from the run history, including those whose Workflow
 // was deleted.
-import { addressOf, addressWith, type Route } from '../address/routes.ts';
+import { pageHref, hrefWithQuery, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useNamespaces } from '../connection/namespace.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { useSettled } from '../connection/use-settled.ts';
-import { Ago } from '../parts/ago.tsx';
+import { useDebounced } from '../connection/use-settled.ts';
+import { RelativeTime } from '../parts/ago.tsx';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
-import { Took } from '../parts/took.tsx';
+import { StateLabel } from '../parts/state-mark.tsx';
+import { ElapsedTime } from '../parts/took.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
 import { readPastRuns, type PastRun } from '../workflow/past-runs.ts';
-import { pastSelectorOf } from '../workflow/past-search.ts';
+import { pastRunSelectorOf } from '../workflow/past-search.ts';
 
-const spans = { '24h': 'A day', '168h': 'A week', '': 'All that are kept' } as const;
-const FIRST_SPAN = '168h';
-const OLDER = 'There may be older runs. To find them, add words to the filter, or a time such as until=48h.';
+const periodLabels = { '24h': 'A day', '168h': 'A week', '': 'All that are kept' } as const;
+const DEFAULT_PERIOD = '168h';
+const OLDER_RUNS_HINT = 'There may be older runs. To find them, add words to the filter, or a time such as until=48h.';
 
 export function PastRunsPage({ place }: { readonly place: Route }) {
   const namespaces = useNamespaces();
-  const { q = '', since = FIRST_SPAN } = place.query;
-  const span = since === 'all' ? '' : since;
-  const selector = pastSelectorOf(useSettled(q), span);
+  const { q = '', since = DEFAULT_PERIOD } = place.query;
+  const period = since === 'all' ? '' : since;
+  const selector = pastRunSelectorOf(useDebounced(q), period);
   const { value, problem, reload } = useRemote(`past ${selector} ${namespaces.join(' ')}`, (signal) =>
     readPastRuns(namespaces, selector, signal),
   );
@@ -40,14 +40,14 @@ export function PastRunsPage({ place }: { readonly place: Route }) {
         />
       </header>
       <nav className="chips" aria-label="Since when">
-        {Object.entries(spans).map(([key, words]) => (
+        {Object.entries(periodLabels).map(([key, label]) => (
           <a
             key={key}
             className="chip"
-            href={addressWith(place, { since: key === '' ? 'all' : key })}
-            aria-current={span === key ? 'true' : undefined}
+            href={hrefWithQuery(place, { since: key === '' ? 'all' : key })}
+            aria-current={period === key ? 'true' : undefined}
           >
-            {words}
+            {label}
           </a>
         ))}
       </nav>
@@ -58,7 +58,7 @@ export function PastRunsPage({ place }: { readonly place: Route }) {
       ) : (
         <ProblemNotice problem={problem} retry={reload} command="kubectl get pastworkflows -A" />
       )}
-      {value?.mayGoOn === true ? <p className="faint">{OLDER}</p> : null}
+      {value?.mayGoOn === true ? <p className="faint">{OLDER_RUNS_HINT}</p> : null}
     </section>
   );
 }
@@ -83,13 +83,13 @@ function PastRunTable({ runs }: { readonly runs: readonly PastRun[] }) {
 }
 
 const columns: readonly Column<PastRun>[] = [
-  { key: 'state', title: 'State', cell: ({ state }) => <StateWord state={state} /> },
+  { key: 'state', title: 'State', cell: ({ state }) => <StateLabel state={state} /> },
   {
     key: 'name',
     title: 'Workflow',
     cell: ({ metadata: { namespace, name }, workflow }) => (
       <>
-        <a className="row-link" href={addressOf('pastRun', { namespace, name })}>
+        <a className="row-link" href={pageHref('pastRun', { namespace, name })}>
           {workflow}
         </a>
         <span className="faint">{namespace}</span>
@@ -98,6 +98,6 @@ const columns: readonly Column<PastRun>[] = [
   },
   { key: 'why', title: 'How it ended', cell: ({ message }) => message },
   { key: 'progress', title: 'Tasks', cell: ({ done, total }) => <span className="numbers">{`${done}/${total}`}</span> },
-  { key: 'started', title: 'Ended', cell: ({ finishedAt }) => <Ago time={finishedAt} /> },
-  { key: 'took', title: 'Took', cell: ({ startedAt, finishedAt }) => <Took from={startedAt} to={finishedAt} /> },
+  { key: 'started', title: 'Ended', cell: ({ finishedAt }) => <RelativeTime time={finishedAt} /> },
+  { key: 'took', title: 'Took', cell: ({ startedAt, finishedAt }) => <ElapsedTime from={startedAt} to={finishedAt} /> },
 ];

@@ -6,29 +6,29 @@ import { ActionButtons } from '../actions/action-buttons.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
 import { ScaleForm } from '../actions/scale-form.tsx';
 import type { Action } from '../actions/action.ts';
-import { addressOf, type RouteOf } from '../address/routes.ts';
+import { pageHref, type RouteOf } from '../address/routes.ts';
 import { TrendCharts } from '../charts/trend-charts.tsx';
-import { useCell } from '../connection/cell.ts';
+import { useObservable } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
 import { arpeggioPath, readJson } from '../connection/request.ts';
 import { useMayChange } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { Numbers } from '../parts/numbers.tsx';
-import { ObjectHead } from '../parts/object-head.tsx';
+import { StatRow } from '../parts/numbers.tsx';
+import { ObjectHeader } from '../parts/object-head.tsx';
 import { PodMeter } from '../parts/pod-meter.tsx';
-import { poolStanding } from '../rows/causes.ts';
-import { waitingFor } from '../rows/waiting-tasks.ts';
-import { countWords } from '../text/counts.ts';
-import { PoolAhead } from '../pool/pool-ahead.tsx';
+import { poolHealth } from '../rows/causes.ts';
+import { waitingForPool } from '../rows/waiting-tasks.ts';
+import { formatCount } from '../text/counts.ts';
+import { PoolPredictions } from '../pool/pool-ahead.tsx';
 import { PoolBeat } from '../pool/pool-beat.tsx';
 import { PoolHistory } from '../pool/pool-history.tsx';
 import { PoolWorkers } from '../pool/pool-workers.tsx';
 
 export function PoolPage({ place }: { readonly place: RouteOf<'pool'> }) {
   const { namespace, name } = place.parameters;
-  const known = useCell(lists);
-  const { pools, queues = [] } = known;
+  const liveLists = useObservable(lists);
+  const { pools, queues = [] } = liveLists;
   const row = pools?.find((pool) => pool.name === name && pool.namespace === namespace);
   const path = arpeggioPath('workerpools', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readJson<WorkerPool>(path, signal), {
@@ -44,20 +44,20 @@ export function PoolPage({ place }: { readonly place: RouteOf<'pool'> }) {
     );
   return (
     <section className="page" aria-labelledby="title">
-      <ObjectHead {...row} list="Pools" listHref={addressOf('pools', {})} {...poolStanding(row, known)}>
+      <ObjectHeader {...row} list="Pools" listHref={pageHref('pools', {})} {...poolHealth(row, liveLists)}>
         <PoolActions pool={value} done={reload} />
-      </ObjectHead>
-      <Numbers
+      </ObjectHeader>
+      <StatRow
         figures={[
           ['Pods', <PodMeter {...row} />],
-          ['Busy slots', slotWords(value)],
-          ['Waiting for it', countWords(waitingFor(row, queues))],
-          ['A pod starts in', startWords(value)],
+          ['Busy slots', formatBusySlots(value)],
+          ['Waiting for it', formatCount(waitingForPool(row, queues))],
+          ['A pod starts in', formatPodStartTime(value)],
           ['Queues', <QueueLinks namespace={namespace} names={row.queues} />],
         ]}
       />
       <TrendCharts place={place} />
-      <PoolAhead pool={value} />
+      <PoolPredictions pool={value} />
       <PoolBeat pool={value} />
       <PoolHistory pool={value} />
       <PoolWorkers namespace={namespace} pool={name} />
@@ -65,12 +65,12 @@ export function PoolPage({ place }: { readonly place: RouteOf<'pool'> }) {
   );
 }
 
-function slotWords({ status }: WorkerPool): string {
+function formatBusySlots({ status }: WorkerPool): string {
   const slots = status?.slots;
   return slots === undefined ? '–' : `${slots.busy} of ${slots.busy + slots.free}`;
 }
 
-function startWords({ status }: WorkerPool): string {
+function formatPodStartTime({ status }: WorkerPool): string {
   return status?.podStart?.usual ?? '–';
 }
 
@@ -78,7 +78,7 @@ function QueueLinks({ namespace, names }: { readonly namespace: string; readonly
   return names.map((name, index) => (
     <span key={name}>
       {index === 0 ? '' : ', '}
-      <a href={addressOf('queue', { namespace, name })}>{name}</a>
+      <a href={pageHref('queue', { namespace, name })}>{name}</a>
     </span>
   ));
 }

@@ -2,25 +2,25 @@
 // current size.
 import { useMemo } from 'react';
 import type { PoolRow, QueueRow } from '../../messages.ts';
-import { useChosenRows } from '../actions/chosen-rows.tsx';
+import { useRowSelection } from '../actions/chosen-rows.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
-import { addressOf } from '../address/routes.ts';
-import { useCell } from '../connection/cell.ts';
+import { pageHref } from '../address/routes.ts';
+import { useObservable } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
 import { PodMeter } from '../parts/pod-meter.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
+import { StateLabel } from '../parts/state-mark.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { poolStanding } from '../rows/causes.ts';
-import { waitingFor } from '../rows/waiting-tasks.ts';
-import { countWords } from '../text/counts.ts';
+import { poolHealth } from '../rows/causes.ts';
+import { waitingForPool } from '../rows/waiting-tasks.ts';
+import { formatCount } from '../text/counts.ts';
 
 export function PoolsPage() {
-  const { pools, queues } = useCell(lists);
+  const { pools, queues } = useObservable(lists);
   const columns = useMemo(() => columnsWith(queues ?? [], pools ?? []), [queues, pools]);
-  const { choice, buttons } = useChosenRows(pools ?? [], {
+  const { choice, buttons } = useRowSelection(pools ?? [], {
     kind: 'pools',
     noun: 'pool',
     actionsOf: (row) => [pauseAction('workerpools', row)],
@@ -59,24 +59,24 @@ const columnsWith = (queues: readonly QueueRow[], pools: readonly PoolRow[]): re
     title: 'Pool',
     cell: ({ namespace, name }) => (
       <>
-        <a className="row-link" href={addressOf('pool', { namespace, name })}>
+        <a className="row-link" href={pageHref('pool', { namespace, name })}>
           {name}
         </a>
         <span className="faint">{namespace}</span>
       </>
     ),
   },
-  { key: 'state', title: 'State', cell: (pool) => <StateWord state={poolStanding(pool, { queues, pools }).state} /> },
+  { key: 'state', title: 'State', cell: (pool) => <StateLabel state={poolHealth(pool, { queues, pools }).state} /> },
   { key: 'pods', title: 'Pods', cell: (pool) => <PodMeter {...pool} /> },
-  { key: 'waiting', title: 'Waiting for it', cell: (pool) => countWords(waitingFor(pool, queues)) },
+  { key: 'waiting', title: 'Waiting for it', cell: (pool) => formatCount(waitingForPool(pool, queues)) },
   {
     key: 'why',
     title: 'Why so many',
     cell: (pool) => (
       <p>
-        {poolStanding(pool, { queues, pools }).why?.sentence ?? pool.decision}{' '}
+        {poolHealth(pool, { queues, pools }).why?.sentence ?? pool.decision}{' '}
         <span className="faint">
-          <Ago time={pool.decidedAt} />
+          <RelativeTime time={pool.decidedAt} />
         </span>
       </p>
     ),

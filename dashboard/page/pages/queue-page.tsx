@@ -6,26 +6,26 @@ import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-tas
 import type { QueueRow } from '../../messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
-import { addressOf, type RouteOf } from '../address/routes.ts';
+import { pageHref, type RouteOf } from '../address/routes.ts';
 import { TrendCharts } from '../charts/trend-charts.tsx';
-import { useCell } from '../connection/cell.ts';
+import { useObservable } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
 import { dataPath, readPage } from '../connection/request.ts';
 import { useMayChange } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
-import { Numbers } from '../parts/numbers.tsx';
-import { ObjectHead } from '../parts/object-head.tsx';
-import { queueStanding } from '../rows/causes.ts';
-import { waitingIn } from '../rows/waiting-tasks.ts';
-import { countWords, rateWords } from '../text/counts.ts';
+import { StatRow } from '../parts/numbers.tsx';
+import { ObjectHeader } from '../parts/object-head.tsx';
+import { queueHealth } from '../rows/causes.ts';
+import { waitingInQueue } from '../rows/waiting-tasks.ts';
+import { formatCount, formatRate } from '../text/counts.ts';
 import { BusiestKeys } from '../waiting/busiest-keys.tsx';
-import { WaitingNames } from '../waiting/waiting-names.tsx';
+import { BacklogByTask } from '../waiting/waiting-names.tsx';
 
 export function QueuePage({ place }: { readonly place: RouteOf<'queue'> }) {
   const { namespace, name } = place.parameters;
-  const { queues, pools } = useCell(lists);
+  const { queues, pools } = useObservable(lists);
   const mayChange = useMayChange('queues', namespace);
   const row = queues?.find((queue) => queue.name === name && queue.namespace === namespace);
   if (queues === undefined) return <Loading what={name} />;
@@ -34,7 +34,7 @@ export function QueuePage({ place }: { readonly place: RouteOf<'queue'> }) {
       <section className="page">
         <Notice title={`There is no queue ${name} in ${namespace}`}>
           <p>
-            <a href={addressOf('queues', {})}>All queues</a>
+            <a href={pageHref('queues', {})}>All queues</a>
           </p>
         </Notice>
       </section>
@@ -42,34 +42,34 @@ export function QueuePage({ place }: { readonly place: RouteOf<'queue'> }) {
   const missingKey = row.seen.status?.missingKey;
   return (
     <section className="page" aria-labelledby="title">
-      <ObjectHead {...row} list="Queues" listHref={addressOf('queues', {})} {...queueStanding(row, { queues, pools })}>
+      <ObjectHeader {...row} list="Queues" listHref={pageHref('queues', {})} {...queueHealth(row, { queues, pools })}>
         {mayChange ? <ActionButtons actions={[pauseAction('taskqueues', row)]} /> : null}
-      </ObjectHead>
-      <Numbers
+      </ObjectHeader>
+      <StatRow
         figures={[
-          ['Waiting', countWords(waitingIn(row))],
-          ['Oldest', row.oldestSince === undefined ? '–' : <Ago time={row.oldestSince} />],
-          ['At work', countWords(row.inFlight)],
-          ['For later', countWords(row.scheduled)],
-          ...(row.seen.spec.unique === undefined ? [] : [['Merged', countWords(row.seen.status?.merged)] as const]),
-          ...(missingKey === undefined ? [] : [['Without key', countWords(missingKey)] as const]),
-          ['In', rateWords(row.inPerSecond)],
-          ['Out', rateWords(row.outPerSecond)],
-          ['Workers', countWords(row.workers)],
-          ['Dead letters', <a href={addressOf('letters', {}, { q: name })}>{countWords(row.dead)}</a>],
+          ['Waiting', formatCount(waitingInQueue(row))],
+          ['Oldest', row.oldestSince === undefined ? '–' : <RelativeTime time={row.oldestSince} />],
+          ['At work', formatCount(row.inFlight)],
+          ['For later', formatCount(row.scheduled)],
+          ...(row.seen.spec.unique === undefined ? [] : [['Merged', formatCount(row.seen.status?.merged)] as const]),
+          ...(missingKey === undefined ? [] : [['Without key', formatCount(missingKey)] as const]),
+          ['In', formatRate(row.inPerSecond)],
+          ['Out', formatRate(row.outPerSecond)],
+          ['Workers', formatCount(row.workers)],
+          ['Dead letters', <a href={pageHref('letters', {}, { q: name })}>{formatCount(row.dead)}</a>],
         ]}
       />
       <TrendCharts place={place} />
       <ServingPools {...row} />
       <BusiestKeys {...row} />
-      <WaitingNames {...row} />
+      <BacklogByTask {...row} />
       <NextTasks {...row} />
     </section>
   );
 }
 
 function ServingPools({ namespace, name }: QueueRow) {
-  const { pools } = useCell(lists);
+  const { pools } = useObservable(lists);
   const serving = (pools ?? []).filter((pool) => pool.namespace === namespace && pool.queues.includes(name));
   return (
     <>
@@ -80,9 +80,9 @@ function ServingPools({ namespace, name }: QueueRow) {
         <ul className="inline-list">
           {serving.map((pool) => (
             <li key={pool.uid}>
-              <a href={addressOf('pool', { namespace, name: pool.name })}>{pool.name}</a>{' '}
+              <a href={pageHref('pool', { namespace, name: pool.name })}>{pool.name}</a>{' '}
               <span className="faint">
-                {countWords(pool.ready)} of {countWords(pool.max)} pods
+                {formatCount(pool.ready)} of {formatCount(pool.max)} pods
               </span>
             </li>
           ))}
@@ -92,11 +92,11 @@ function ServingPools({ namespace, name }: QueueRow) {
   );
 }
 
-const NEXT = 20;
+const NEXT_TASKS_LIMIT = 20;
 const REFRESH_MS = 5_000;
 
 function NextTasks({ namespace, name, seen }: QueueRow) {
-  const query = new URLSearchParams({ labelSelector: `queue=${name}`, limit: String(NEXT) });
+  const query = new URLSearchParams({ labelSelector: `queue=${name}`, limit: String(NEXT_TASKS_LIMIT) });
   const path = `${dataPath('queuedtasks', namespace)}?${query.toString()}`;
   const { value, problem } = useRemote(path, (signal) => readPage<QueuedTaskFields>(path, signal), {
     everyMs: REFRESH_MS,

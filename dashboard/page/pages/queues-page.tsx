@@ -2,19 +2,19 @@
 // queues can be paused or resumed.
 import { useMemo } from 'react';
 import type { PoolRow, QueueRow } from '../../messages.ts';
-import { useChosenRows } from '../actions/chosen-rows.tsx';
+import { useRowSelection } from '../actions/chosen-rows.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
-import { addressOf } from '../address/routes.ts';
-import { useCell } from '../connection/cell.ts';
+import { pageHref } from '../address/routes.ts';
+import { useObservable } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
+import { StateLabel } from '../parts/state-mark.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { queueStanding } from '../rows/causes.ts';
-import { waitingIn } from '../rows/waiting-tasks.ts';
-import { countWords, rateWords } from '../text/counts.ts';
+import { queueHealth } from '../rows/causes.ts';
+import { waitingInQueue } from '../rows/waiting-tasks.ts';
+import { formatCount, formatRate } from '../text/counts.ts';
 
 const columnsWith = (queues: readonly QueueRow[], pools: readonly PoolRow[]): readonly Column<QueueRow>[] => [
   {
@@ -22,27 +22,27 @@ const columnsWith = (queues: readonly QueueRow[], pools: readonly PoolRow[]): re
     title: 'Queue',
     cell: ({ namespace, name }) => (
       <>
-        <a className="row-link" href={addressOf('queue', { namespace, name })}>
+        <a className="row-link" href={pageHref('queue', { namespace, name })}>
           {name}
         </a>
         <span className="faint">{namespace}</span>
       </>
     ),
   },
-  { key: 'state', title: 'State', cell: (row) => <StateWord state={queueStanding(row, { queues, pools }).state} /> },
-  { key: 'waiting', title: 'Waiting', cell: (row) => <strong>{countWords(waitingIn(row))}</strong> },
-  { key: 'oldest', title: 'Oldest', cell: ({ oldestSince }) => <Ago time={oldestSince} /> },
-  { key: 'flight', title: 'At work', cell: ({ inFlight }) => countWords(inFlight) },
-  { key: 'rates', title: 'In / out', cell: (row) => `${rateWords(row.inPerSecond)} / ${rateWords(row.outPerSecond)}` },
-  { key: 'workers', title: 'Workers', cell: ({ workers }) => countWords(workers) },
-  { key: 'dead', title: 'Dead', cell: ({ dead }) => countWords(dead) },
-  { key: 'why', title: '', cell: (row) => queueStanding(row, { queues, pools }).why?.sentence },
+  { key: 'state', title: 'State', cell: (row) => <StateLabel state={queueHealth(row, { queues, pools }).state} /> },
+  { key: 'waiting', title: 'Waiting', cell: (row) => <strong>{formatCount(waitingInQueue(row))}</strong> },
+  { key: 'oldest', title: 'Oldest', cell: ({ oldestSince }) => <RelativeTime time={oldestSince} /> },
+  { key: 'flight', title: 'At work', cell: ({ inFlight }) => formatCount(inFlight) },
+  { key: 'rates', title: 'In / out', cell: (row) => `${formatRate(row.inPerSecond)} / ${formatRate(row.outPerSecond)}` },
+  { key: 'workers', title: 'Workers', cell: ({ workers }) => formatCount(workers) },
+  { key: 'dead', title: 'Dead', cell: ({ dead }) => formatCount(dead) },
+  { key: 'why', title: '', cell: (row) => queueHealth(row, { queues, pools }).why?.sentence },
 ];
 
 export function QueuesPage() {
-  const { queues, pools } = useCell(lists);
+  const { queues, pools } = useObservable(lists);
   const columns = useMemo(() => columnsWith(queues ?? [], pools ?? []), [queues, pools]);
-  const { choice, buttons } = useChosenRows(queues ?? [], {
+  const { choice, buttons } = useRowSelection(queues ?? [], {
     kind: 'queues',
     noun: 'queue',
     actionsOf: (row) => [pauseAction('taskqueues', row)],

@@ -4,19 +4,19 @@ import type { ReactNode } from 'react';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { startAction, suspendAction } from '../actions/schedule-actions.ts';
-import { addressOf } from '../address/routes.ts';
+import { pageHref } from '../address/routes.ts';
 import { useNamespaces } from '../connection/namespace.ts';
-import { listPath, parseExactly, readAll } from '../connection/request.ts';
+import { listPath, parseLosslessJson, readAll } from '../connection/request.ts';
 import { useMayChange } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
+import { StateLabel } from '../parts/state-mark.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { spaced } from '../text/state-signs.ts';
+import { toSentenceCase } from '../text/state-signs.ts';
 
-const RENEW_MS = 5_000;
+const REFRESH_MS = 5_000;
 const COMMAND = 'kubectl get acwf -A';
 
 const columnsWith = (reload: () => void): readonly Column<CronWorkflow>[] => [
@@ -25,31 +25,31 @@ const columnsWith = (reload: () => void): readonly Column<CronWorkflow>[] => [
     title: 'Schedule',
     cell: ({ metadata: { namespace, name } }) => (
       <>
-        <a className="row-link" href={addressOf('workflows', {}, { namespace, q: name.slice(0, 34) })}>
+        <a className="row-link" href={pageHref('workflows', {}, { namespace, q: name.slice(0, 34) })}>
           {name}
         </a>
         <span className="faint">{namespace}</span>
       </>
     ),
   },
-  { key: 'state', title: 'State', cell: ({ status }) => <StateWord state={status?.state ?? 'Pending'} /> },
+  { key: 'state', title: 'State', cell: ({ status }) => <StateLabel state={status?.state ?? 'Pending'} /> },
   {
     key: 'rule',
     title: 'When',
     cell: ({ spec, status }) => `${status?.schedule ?? ''} ${spec.timeZone ?? ''}`.trim(),
   },
-  { key: 'next', title: 'Next run', cell: ({ status }) => <Ago time={status?.nextRun} /> },
-  { key: 'last', title: 'Last run', cell: ({ status }) => <Ago time={status?.lastRun?.time} /> },
+  { key: 'next', title: 'Next run', cell: ({ status }) => <RelativeTime time={status?.nextRun} /> },
+  { key: 'last', title: 'Last run', cell: ({ status }) => <RelativeTime time={status?.lastRun?.time} /> },
   {
     key: 'outcome',
     title: 'Last outcome',
-    cell: ({ status }) => status?.lastOutcome && <StateWord state={status.lastOutcome.state} />,
+    cell: ({ status }) => status?.lastOutcome && <StateLabel state={status.lastOutcome.state} />,
   },
-  { key: 'actions', title: '', cell: (schedule) => <Buttons schedule={schedule} done={reload} /> },
+  { key: 'actions', title: '', cell: (schedule) => <ScheduleButtons schedule={schedule} done={reload} /> },
   { key: 'why', title: '', cell: remarksWithLink },
 ];
 
-function Buttons({ schedule, done }: { readonly schedule: CronWorkflow; readonly done: () => void }) {
+function ScheduleButtons({ schedule, done }: { readonly schedule: CronWorkflow; readonly done: () => void }) {
   const { namespace } = schedule.metadata;
   const actions = [
     ...(useMayChange('schedules', namespace) ? [suspendAction(schedule)] : []),
@@ -66,7 +66,7 @@ function remarksWithLink(schedule: CronWorkflow): ReactNode {
   return (
     <span>
       {text.slice(0, at)}
-      <a href={addressOf('workflow', { namespace: schedule.metadata.namespace, name })}>{name}</a>
+      <a href={pageHref('workflow', { namespace: schedule.metadata.namespace, name })}>{name}</a>
       {text.slice(at + name.length)}
     </span>
   );
@@ -75,7 +75,7 @@ function remarksWithLink(schedule: CronWorkflow): ReactNode {
 /** Describes what prevents a run from starting, which scheduled times were skipped, and the progress of a backfill. */
 function remarksOf({ status = {} }: CronWorkflow): string {
   const { state, conditions = [], skips = [], backfill } = status;
-  const skipped = skips.map(({ reason, count }) => `${count.toLocaleString('en')} ${spaced(reason).toLowerCase()}`);
+  const skipped = skips.map(({ reason, count }) => `${count.toLocaleString('en')} ${toSentenceCase(reason).toLowerCase()}`);
   return [
     ...(state === 'Scheduled' || state === 'Suspended' ? [] : conditions.map(({ message }) => message)),
     ...(skipped.length === 0 ? [] : [`Skipped: ${skipped.join(', ')}`]),
@@ -84,7 +84,7 @@ function remarksOf({ status = {} }: CronWorkflow): string {
 }
 
 function readSchedules(namespace: string, signal: AbortSignal): Promise<readonly CronWorkflow[]> {
-  return readAll(listPath('cronworkflows', namespace), signal, parseExactly);
+  return readAll(listPath('cronworkflows', namespace), signal, parseLosslessJson);
 }
 
 export function SchedulesPage() {
@@ -92,7 +92,7 @@ export function SchedulesPage() {
   const { value, problem, reload } = useRemote(
     `schedules ${namespaces.join(' ')}`,
     async (signal) => (await Promise.all(namespaces.map((namespace) => readSchedules(namespace, signal)))).flat(),
-    { everyMs: RENEW_MS },
+    { everyMs: REFRESH_MS },
   );
   return (
     <section className="page page-list" aria-labelledby="title">

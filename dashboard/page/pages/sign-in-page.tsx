@@ -1,8 +1,8 @@
 import { useState, type SyntheticEvent } from 'react';
 import type { Problem } from '../connection/problem.ts';
-import { keepToken } from '../connection/token.ts';
+import { storeToken } from '../connection/token.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { Mark } from '../shell/mark.tsx';
+import { Logo } from '../shell/mark.tsx';
 
 /**
  * The dashboard's sign-in form, which asks for a Kubernetes token. The token is stored only for this tab, and is sent
@@ -12,11 +12,11 @@ export function SignInPage({ problem }: { readonly problem: Problem | undefined 
   const [text, setText] = useState('');
   const signIn = (event: SyntheticEvent): void => {
     event.preventDefault();
-    keepToken(text.trim());
+    storeToken(text.trim());
   };
   return (
     <main className="alone sign-in">
-      <Mark />
+      <Logo />
       <h1>Arpeggio</h1>
       <p>Sign in with a token of your Kubernetes account. You see and change here what that account may.</p>
       <form onSubmit={signIn}>

@@ -1,5 +1,5 @@
 // The dashboard's Statistics page: for each task name, its rate, failures, retries, and time spent waiting and running.
-import { addressOf, type Route } from '../address/routes.ts';
+import { pageHref, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Notice } from '../parts/notice.tsx';
@@ -9,19 +9,19 @@ import { ListState } from '../tasks/list-state.tsx';
 import { TaskCell } from '../tasks/task-cell.tsx';
 import { useTaskList, type TaskSummary } from '../tasks/task-lists.ts';
 import { orderSummaries, summaryOrders, type SummaryOrder } from '../tasks/task-order.ts';
-import { selectorOf } from '../tasks/task-selector.ts';
-import { attemptRateWords, ReleaseChange, Spread } from '../tasks/task-times.tsx';
-import { sinceChoices, withinWords } from '../tasks/time-choices.ts';
-import { countWords } from '../text/counts.ts';
+import { fieldSelectorOf } from '../tasks/task-selector.ts';
+import { formatAttemptRate, ReleaseChange, Percentiles } from '../tasks/task-times.tsx';
+import { timeRangeChoices, describeTimeRange } from '../tasks/time-choices.ts';
+import { formatCount } from '../text/counts.ts';
 
 const REFRESH_MS = 10_000;
-const times = sinceChoices('10m', '1h', '24h', '168h');
+const periodChoices = timeRangeChoices('10m', '1h', '24h', '168h');
 const orders = Object.entries(summaryOrders).map(([order, { words }]) => [order as SummaryOrder, words] as const);
 
 export function StatisticsPage({ place }: { readonly place: Route }) {
   const { q = '', since = '24h' } = place.query;
   const order = orders.find(([each]) => each === place.query['order'])?.[0] ?? 'busiest';
-  const list = useTaskList('tasksummaries', { selector: selectorOf({ since }), everyMs: REFRESH_MS });
+  const list = useTaskList('tasksummaries', { selector: fieldSelectorOf({ since }), everyMs: REFRESH_MS });
   const matching = (list.value?.items ?? []).filter(({ task }) => task.toLowerCase().includes(q.trim().toLowerCase()));
   return (
     <section className="page page-list" aria-labelledby="title">
@@ -36,12 +36,12 @@ export function StatisticsPage({ place }: { readonly place: Route }) {
       </header>
       <div className="filters">
         <ChoiceChips label="Order" place={place} name="order" choices={orders} chosen={order} />
-        <ChoiceChips label="Since when" place={place} name="since" choices={times} chosen={since} />
+        <ChoiceChips label="Since when" place={place} name="since" choices={periodChoices} chosen={since} />
       </div>
       <ListState list={list} what="statistics" command="kubectl get tasksummaries -A">
         {() =>
           matching.length === 0 ? (
-            <Notice title={q === '' ? `No task is recorded ${withinWords(since)}` : 'No task matches'}>
+            <Notice title={q === '' ? `No task is recorded ${describeTimeRange(since)}` : 'No task matches'}>
               <p>The workers of WorkerPools record each task that they run, whoever sent it.</p>
             </Notice>
           ) : (
@@ -65,24 +65,24 @@ const columnsSince = (since: string): readonly Column<TaskSummary>[] => [
     key: 'name',
     title: 'Task',
     cell: ({ metadata: { namespace }, task }) => (
-      <TaskCell task={task} namespace={namespace} href={addressOf('taskName', { namespace, task }, { since })} />
+      <TaskCell task={task} namespace={namespace} href={pageHref('taskName', { namespace, task }, { since })} />
     ),
   },
-  { key: 'rate', title: 'Rate', cell: ({ perMinute }) => attemptRateWords(perMinute) },
-  { key: 'succeeded', title: 'Succeeded', cell: ({ succeeded }) => countWords(succeeded) },
+  { key: 'rate', title: 'Rate', cell: ({ perMinute }) => formatAttemptRate(perMinute) },
+  { key: 'succeeded', title: 'Succeeded', cell: ({ succeeded }) => formatCount(succeeded) },
   {
     key: 'failed',
     title: 'Failed, lost',
     cell: ({ failed, lost }) => (
-      <span className={failed + lost === 0 ? 'faint' : 'tone-bad'}>{countWords(failed + lost)}</span>
+      <span className={failed + lost === 0 ? 'faint' : 'tone-bad'}>{formatCount(failed + lost)}</span>
     ),
   },
   {
     key: 'retried',
     title: 'Retried',
-    cell: ({ retried }) => <span className={retried === 0 ? 'faint' : undefined}>{countWords(retried)}</span>,
+    cell: ({ retried }) => <span className={retried === 0 ? 'faint' : undefined}>{formatCount(retried)}</span>,
   },
-  { key: 'waits', title: 'Waits, median / p95', cell: ({ waitSeconds }) => <Spread of={waitSeconds} isWait /> },
-  { key: 'runs', title: 'Runs, median / p95', cell: ({ runSeconds }) => <Spread of={runSeconds} /> },
+  { key: 'waits', title: 'Waits, median / p95', cell: ({ waitSeconds }) => <Percentiles of={waitSeconds} isWait /> },
+  { key: 'runs', title: 'Runs, median / p95', cell: ({ runSeconds }) => <Percentiles of={runSeconds} /> },
   { key: 'change', title: 'Since the release', cell: (summary) => <ReleaseChange {...summary} /> },
 ];

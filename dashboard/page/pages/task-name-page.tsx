@@ -1,31 +1,31 @@
 // The dashboard page with the statistics of one task name: totals, charts over time, and a comparison between releases.
-import { addressOf, type RouteOf } from '../address/routes.ts';
-import { Ago } from '../parts/ago.tsx';
+import { pageHref, type RouteOf } from '../address/routes.ts';
+import { RelativeTime } from '../parts/ago.tsx';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Notice } from '../parts/notice.tsx';
-import { Numbers } from '../parts/numbers.tsx';
+import { StatRow } from '../parts/numbers.tsx';
 import { ListState } from '../tasks/list-state.tsx';
 import { SummaryCharts } from '../tasks/summary-charts.tsx';
 import { useTaskList, type TaskSummary } from '../tasks/task-lists.ts';
-import { changeOf } from '../tasks/task-order.ts';
-import { selectorOf } from '../tasks/task-selector.ts';
-import { attemptRateWords, ReleaseChange, secondsWords, Spread } from '../tasks/task-times.tsx';
-import { sinceChoices, withinWords } from '../tasks/time-choices.ts';
-import { countWords } from '../text/counts.ts';
+import { runTimeChangeOf } from '../tasks/task-order.ts';
+import { fieldSelectorOf } from '../tasks/task-selector.ts';
+import { formatAttemptRate, ReleaseChange, formatSeconds, Percentiles } from '../tasks/task-times.tsx';
+import { timeRangeChoices, describeTimeRange } from '../tasks/time-choices.ts';
+import { formatCount } from '../text/counts.ts';
 
 const REFRESH_MS = 10_000;
-const choices = sinceChoices('10m', '1h', '24h', '168h');
+const choices = timeRangeChoices('10m', '1h', '24h', '168h');
 
-export function TaskNamePage({ place }: { readonly place: RouteOf<'taskName'> }) {
+export function TaskStatisticsPage({ place }: { readonly place: RouteOf<'taskName'> }) {
   const { namespace, task } = place.parameters;
   const { since = '24h' } = place.query;
-  const list = useTaskList('tasksummaries', { namespace, selector: selectorOf({ task, since }), everyMs: REFRESH_MS });
+  const list = useTaskList('tasksummaries', { namespace, selector: fieldSelectorOf({ task, since }), everyMs: REFRESH_MS });
   return (
     <section className="page page-task" aria-labelledby="title">
       <div className="title-row">
         <div>
           <p className="crumbs">
-            <a href={addressOf('statistics', {})}>Statistics</a> / {namespace}
+            <a href={pageHref('statistics', {})}>Statistics</a> / {namespace}
           </p>
           <h1 id="title">{task}</h1>
         </div>
@@ -34,11 +34,11 @@ export function TaskNamePage({ place }: { readonly place: RouteOf<'taskName'> })
       <ListState list={list} what={task} command={`kubectl get tasksummaries -n ${namespace}`}>
         {({ items: [summary] }) =>
           summary === undefined ? (
-            <Notice title={`No such task is recorded ${withinWords(since)}`} />
+            <Notice title={`No such task is recorded ${describeTimeRange(since)}`} />
           ) : (
             <>
               <SinceRelease {...summary} />
-              <Figures summary={summary} since={since} />
+              <SummaryStats summary={summary} since={since} />
               <SummaryCharts summary={summary} />
               <Releases releases={summary.releases} />
             </>
@@ -53,29 +53,29 @@ function SinceRelease({ sinceRelease }: Pick<TaskSummary, 'sinceRelease'>) {
   if (sinceRelease === undefined) return null;
   const { before, after, beforeSeconds, afterSeconds, time } = sinceRelease;
   return (
-    <p className={changeOf({ sinceRelease }) === 'slower' ? 'why why-held' : 'why'}>
-      Since the release <Ago time={time} /> it runs <ReleaseChange sinceRelease={sinceRelease} />: on average{' '}
-      {secondsWords(afterSeconds)} in <code>{after}</code>, and {secondsWords(beforeSeconds)} in <code>{before}</code>.
+    <p className={runTimeChangeOf({ sinceRelease }) === 'slower' ? 'why why-held' : 'why'}>
+      Since the release <RelativeTime time={time} /> it runs <ReleaseChange sinceRelease={sinceRelease} />: on average{' '}
+      {formatSeconds(afterSeconds)} in <code>{after}</code>, and {formatSeconds(beforeSeconds)} in <code>{before}</code>.
     </p>
   );
 }
 
-function Figures({ summary, since }: { readonly summary: TaskSummary; readonly since: string }) {
+function SummaryStats({ summary, since }: { readonly summary: TaskSummary; readonly since: string }) {
   const { task, perMinute, running, succeeded, failed, retried, lost, runSeconds, waitSeconds } = summary;
   const link = (state: string, count: number) => (
-    <a href={addressOf('tasks', {}, { task, state, since: state === 'Running' ? '' : since })}>{countWords(count)}</a>
+    <a href={pageHref('tasks', {}, { task, state, since: state === 'Running' ? '' : since })}>{formatCount(count)}</a>
   );
   return (
-    <Numbers
+    <StatRow
       figures={[
-        ['Rate', attemptRateWords(perMinute)],
+        ['Rate', formatAttemptRate(perMinute)],
         ['Running', link('Running', running)],
         ['Succeeded', link('Succeeded', succeeded)],
-        ['Failed', <a href={addressOf('failures', {}, { q: task, since })}>{countWords(failed)}</a>],
+        ['Failed', <a href={pageHref('failures', {}, { q: task, since })}>{formatCount(failed)}</a>],
         ['Retried', link('Retried', retried)],
         ['Lost', link('Lost', lost)],
-        ['Waits, median / p95', <Spread of={waitSeconds} isWait />],
-        ['Runs, median / p95', <Spread of={runSeconds} />],
+        ['Waits, median / p95', <Percentiles of={waitSeconds} isWait />],
+        ['Runs, median / p95', <Percentiles of={runSeconds} />],
       ]}
     />
   );
@@ -104,12 +104,12 @@ function Releases({ releases }: Pick<TaskSummary, 'releases'>) {
                   {image ?? 'Not known'} <span className="faint">{[pool, revision].join(' ')}</span>
                 </th>
                 <td>
-                  <Ago time={firstSeenTime} />
+                  <RelativeTime time={firstSeenTime} />
                 </td>
-                <td>{countWords(ended)}</td>
-                <td>{countWords(failed + lost)}</td>
+                <td>{formatCount(ended)}</td>
+                <td>{formatCount(failed + lost)}</td>
                 <td>
-                  <Spread of={runSeconds} />
+                  <Percentiles of={runSeconds} />
                 </td>
               </tr>
             ))}

@@ -1,37 +1,37 @@
 // The dashboard page for one attempt of a task: its state, timing, traceback, result and log. It polls until the
 // attempt has ended.
 import { useState } from 'react';
-import { KeptMessages } from '../actions/kept-messages.tsx';
-import { addressOf, type RouteOf } from '../address/routes.ts';
+import { ResendFailedTasks } from '../actions/kept-messages.tsx';
+import { pageHref, type RouteOf } from '../address/routes.ts';
 import type { Problem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { Ago } from '../parts/ago.tsx';
-import { Facts } from '../parts/facts.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
+import { DetailList } from '../parts/facts.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { Numbers } from '../parts/numbers.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
+import { StatRow } from '../parts/numbers.tsx';
+import { StateLabel } from '../parts/state-mark.tsx';
 import { AttemptList } from '../tasks/attempt-lines.tsx';
-import { Lacks } from '../tasks/list-state.tsx';
+import { DataWarnings } from '../tasks/list-state.tsx';
 import { RunningTask } from '../tasks/running-task.tsx';
 import { useTaskList, type TaskAttempt } from '../tasks/task-lists.ts';
-import { selectorOf } from '../tasks/task-selector.ts';
-import { RanFor, Waited } from '../tasks/task-times.tsx';
+import { fieldSelectorOf } from '../tasks/task-selector.ts';
+import { RunningTime, WaitingTime } from '../tasks/task-times.tsx';
 import { Traceback } from '../tasks/traceback.tsx';
-import { signOf } from '../text/state-signs.ts';
-import { WaitingMatches } from '../waiting/waiting-matches.tsx';
-import { Evidence } from '../workflow/evidence.tsx';
+import { stateStyleOf } from '../text/state-signs.ts';
+import { WaitingTaskSearch } from '../waiting/waiting-matches.tsx';
+import { AttemptOutput } from '../workflow/evidence.tsx';
 
 const REFRESH_MS = 3_000;
 
 export function TaskPage({ place }: { readonly place: RouteOf<'task'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath('taskattempts', namespace, name);
-  const [isOver, setOver] = useState<string>();
+  const [endedPath, setEndedPath] = useState<string>();
   const { value, problem, reload } = useRemote(path, (signal) => readJson<TaskAttempt>(path, signal), {
-    everyMs: isOver === path ? undefined : REFRESH_MS,
+    everyMs: endedPath === path ? undefined : REFRESH_MS,
   });
-  if (value?.endTime !== undefined && isOver !== path) setOver(path);
+  if (value?.endTime !== undefined && endedPath !== path) setEndedPath(path);
   if (value === undefined)
     return problem === undefined ? (
       <Loading what="the task" />
@@ -47,21 +47,21 @@ function Attempt({ attempt, problem }: { readonly attempt: TaskAttempt; readonly
   return (
     <section className="page page-task" aria-labelledby="title">
       <p className="crumbs">
-        <a href={addressOf('tasks', {})}>Tasks</a> / {namespace}
+        <a href={pageHref('tasks', {})}>Tasks</a> / {namespace}
       </p>
       <h1 id="title">{task}</h1>
       <p className="run-facts">
-        <StateWord state={state} /> <code>{taskId}</code>
+        <StateLabel state={state} /> <code>{taskId}</code>
       </p>
-      <Lacks warnings={problem === undefined ? [] : [`This is not up to date. ${problem.message}`]} />
+      <DataWarnings warnings={problem === undefined ? [] : [`This is not up to date. ${problem.message}`]} />
       {error === undefined ? null : (
-        <p className={`why error-text why-${signOf(state).tone === 'bad' ? 'bad' : 'held'}`}>{error}</p>
+        <p className={`why error-text why-${stateStyleOf(state).tone === 'bad' ? 'bad' : 'held'}`}>{error}</p>
       )}
       <AttemptFacts attempt={attempt} />
-      <Steering key={`steering ${name}`} attempt={attempt} />
+      <AttemptActions key={`steering ${name}`} attempt={attempt} />
       <Traceback namespace={namespace} traceback={traceback} of={tracebackOf} />
       {pod === undefined ? null : (
-        <Evidence
+        <AttemptOutput
           key={name}
           {...{ namespace, taskId, queue, state }}
           worker={pod}
@@ -76,38 +76,38 @@ function Attempt({ attempt, problem }: { readonly attempt: TaskAttempt; readonly
 }
 
 /** The actions that apply to the task in its state, and its arguments if its message still exists. */
-function Steering({ attempt }: { readonly attempt: TaskAttempt }) {
+function AttemptActions({ attempt }: { readonly attempt: TaskAttempt }) {
   const { metadata, state, taskId, queue } = attempt;
   if (state === 'Running') return <RunningTask attempt={attempt} />;
-  if (state === 'Scheduled') return <WaitingMatches query={{ id: taskId, queue }} />;
-  return state === 'Failed' ? <KeptMessages namespace={metadata.namespace} taskId={taskId} /> : null;
+  if (state === 'Scheduled') return <WaitingTaskSearch query={{ id: taskId, queue }} />;
+  return state === 'Failed' ? <ResendFailedTasks namespace={metadata.namespace} taskId={taskId} /> : null;
 }
 
 function AttemptFacts({ attempt }: { readonly attempt: TaskAttempt }) {
   const { metadata, task, queue, pod, pool, image, workflow, retries, startTime, endTime, dueTime } = attempt;
   const { namespace } = metadata;
   const link = (page: 'queue' | 'pool' | 'workflow' | 'task', name: string | undefined) =>
-    name === undefined ? undefined : <a href={addressOf(page, { namespace, name })}>{name}</a>;
+    name === undefined ? undefined : <a href={pageHref(page, { namespace, name })}>{name}</a>;
   const times = Object.entries({ Began: startTime, Ended: endTime, Due: dueTime });
   return (
     <>
-      <Numbers
+      <StatRow
         figures={[
-          ['Waited', <Waited {...attempt} />],
-          ['Ran', <RanFor {...attempt} />],
-          ...times.flatMap(([title, time]) => (time === undefined ? [] : [[title, <Ago time={time} />] as const])),
+          ['Waited', <WaitingTime {...attempt} />],
+          ['Ran', <RunningTime {...attempt} />],
+          ...times.flatMap(([title, time]) => (time === undefined ? [] : [[title, <RelativeTime time={time} />] as const])),
           ['Attempt', retries + 1],
         ]}
       />
-      <Facts
+      <DetailList
         facts={[
           ['Merged into', link('task', attempt.mergedInto)],
           ['Workflow', link('workflow', workflow)],
           ['Queue', link('queue', queue)],
           ['Pool', link('pool', pool)],
-          ['Pod', pod === undefined ? undefined : <a href={addressOf('tasks', {}, { pod })}>{pod}</a>],
+          ['Pod', pod === undefined ? undefined : <a href={pageHref('tasks', {}, { pod })}>{pod}</a>],
           ['Image', image],
-          ['Usually', <a href={addressOf('taskName', { namespace, task })}>Statistics of this task</a>],
+          ['Usually', <a href={pageHref('taskName', { namespace, task })}>Statistics of this task</a>],
         ]}
       />
     </>
@@ -117,7 +117,7 @@ function AttemptFacts({ attempt }: { readonly attempt: TaskAttempt }) {
 function OtherAttempts({ attempt: { metadata, taskId, state } }: { readonly attempt: TaskAttempt }) {
   const { value } = useTaskList('taskattempts', {
     namespace: metadata.namespace,
-    selector: selectorOf({ taskId }),
+    selector: fieldSelectorOf({ taskId }),
     everyMs: state === 'Retried' ? 3 * REFRESH_MS : undefined,
   });
   const others = value?.items.filter((other) => other.metadata.name !== metadata.name) ?? [];

@@ -1,9 +1,9 @@
 // The dashboard's Tasks page: a filterable list of the task attempts of all pools, whether a Workflow or a Celery
 // client sent them.
 import { useMemo } from 'react';
-import { addressOf, addressWith, type Route, type Query } from '../address/routes.ts';
+import { pageHref, hrefWithQuery, type Route, type Query } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
-import { useSettled } from '../connection/use-settled.ts';
+import { useDebounced } from '../connection/use-settled.ts';
 import { Notice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
 import { AttemptFilters } from '../tasks/attempt-filters.tsx';
@@ -12,9 +12,9 @@ import { ListState } from '../tasks/list-state.tsx';
 import { useTaskList, type TaskAttempt } from '../tasks/task-lists.ts';
 import { mergeAttempts } from '../tasks/task-order.ts';
 import { attemptSelectorOf } from '../tasks/task-selector.ts';
-import { useHold } from '../tasks/use-hold.ts';
-import { WaitingMatches } from '../waiting/waiting-matches.tsx';
-import { FindTaskPage, ResultOr } from './find-task-page.tsx';
+import { useInteractionPause } from '../tasks/use-hold.ts';
+import { WaitingTaskSearch } from '../waiting/waiting-matches.tsx';
+import { FindTaskPage, StoredResultOrFallback } from './find-task-page.tsx';
 
 const REFRESH_MS = 3_000;
 
@@ -25,10 +25,10 @@ export function TasksPage({ place }: { readonly place: Route }) {
 
 function TaskList({ place }: { readonly place: Route }) {
   const { q = '', until = '' } = place.query;
-  const { isHeld, handlers } = useHold();
-  const settled = useSettled(q);
+  const { isHeld, handlers } = useInteractionPause();
+  const debouncedSearch = useDebounced(q);
   const list = useTaskList('taskattempts', {
-    selector: attemptSelectorOf({ ...place.query, q: settled }),
+    selector: attemptSelectorOf({ ...place.query, q: debouncedSearch }),
     everyMs: isHeld || until !== '' ? undefined : REFRESH_MS,
   });
   const { items, cutShort } = list.value ?? {};
@@ -46,11 +46,11 @@ function TaskList({ place }: { readonly place: Route }) {
         />
       </header>
       <AttemptFilters place={place} attempts={attempts} />
-      <WaitingMatches query={{ ...place.query, q: settled }} />
+      <WaitingTaskSearch query={{ ...place.query, q: debouncedSearch }} />
       <ListState list={list} what="tasks" command="kubectl arpeggio tasks -A">
         {() =>
           attempts.length === 0 ? (
-            <NoTasks query={{ ...place.query, q: settled }} />
+            <NoTasks query={{ ...place.query, q: debouncedSearch }} />
           ) : (
             <div className="held-list" {...handlers}>
               <AttemptTable attempts={attempts} />
@@ -76,7 +76,7 @@ function NoTasks({ query }: { readonly query: Query }) {
       </p>
       {mayBeId ? (
         <p>
-          <a href={addressOf('tasks', {}, { id })}>Look for this id among the results</a>, which other workers also
+          <a href={pageHref('tasks', {}, { id })}>Look for this id among the results</a>, which other workers also
           store.
         </p>
       ) : null}
@@ -84,7 +84,7 @@ function NoTasks({ query }: { readonly query: Query }) {
   );
   // With a filter, an empty list does not prove that the task has no attempts.
   const isFiltered = [state, task, queue, pool, pod, until].some(Boolean);
-  return mayBeId && !isFiltered ? <ResultOr id={id}>{notice}</ResultOr> : notice;
+  return mayBeId && !isFiltered ? <StoredResultOrFallback id={id}>{notice}</StoredResultOrFallback> : notice;
 }
 
 interface PagingProps {
@@ -102,8 +102,8 @@ function Paging({ place, attempts, hasMore }: PagingProps) {
         {until === '' ? '' : `Until ${new Date(until).toLocaleString('en-GB')}. `}
         {hasMore ? `These are the first ${attempts.length.toLocaleString('en')}.` : ''}
       </span>
-      {until === '' ? null : <a href={addressWith(place, { until: '' })}>Newest</a>}
-      {hasMore && oldest !== undefined ? <a href={addressWith(place, { until: oldest })}>Older</a> : null}
+      {until === '' ? null : <a href={hrefWithQuery(place, { until: '' })}>Newest</a>}
+      {hasMore && oldest !== undefined ? <a href={hrefWithQuery(place, { until: oldest })}>Older</a> : null}
     </p>
   );
 }

@@ -1,26 +1,26 @@
 // The dashboard's Workers page: a live list of worker pods, each with the tasks that it is running.
 import type { WorkerRow } from '../../messages.ts';
-import { addressOf, type Route } from '../address/routes.ts';
+import { pageHref, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
-import { useCell } from '../connection/cell.ts';
+import { useObservable } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
-import { Ago } from '../parts/ago.tsx';
-import { EndKept } from '../parts/end-kept.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
+import { TruncateStart } from '../parts/end-kept.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
+import { StateLabel } from '../parts/state-mark.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
 import { workerState } from '../rows/worker-state.ts';
-import { Lacks } from '../tasks/list-state.tsx';
-import { RunsNow, useWork, type Work } from '../tasks/runs-now.tsx';
-import { countWords } from '../text/counts.ts';
+import { DataWarnings } from '../tasks/list-state.tsx';
+import { RunningTasksCell, useWorkerActivity, type WorkerActivity } from '../tasks/runs-now.tsx';
+import { formatCount } from '../text/counts.ts';
 
 export function WorkersPage({ place }: { readonly place: Route }) {
-  const { workers } = useCell(lists);
-  const words = place.query['q'] ?? '';
+  const { workers } = useObservable(lists);
+  const searchText = place.query['q'] ?? '';
   const namespaces = [...new Set((workers ?? []).map(({ namespace }) => namespace))];
-  const { workOf, warnings } = useWork(namespaces);
-  const shown = (workers ?? []).filter(({ name, pool, node = '' }) => `${name} ${pool} ${node}`.includes(words));
+  const { workOf, warnings } = useWorkerActivity(namespaces);
+  const shown = (workers ?? []).filter(({ name, pool, node = '' }) => `${name} ${pool} ${node}`.includes(searchText));
   return (
     <section className="page page-list" aria-labelledby="title">
       <header className="page-head">
@@ -28,13 +28,13 @@ export function WorkersPage({ place }: { readonly place: Route }) {
         <SearchField
           label="Filter workers"
           hint="Pod, pool, node…"
-          value={words}
+          value={searchText}
           onChange={(q) => {
             replaceQuery(place, { q });
           }}
         />
       </header>
-      <Lacks warnings={warnings} />
+      <DataWarnings warnings={warnings} />
       {workers === undefined ? (
         <Loading what="workers" />
       ) : shown.length === 0 ? (
@@ -55,22 +55,22 @@ export function WorkersPage({ place }: { readonly place: Route }) {
   );
 }
 
-const columnsWith = (workOf: (worker: WorkerRow) => Work): readonly Column<WorkerRow>[] => [
+const columnsWith = (workOf: (worker: WorkerRow) => WorkerActivity): readonly Column<WorkerRow>[] => [
   {
     key: 'name',
     title: 'Pod',
     cell: ({ name }) => (
       <strong className="clip">
-        <EndKept name={name} />
+        <TruncateStart name={name} />
       </strong>
     ),
   },
-  { key: 'state', title: 'State', cell: (worker) => <StateWord state={workerState(worker)} /> },
+  { key: 'state', title: 'State', cell: (worker) => <StateLabel state={workerState(worker)} /> },
   {
     key: 'pool',
     title: 'Pool',
     cell: ({ namespace, pool }) => (
-      <a className="clip" href={addressOf('pool', { namespace, name: pool })}>
+      <a className="clip" href={pageHref('pool', { namespace, name: pool })}>
         {pool}
       </a>
     ),
@@ -79,16 +79,16 @@ const columnsWith = (workOf: (worker: WorkerRow) => Work): readonly Column<Worke
   {
     key: 'tasks',
     title: 'Runs now',
-    cell: (worker) => <RunsNow worker={worker} work={workOf(worker)} />,
+    cell: (worker) => <RunningTasksCell worker={worker} work={workOf(worker)} />,
   },
   {
     key: 'ended',
     title: 'Ended',
     cell: (worker) => (
-      <a href={addressOf('tasks', {}, { pod: worker.name })}>{countWords(workOf(worker).recorded?.ended)}</a>
+      <a href={pageHref('tasks', {}, { pod: worker.name })}>{formatCount(workOf(worker).recorded?.ended)}</a>
     ),
   },
-  { key: 'failed', title: 'Failed', cell: (worker) => countWords(workOf(worker).recorded?.failed) },
+  { key: 'failed', title: 'Failed', cell: (worker) => formatCount(workOf(worker).recorded?.failed) },
   { key: 'restarts', title: 'Restarts', cell: ({ restarts }) => restarts },
-  { key: 'age', title: 'Since', cell: ({ createdAt }) => <Ago time={createdAt} /> },
+  { key: 'age', title: 'Since', cell: ({ createdAt }) => <RelativeTime time={createdAt} /> },
 ];

@@ -1,18 +1,18 @@
 // The dashboard page for one Workflow or CanvasRun: what it is waiting for or why it failed, its failures, and tabs
 // such as the graph and the timeline.
 import type { WorkflowRow } from '../../messages.ts';
-import { addressOf, type RouteOf } from '../address/routes.ts';
-import { useCell } from '../connection/cell.ts';
+import { pageHref, type RouteOf } from '../address/routes.ts';
+import { useObservable } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
 import type { Problem } from '../connection/problem.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
 import { hasEnded } from '../text/state-signs.ts';
 import { readRun } from '../workflow/canvas-runs.ts';
-import { Failures } from '../workflow/failures.tsx';
-import { liveRun } from '../workflow/read-progress.ts';
-import { RunViews } from '../workflow/run-views.tsx';
-import { WorkflowHead } from '../workflow/workflow-head.tsx';
+import { RunFailures } from '../workflow/failures.tsx';
+import { readRunWithProgress } from '../workflow/read-progress.ts';
+import { RunTabs } from '../workflow/run-views.tsx';
+import { WorkflowHeader } from '../workflow/workflow-head.tsx';
 
 /**
  * The polling interval of a running Workflow. A change of its row in the live list also reloads it, but steps can
@@ -20,29 +20,29 @@ import { WorkflowHead } from '../workflow/workflow-head.tsx';
  */
 const REFRESH_MS = 3_000;
 /** The polling interval of a CanvasRun. It is shorter because the live list does not report changes of CanvasRuns. */
-const IN_REDIS_MS = 1_500;
+const CANVAS_RUN_REFRESH_MS = 1_500;
 
 export function WorkflowPage({ place }: { readonly place: RouteOf<'workflow'> }) {
   const { namespace, name } = place.parameters;
-  const row = useCell(lists).workflows?.find((one) => one.name === name && one.namespace === namespace);
-  const mayBeInRedis = row === undefined && name.startsWith('canvas-');
+  const row = useObservable(lists).workflows?.find((one) => one.name === name && one.namespace === namespace);
+  const mayBeCanvasRun = row === undefined && name.startsWith('canvas-');
   const { value, problem, reload } = useRemote(
     `run ${namespace}/${name}`,
-    async (signal) => liveRun(await readRun(namespace, name, mayBeInRedis, signal), signal),
+    async (signal) => readRunWithProgress(await readRun(namespace, name, mayBeCanvasRun, signal), signal),
     {
       version: row,
       everyMs: refreshMsOf(row),
     },
   );
   if (value === undefined)
-    return problem === undefined ? <Loading what={name} /> : <NotRead {...{ namespace, name, problem, reload }} />;
+    return problem === undefined ? <Loading what={name} /> : <LoadError {...{ namespace, name, problem, reload }} />;
   const { workflow, lag } = value;
   const { failures = [], failed = 0, steps, state, startedAt, finishedAt } = workflow.status ?? {};
   return (
     <section className="page page-run" aria-labelledby="title">
-      <WorkflowHead workflow={workflow} row={row} reload={reload} />
+      <WorkflowHeader workflow={workflow} row={row} reload={reload} />
       {lag === undefined ? null : <p className="faint">These numbers may be some minutes old: {lag.message}</p>}
-      <Failures
+      <RunFailures
         namespace={namespace}
         failures={failures}
         count={failed}
@@ -50,17 +50,17 @@ export function WorkflowPage({ place }: { readonly place: RouteOf<'workflow'> })
         steps={steps}
         isBrief={place.query['view'] !== undefined || state === 'Succeeded'}
       />
-      <RunViews place={place} workflow={workflow} />
+      <RunTabs place={place} workflow={workflow} />
     </section>
   );
 }
 
 function refreshMsOf(row: WorkflowRow | undefined): number | undefined {
-  if (row === undefined) return IN_REDIS_MS;
+  if (row === undefined) return CANVAS_RUN_REFRESH_MS;
   return hasEnded(row.state) ? undefined : REFRESH_MS;
 }
 
-interface NotReadProps {
+interface LoadErrorProps {
   readonly namespace: string;
   readonly name: string;
   readonly problem: Problem;
@@ -68,7 +68,7 @@ interface NotReadProps {
 }
 
 /** Shows why the run could not be loaded. A deleted Workflow may still be among the past runs, so it links to them. */
-function NotRead({ namespace, name, problem, reload }: NotReadProps) {
+function LoadError({ namespace, name, problem, reload }: LoadErrorProps) {
   return (
     <section className="page">
       <ProblemNotice
@@ -77,7 +77,7 @@ function NotRead({ namespace, name, problem, reload }: NotReadProps) {
         command={`kubectl get workflows.arpeggio.dev ${name} -n ${namespace} -o yaml`}
       />
       {problem.kind === 'Missing' ? (
-        <a href={addressOf('pastRun', { namespace, name })}>Look for it among the past runs</a>
+        <a href={pageHref('pastRun', { namespace, name })}>Look for it among the past runs</a>
       ) : null}
     </section>
   );

@@ -2,30 +2,30 @@
 // a search field, state tabs and bulk actions.
 import { useDeferredValue, useMemo } from 'react';
 import type { WorkflowRow } from '../../messages.ts';
-import { useChosenRows } from '../actions/chosen-rows.tsx';
-import { rowActions } from '../actions/workflow-actions.ts';
-import { addressOf, addressWith, type Route } from '../address/routes.ts';
+import { useRowSelection } from '../actions/chosen-rows.tsx';
+import { workflowRowActions } from '../actions/workflow-actions.ts';
+import { pageHref, hrefWithQuery, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
 import { ProgressBar } from '../parts/progress-bar.tsx';
 import { SearchField } from '../parts/search-field.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
-import { Took } from '../parts/took.tsx';
+import { StateLabel } from '../parts/state-mark.tsx';
+import { ElapsedTime } from '../parts/took.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { filterWorkflows, standings, standingWords, workflowFilterOf, type Standing } from '../rows/workflow-filter.ts';
-import { shownState } from '../text/state-signs.ts';
+import { filterWorkflows, runCategories, runCategoryLabels, workflowFilterOf, type RunCategory } from '../rows/workflow-filter.ts';
+import { displayStateOf } from '../text/state-signs.ts';
 import { MAX_CANVAS_RUNS, useRunRows, type RunRows } from '../workflow/canvas-runs.ts';
 import { useLiveRows } from '../workflow/read-progress.ts';
 
 const columns: readonly Column<WorkflowRow>[] = [
-  { key: 'state', title: 'State', cell: (row) => <StateWord state={shownState(row)} /> },
+  { key: 'state', title: 'State', cell: (row) => <StateLabel state={displayStateOf(row)} /> },
   { key: 'name', title: 'Workflow', cell: (row) => <WorkflowLink {...row} /> },
-  { key: 'why', title: 'What happens', cell: (row) => <WhatHappens {...row} /> },
+  { key: 'why', title: 'What happens', cell: (row) => <StatusText {...row} /> },
   { key: 'progress', title: 'Tasks', cell: (row) => <Progress {...row} /> },
-  { key: 'started', title: 'Created', cell: ({ createdAt }) => <Ago time={createdAt} /> },
-  { key: 'took', title: 'Took', cell: (row) => <Took from={row.startedAt} to={row.finishedAt} /> },
+  { key: 'started', title: 'Created', cell: ({ createdAt }) => <RelativeTime time={createdAt} /> },
+  { key: 'took', title: 'Took', cell: (row) => <ElapsedTime from={row.startedAt} to={row.finishedAt} /> },
 ];
 
 /** The filter is stored in the URL, so that it can be shared. */
@@ -36,7 +36,7 @@ export function WorkflowsPage({ place }: { readonly place: Route }) {
   const { standing } = filter;
   const found = useMemo(() => filterWorkflows(workflows ?? [], { words, standing }), [workflows, words, standing]);
   const rows = useLiveRows(found.rows);
-  const { choice, buttons } = useChosenRows(rows, { kind: 'workflows', noun: 'run', actionsOf: rowActions });
+  const { choice, buttons } = useRowSelection(rows, { kind: 'workflows', noun: 'run', actionsOf: workflowRowActions });
   return (
     <section className="page page-list" aria-labelledby="title">
       <header className="page-head">
@@ -50,7 +50,7 @@ export function WorkflowsPage({ place }: { readonly place: Route }) {
           }}
         />
       </header>
-      <StandingTabs place={place} standing={standing} counts={found.counts} />
+      <CategoryTabs place={place} standing={standing} counts={found.counts} />
       {workflows === undefined ? (
         <Loading what="workflows" />
       ) : found.rows.length === 0 ? (
@@ -67,12 +67,12 @@ export function WorkflowsPage({ place }: { readonly place: Route }) {
         />
       )}
       {buttons}
-      <NotAllRuns {...inRedis} />
+      <IncompleteListNotice {...inRedis} />
     </section>
   );
 }
 
-function NotAllRuns({ hasMore, problem }: Omit<RunRows, 'rows'>) {
+function IncompleteListNotice({ hasMore, problem }: Omit<RunRows, 'rows'>) {
   if (problem !== undefined) return <p className="faint">Runs without a Workflow are missing: {problem.message}</p>;
   if (!hasMore) return null;
   return (
@@ -85,24 +85,24 @@ function NotAllRuns({ hasMore, problem }: Omit<RunRows, 'rows'>) {
 
 const uidOf = ({ uid }: WorkflowRow): string => uid;
 
-interface StandingTabsProps {
+interface CategoryTabsProps {
   readonly place: Route;
-  readonly standing: Standing | undefined;
-  readonly counts: Readonly<Record<Standing, number>>;
+  readonly standing: RunCategory | undefined;
+  readonly counts: Readonly<Record<RunCategory, number>>;
 }
 
-function StandingTabs({ place, standing, counts }: StandingTabsProps) {
-  const all = standings.reduce((sum, name) => sum + counts[name], 0);
+function CategoryTabs({ place, standing, counts }: CategoryTabsProps) {
+  const all = runCategories.reduce((sum, name) => sum + counts[name], 0);
   const tabs = [
     { name: '', word: 'All', count: all },
-    ...standings.map((name) => ({ name, word: standingWords[name], count: counts[name] })),
+    ...runCategories.map((name) => ({ name, word: runCategoryLabels[name], count: counts[name] })),
   ];
   return (
     <nav className="chips" aria-label="States">
       {tabs.map(({ name, word, count }) => (
         <a
           key={name}
-          href={addressWith(place, { show: name })}
+          href={hrefWithQuery(place, { show: name })}
           aria-current={(standing ?? '') === name ? 'true' : undefined}
           className={`chip chip-${name === '' ? 'all' : name}`}
         >
@@ -116,7 +116,7 @@ function StandingTabs({ place, standing, counts }: StandingTabsProps) {
 function WorkflowLink({ namespace, name, labels }: WorkflowRow) {
   return (
     <>
-      <a className="row-link" href={addressOf('workflow', { namespace, name })}>
+      <a className="row-link" href={pageHref('workflow', { namespace, name })}>
         {name}
       </a>
       <span className="faint" title={labels.join('\n')}>
@@ -126,7 +126,7 @@ function WorkflowLink({ namespace, name, labels }: WorkflowRow) {
   );
 }
 
-function WhatHappens({ state, why, step }: WorkflowRow) {
+function StatusText({ state, why, step }: WorkflowRow) {
   const text = why ?? step ?? '';
   return why === undefined || state === 'Succeeded' ? text && <span className="faint">{text}</span> : text;
 }
@@ -148,7 +148,7 @@ function NoWorkflows({ isFiltered, place }: { readonly isFiltered: boolean; read
     return (
       <Notice title="No workflow matches">
         <p>
-          <a href={addressWith(place, { q: '', show: '' })}>Show all workflows</a>
+          <a href={hrefWithQuery(place, { q: '', show: '' })}>Show all workflows</a>
         </p>
       </Notice>
     );

@@ -1,4 +1,4 @@
-import { addressWith, type Route } from '../address/routes.ts';
+import { hrefWithQuery, type Route } from '../address/routes.ts';
 
 interface ChoiceChipsProps {
   readonly label: string;
@@ -15,14 +15,14 @@ interface ChoiceChipsProps {
 export function ChoiceChips({ label, place, name, choices, chosen }: ChoiceChipsProps) {
   return (
     <nav className="chips choices" aria-label={label}>
-      {choices.map(([value, words]) => (
+      {choices.map(([value, text]) => (
         <a
           key={value}
           className="chip"
-          href={addressWith(place, { [name]: value })}
+          href={hrefWithQuery(place, { [name]: value })}
           aria-current={value === chosen ? 'true' : undefined}
         >
-          {words}
+          {text}
         </a>
       ))}
     </nav>

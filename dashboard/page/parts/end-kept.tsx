@@ -1,5 +1,5 @@
 /** Shows a name, and truncates its start if it is too long, because the names of tasks and pods differ at the end. */
-export function EndKept({ name }: { readonly name: string }) {
+export function TruncateStart({ name }: { readonly name: string }) {
   return (
     <span className="clip end-kept">
       <bdi>{name}</bdi>

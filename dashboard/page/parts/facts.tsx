@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 
-export type Fact = readonly [title: string, value: ReactNode];
+export type Detail = readonly [title: string, value: ReactNode];
 
 /** A list of labelled values, for the details of a task or step. Entries without a value are omitted. */
-export function Facts({ facts }: { readonly facts: readonly Fact[] }) {
+export function DetailList({ facts }: { readonly facts: readonly Detail[] }) {
   return (
     <dl className="facts">
       {facts

@@ -1,4 +1,4 @@
-interface NotAllProps {
+interface TruncationNoticeProps {
   readonly shown: number;
   /** Maximum number of items that are read from each namespace. */
   readonly limit: number;
@@ -7,7 +7,7 @@ interface NotAllProps {
 }
 
 /** A notice below a list that has reached its limit, which says that there may be more items. */
-export function NotAll({ shown, limit: most, command }: NotAllProps) {
+export function TruncationNotice({ shown, limit: most, command }: TruncationNoticeProps) {
   if (shown < most) return null;
   return (
     <p className="faint">

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 
-export type Figure = readonly [title: string, value: ReactNode];
+export type Stat = readonly [title: string, value: ReactNode];
 
 /** A horizontal row of labelled key numbers, at the top of the page of a queue, pool, task or past run. */
-export function Numbers({ figures }: { readonly figures: readonly Figure[] }) {
+export function StatRow({ figures }: { readonly figures: readonly Stat[] }) {
   return (
     <dl className="figures">
       {figures.map(([title, value]) => (

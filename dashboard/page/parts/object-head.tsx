@@ -2,10 +2,10 @@
 // diagnosis if there is one.
 import type { ReactNode } from 'react';
 import type { Why } from '#core/why/why.ts';
-import { StateWord } from './state-mark.tsx';
+import { StateLabel } from './state-mark.tsx';
 import { Diagnosis } from './why-lines.tsx';
 
-interface ObjectHeadProps {
+interface ObjectHeaderProps {
   /** The title of the list page that the breadcrumb links to. */
   readonly list: string;
   readonly listHref: string;
@@ -17,7 +17,7 @@ interface ObjectHeadProps {
   readonly children: ReactNode;
 }
 
-export function ObjectHead({ list, listHref, namespace, name, state, why, children }: ObjectHeadProps) {
+export function ObjectHeader({ list, listHref, namespace, name, state, why, children }: ObjectHeaderProps) {
   return (
     <header className="run-head">
       <div className="title-row">
@@ -30,7 +30,7 @@ export function ObjectHead({ list, listHref, namespace, name, state, why, childr
         {children}
       </div>
       <p className="run-facts">
-        <StateWord state={state} />
+        <StateLabel state={state} />
       </p>
       {why === undefined ? null : (
         <div className="why why-held">

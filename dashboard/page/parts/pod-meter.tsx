@@ -1,17 +1,17 @@
-import { shownFault } from '#core/why/pool-stop.ts';
+import { faultInConditions } from '#core/why/pool-stop.ts';
 import type { PoolRow } from '../../messages.ts';
 
 /** A bar that shows a pool's ready pods and its starting or stuck pods, relative to its maximum size. */
 export function PodMeter({ ready = 0, desired, max, seen }: PoolRow) {
-  const wanted = desired ?? ready;
-  const part = (count: number) => ({ width: `${(100 * count) / Math.max(max, wanted, 1)}%` });
-  const starting = Math.max(0, wanted - ready);
-  const isStuck = shownFault(seen) !== undefined;
+  const target = desired ?? ready;
+  const widthOf = (count: number) => ({ width: `${(100 * count) / Math.max(max, target, 1)}%` });
+  const starting = Math.max(0, target - ready);
+  const isStuck = faultInConditions(seen) !== undefined;
   return (
     <span className="pods">
       <span className="bar" aria-hidden="true">
-        <span className="bar-pods" style={part(ready)} />
-        <span className={isStuck ? 'bar-bad' : 'bar-busy'} style={part(starting)} />
+        <span className="bar-pods" style={widthOf(ready)} />
+        <span className={isStuck ? 'bar-bad' : 'bar-busy'} style={widthOf(starting)} />
       </span>
       <span className="numbers">
         {ready} of {max}

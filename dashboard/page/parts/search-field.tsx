@@ -11,15 +11,15 @@ interface SearchFieldProps {
 export function SearchField({ label, hint, value, onChange }: SearchFieldProps) {
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    const jump = (event: KeyboardEvent): void => {
+    const focusOnSlash = (event: KeyboardEvent): void => {
       const isTyping = event.target instanceof HTMLElement && event.target.matches('input, textarea, select');
       if (event.key !== '/' || isTyping || event.ctrlKey || event.metaKey) return;
       event.preventDefault();
       field.current?.focus();
     };
-    document.addEventListener('keydown', jump);
+    document.addEventListener('keydown', focusOnSlash);
     return () => {
-      document.removeEventListener('keydown', jump);
+      document.removeEventListener('keydown', focusOnSlash);
     };
   }, []);
   return (

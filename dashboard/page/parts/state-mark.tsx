@@ -1,6 +1,6 @@
 // Renders the state of a run, task, queue or pool as a coloured SVG icon, with or without its label.
 import type { ReactNode } from 'react';
-import { signOf, type Shape } from '../text/state-signs.ts';
+import { stateStyleOf, type Shape } from '../text/state-signs.ts';
 
 const strokeStyle = {
   fill: 'none',
@@ -10,7 +10,7 @@ const strokeStyle = {
   strokeLinejoin: 'round',
 } as const;
 
-const drawings: Readonly<Record<Shape, ReactNode>> = {
+const icons: Readonly<Record<Shape, ReactNode>> = {
   check: <path d="M3.5 8.5l3 3 6-7" {...strokeStyle} />,
   cross: <path d="M4 4l8 8M12 4l-8 8" {...strokeStyle} strokeWidth={2.2} />,
   ring: <circle cx="8" cy="8" r="4.6" {...strokeStyle} />,
@@ -34,22 +34,22 @@ const drawings: Readonly<Record<Shape, ReactNode>> = {
 };
 
 /** The icon of a state. Put the label next to it, or set `isAlone` so that screen readers announce it. */
-export function StateMark({ state, isAlone = false }: { readonly state: string; readonly isAlone?: boolean }) {
-  const { shape, tone, word } = signOf(state);
-  const spoken = isAlone ? ({ role: 'img', 'aria-label': word } as const) : ({ 'aria-hidden': true } as const);
+export function StateIcon({ state, isAlone = false }: { readonly state: string; readonly isAlone?: boolean }) {
+  const { shape, tone, word } = stateStyleOf(state);
+  const ariaProps = isAlone ? ({ role: 'img', 'aria-label': word } as const) : ({ 'aria-hidden': true } as const);
   return (
-    <svg className={`mark tone-${tone}`} viewBox="0 0 16 16" width="16" height="16" {...spoken}>
-      {drawings[shape]}
+    <svg className={`mark tone-${tone}`} viewBox="0 0 16 16" width="16" height="16" {...ariaProps}>
+      {icons[shape]}
     </svg>
   );
 }
 
 /** The icon and label of a state, in its colour. */
-export function StateWord({ state }: { readonly state: string }) {
-  const { tone, word } = signOf(state);
+export function StateLabel({ state }: { readonly state: string }) {
+  const { tone, word } = stateStyleOf(state);
   return (
     <span className={`state tone-${tone}`}>
-      <StateMark state={state} />
+      <StateIcon state={state} />
       {word}
     </span>
   );

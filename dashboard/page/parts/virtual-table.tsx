@@ -10,10 +10,10 @@ export interface Column<Row> {
 }
 
 /** The rows that the user has selected for a bulk action. */
-export interface Choice<Row> {
+export interface RowSelection<Row> {
   readonly nameOf: (row: Row) => string;
   readonly has: (row: Row) => boolean;
-  readonly set: (rows: readonly Row[], isChosen: boolean) => void;
+  readonly set: (rows: readonly Row[], isSelected: boolean) => void;
 }
 
 interface VirtualTableProps<Row> {
@@ -25,11 +25,11 @@ interface VirtualTableProps<Row> {
   readonly keyOf: (row: Row) => string;
   /** The minimum row height in pixels, on a wide screen and on a phone. A row grows with its text. */
   readonly heights: readonly [wide: number, narrow: number];
-  readonly choice?: Choice<Row> | undefined;
+  readonly choice?: RowSelection<Row> | undefined;
 }
 
 /** The height of the sticky header, which would otherwise cover the row that is scrolled to. */
-const HEAD_HEIGHT = 33;
+const HEADER_HEIGHT = 33;
 
 const narrow = window.matchMedia('(max-width: 760px)');
 const subscribe = (listener: () => void): (() => void) => {
@@ -53,7 +53,7 @@ export function VirtualTable<Row>({ label, kind, columns, rows, keyOf, heights, 
     estimateSize: useCallback(() => height, [height]),
     getItemKey: useCallback((index: number) => keyOf(rows[index] as Row), [rows, keyOf]),
     overscan: 12,
-    scrollPaddingStart: HEAD_HEIGHT,
+    scrollPaddingStart: HEADER_HEIGHT,
   });
   const move = (event: KeyboardEvent): void => {
     const index = nextIndex(event, rows.length);
@@ -69,9 +69,9 @@ export function VirtualTable<Row>({ label, kind, columns, rows, keyOf, heights, 
   return (
     <div className={`table table-${kind}`} role="table" aria-label={label} aria-rowcount={rows.length + 1}>
       <div className="table-body" role="rowgroup" ref={scroller} onKeyDown={move}>
-        <Head columns={columns}>
-          {choice === undefined ? null : <Box label="Choose all" rows={rows} choice={choice} />}
-        </Head>
+        <HeaderRow columns={columns}>
+          {choice === undefined ? null : <SelectionCheckbox label="Choose all" rows={rows} choice={choice} />}
+        </HeaderRow>
         <div role="presentation" style={{ height: virtual.getTotalSize(), position: 'relative' }}>
           {virtual.getVirtualItems().map(({ key, index, start }) => (
             <div
@@ -100,7 +100,7 @@ function Cells<Row>({
   return columns.map(({ key, cell }, at) => (
     <div key={key} role="cell" className={`cell cell-${key}`}>
       {choice === undefined || at > 0 ? null : (
-        <Box label={`Choose ${choice.nameOf(row)}`} rows={[row]} choice={choice} />
+        <SelectionCheckbox label={`Choose ${choice.nameOf(row)}`} rows={[row]} choice={choice} />
       )}
       {cell(row)}
     </div>
@@ -108,14 +108,14 @@ function Cells<Row>({
 }
 
 /** The checkbox is positioned in the row's margin, so it does not affect the column layout. */
-function Box<Row>({
+function SelectionCheckbox<Row>({
   label,
   rows,
   choice,
 }: {
   readonly label: string;
   readonly rows: readonly Row[];
-  readonly choice: Choice<Row>;
+  readonly choice: RowSelection<Row>;
 }) {
   return (
     <label className="choose">
@@ -129,13 +129,13 @@ function Box<Row>({
   );
 }
 
-interface HeadProps {
+interface HeaderRowProps {
   readonly columns: readonly Pick<Column<never>, 'key' | 'title'>[];
   /** Rendered before the first column title. */
   readonly children: ReactNode;
 }
 
-function Head({ columns, children }: HeadProps) {
+function HeaderRow({ columns, children }: HeaderRowProps) {
   return (
     <div className="table-head" role="row" aria-rowindex={1}>
       {columns.map(({ key, title }, at) => (

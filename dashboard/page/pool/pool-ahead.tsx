@@ -3,10 +3,10 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { describePrediction } from '#core/scaling/ahead/guess-text.ts';
 import { useNow } from '../connection/use-now.ts';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 
 /** Renders nothing for a pool without `startAhead`. */
-export function PoolAhead({ pool: { spec, status } }: { readonly pool: WorkerPool }) {
+export function PoolPredictions({ pool: { spec, status } }: { readonly pool: WorkerPool }) {
   const nowMs = useNow();
   const limit = spec.autoscaling?.startAhead;
   if (limit === undefined) return null;
@@ -21,7 +21,7 @@ export function PoolAhead({ pool: { spec, status } }: { readonly pool: WorkerPoo
         {predictions.map((prediction) => (
           <li key={prediction.id}>
             <span className="faint">
-              <Ago time={prediction.since ?? prediction.expectedAt} />
+              <RelativeTime time={prediction.since ?? prediction.expectedAt} />
             </span>
             <span>{describePrediction(prediction, nowMs)}</span>
           </li>

@@ -3,8 +3,8 @@
 import type { BeatEntry } from '#core/resources/beat-status.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { failingWords } from '#core/why/beat-trouble.ts';
-import { Ago } from '../parts/ago.tsx';
+import { describeBeatFailures } from '#core/why/beat-trouble.ts';
+import { RelativeTime } from '../parts/ago.tsx';
 
 /** Renders nothing for a pool without `celery.beat`. */
 export function PoolBeat({ pool: { spec, status = {} } }: { readonly pool: WorkerPool }) {
@@ -13,14 +13,14 @@ export function PoolBeat({ pool: { spec, status = {} } }: { readonly pool: Worke
   return (
     <>
       <h2>Beat</h2>
-      <WhoSends conditions={status.conditions} />
+      <BeatCondition conditions={status.conditions} />
       <BeatTable entries={entries} />
       {entryCount > entries.length ? <p className="faint">{`${entries.length} of ${entryCount} entries`}</p> : null}
     </>
   );
 }
 
-function WhoSends({ conditions = [] }: { readonly conditions: readonly Condition[] | undefined }) {
+function BeatCondition({ conditions = [] }: { readonly conditions: readonly Condition[] | undefined }) {
   const { reason, message = 'the operator has not reported on it yet' } =
     conditions.find(({ type }) => type === 'BeatSending') ?? {};
   return (
@@ -59,16 +59,16 @@ function EntryRow({ entry }: { readonly entry: BeatEntry }) {
       <th scope="row">
         {name} {task === name ? null : <span className="faint">{task}</span>}
         {error === undefined ? null : <p className="tone-bad">Not sent: {error}</p>}
-        {failing === undefined ? null : <p className="tone-bad">Its task {failingWords(failing)}</p>}
+        {failing === undefined ? null : <p className="tone-bad">Its task {describeBeatFailures(failing)}</p>}
       </th>
       <td>{schedule}</td>
-      <td>{lastRunAt === undefined ? 'not yet' : <Ago time={lastRunAt} />}</td>
-      <td>{nextRunAt === undefined ? '–' : <Ago time={nextRunAt} />}</td>
+      <td>{lastRunAt === undefined ? 'not yet' : <RelativeTime time={lastRunAt} />}</td>
+      <td>{nextRunAt === undefined ? '–' : <RelativeTime time={nextRunAt} />}</td>
       <td>{sent}</td>
       <td className={missed === 0 ? undefined : 'tone-held'}>
         {missed}
         {lastMissedAt === undefined ? null : ', last '}
-        <Ago time={lastMissedAt} />
+        <RelativeTime time={lastMissedAt} />
       </td>
     </tr>
   );

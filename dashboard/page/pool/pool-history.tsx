@@ -1,7 +1,7 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { decisionText } from '#core/why/decision-text.ts';
+import { describeScalingDecision } from '#core/why/decision-text.ts';
 import { EventList } from '../events/event-list.tsx';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 
 /**
  * The section of a pool's page with its recent scaling decisions and Kubernetes Events. The Events include those of its
@@ -18,9 +18,9 @@ export function PoolHistory({ pool: { metadata, status = {} } }: { readonly pool
         {decisions.map((decision, index) => (
           <li key={`${decision.at} ${index}`}>
             <span className="faint">
-              <Ago time={decision.at} />
+              <RelativeTime time={decision.at} />
             </span>
-            <span>{decisionText(decision)}</span>
+            <span>{describeScalingDecision(decision)}</span>
           </li>
         ))}
       </ol>

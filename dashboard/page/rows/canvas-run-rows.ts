@@ -1,6 +1,6 @@
 // Helpers that add CanvasRuns (runs without a Workflow object) to the dashboard's list of Workflows: which namespaces
 // to query, with which selectors, and how to merge the rows.
-import { canvasRunParts } from '#core/queue-contents/select-canvas-runs.ts';
+import { canvasRunListSelectors } from '#core/queue-contents/select-canvas-runs.ts';
 import type { QueueRow, WorkflowRow } from '../../messages.ts';
 import { newestFirst } from './row-store.ts';
 
@@ -10,21 +10,21 @@ export function namespacesWithCanvasRuns(
   queues: readonly QueueRow[] | undefined,
 ): readonly string[] {
   if (queues === undefined) return [];
-  const homes = new Set(queues.filter(({ hasCanvasRuns }) => hasCanvasRuns === true).map(({ namespace }) => namespace));
-  return namespaces.filter((namespace) => homes.has(namespace));
+  const eligible = new Set(queues.filter(({ hasCanvasRuns }) => hasCanvasRuns === true).map(({ namespace }) => namespace));
+  return namespaces.filter((namespace) => eligible.has(namespace));
 }
 
 /** Characters that a value in a field selector cannot contain. */
-const signs = /[,=!()\\]+/;
+const reservedCharacters = /[,=!()\\]+/;
 
 /**
  * The field selectors for a search text: one each for live, failed and succeeded runs. They can match too many runs, so
  * the page filters again.
  */
-export function canvasRunSelectors(words: string): readonly string[] {
-  const wanted = words.split(/\s+/).filter((word) => !word.startsWith('-'));
-  const texts = wanted.flatMap((word) => word.split(signs)).flatMap((piece) => (piece === '' ? [] : [`text=${piece}`]));
-  return canvasRunParts.map((selector) => [selector, ...texts].join());
+export function canvasRunSelectors(searchText: string): readonly string[] {
+  const includedTerms = searchText.split(/\s+/).filter((word) => !word.startsWith('-'));
+  const texts = includedTerms.flatMap((word) => word.split(reservedCharacters)).flatMap((piece) => (piece === '' ? [] : [`text=${piece}`]));
+  return canvasRunListSelectors.map((selector) => [selector, ...texts].join());
 }
 
 /**

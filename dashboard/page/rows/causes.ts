@@ -1,32 +1,32 @@
 // Derives the displayed state of a queue or pool, and the diagnosis of any problem, from the live lists. It uses the
 // same logic as `kubectl arpeggio why`.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { worstOf } from '#core/why/together.ts';
+import { combineSeriousTroubles } from '#core/why/together.ts';
 import { poolTroubles, whyPool } from '#core/why/why-pool.ts';
 import { queueTroubles, whyQueue } from '#core/why/why-queue.ts';
-import { conditionOf, holdsUp, type Surroundings, type Why } from '#core/why/why.ts';
+import { conditionOf, isBlockingCause, type WhyContext, type Why } from '#core/why/why.ts';
 import type { PoolRow, QueueRow } from '../../messages.ts';
-import type { Lists } from './row-store.ts';
+import type { LiveLists } from './row-store.ts';
 
 /** The state and diagnosis of a queue or pool. */
-export interface Standing {
+export interface Health {
   /** A state name that `signOf` knows. */
   readonly state: string;
   /** What is wrong, or why tasks are waiting. Absent if neither applies. */
   readonly why?: Why | undefined;
 }
 
-type Known = Partial<Pick<Lists, 'queues' | 'pools' | 'workers'>>;
+type ClusterLists = Partial<Pick<LiveLists, 'queues' | 'pools' | 'workers'>>;
 
 /**
  * The context for a diagnosis: the queues, pools and stopping pods of one namespace. A list that the user may not see
  * is absent.
  */
-export function surroundingsIn(namespace: string, { queues, pools, workers }: Known): Surroundings {
+export function diagnosisContextIn(namespace: string, { queues, pools, workers }: ClusterLists): WhyContext {
   return {
-    queues: seenOf(rowsIn(namespace, queues)),
-    pools: seenOf(rowsIn(namespace, pools)),
+    queues: observedOf(rowsIn(namespace, queues)),
+    pools: observedOf(rowsIn(namespace, pools)),
     stoppingPods: rowsIn(namespace, workers)?.flatMap(({ name, phase }) => (phase === 'Stopping' ? [name] : [])),
   };
 }
@@ -49,24 +49,24 @@ function rowsIn<Row extends { readonly namespace: string }>(
 }
 
 /** The same rows yield the same array, so that `core/why` indexes it only once. */
-const seenLists = new WeakMap<readonly object[], readonly unknown[]>();
+const observedLists = new WeakMap<readonly object[], readonly unknown[]>();
 
-function seenOf<Seen>(rows: readonly { readonly seen: Seen }[] | undefined): readonly Seen[] | undefined {
+function observedOf<Observed>(rows: readonly { readonly seen: Observed }[] | undefined): readonly Observed[] | undefined {
   if (rows === undefined) return undefined;
-  const list = seenLists.get(rows) ?? rows.map(({ seen }) => seen);
-  seenLists.set(rows, list);
-  return list as readonly Seen[];
+  const list = observedLists.get(rows) ?? rows.map(({ seen }) => seen);
+  observedLists.set(rows, list);
+  return list as readonly Observed[];
 }
 
-export function queueStanding({ namespace, seen, isPaused, isReady }: QueueRow, { queues, pools }: Known): Standing {
-  const around = surroundingsIn(namespace, { queues, pools });
-  const trouble = worstOf(queueTroubles(seen, around));
+export function queueHealth({ namespace, seen, isPaused, isReady }: QueueRow, { queues, pools }: ClusterLists): Health {
+  const context = diagnosisContextIn(namespace, { queues, pools });
+  const trouble = combineSeriousTroubles(queueTroubles(seen, context));
   if (trouble === undefined) {
-    const why = whyQueue(seen, around);
-    return { state: isReady ? 'Ready' : 'Pending', why: (why.cause ?? why.others) && shown(why) };
+    const why = whyQueue(seen, context);
+    return { state: isReady ? 'Ready' : 'Pending', why: (why.cause ?? why.others) && sanitiseWhy(why) };
   }
   const state = isReady ? 'InTrouble' : 'NotReady';
-  return { state: isPaused ? 'Paused' : state, why: shown(whyQueue(seen, around)) };
+  return { state: isPaused ? 'Paused' : state, why: sanitiseWhy(whyQueue(seen, context)) };
 }
 
 const poolStates: Readonly<Record<string, string | undefined>> = {
@@ -76,25 +76,25 @@ const poolStates: Readonly<Record<string, string | undefined>> = {
   PoolTooSmall: 'TooSmall',
 };
 
-export function poolStanding(row: PoolRow, { queues, pools }: Known): Standing {
-  const around = surroundingsIn(row.namespace, { queues, pools });
-  const why = whyPool(row.seen, around);
-  if (worstOf(poolTroubles(row.seen, around)) !== undefined)
-    return { state: poolStates[why.cause ?? ''] ?? 'InTrouble', why: shown(why) };
-  const isOfQueue = why.cause !== undefined && why.cause !== 'PodsStarting';
-  return { state: untroubledState(row, why), why: isOfQueue || why.others !== undefined ? shown(why) : undefined };
+export function poolHealth(row: PoolRow, { queues, pools }: ClusterLists): Health {
+  const context = diagnosisContextIn(row.namespace, { queues, pools });
+  const why = whyPool(row.seen, context);
+  if (combineSeriousTroubles(poolTroubles(row.seen, context)) !== undefined)
+    return { state: poolStates[why.cause ?? ''] ?? 'InTrouble', why: sanitiseWhy(why) };
+  const isCausedByQueue = why.cause !== undefined && why.cause !== 'PodsStarting';
+  return { state: healthyPoolState(row, why), why: isCausedByQueue || why.others !== undefined ? sanitiseWhy(why) : undefined };
 }
 
-function untroubledState({ seen, desired }: PoolRow, why: Why): string {
+function healthyPoolState({ seen, desired }: PoolRow, why: Why): string {
   if (conditionOf(seen, 'Ready')?.status !== 'True') return 'Starting';
   if (desired !== 0) return 'Ready';
   if (why.cause === undefined) return 'Idle';
-  return holdsUp(why) ? 'QueuePaused' : 'Ready';
+  return isBlockingCause(why) ? 'QueuePaused' : 'Ready';
 }
 
 const maxCharacters = 1_200;
 
-export function shown(why: Why): Why {
-  const others = why.others === undefined ? {} : { others: why.others.map(shown) };
-  return { ...why, sentence: cutText(plainLine(why.sentence), maxCharacters), ...others };
+export function sanitiseWhy(why: Why): Why {
+  const others = why.others === undefined ? {} : { others: why.others.map(sanitiseWhy) };
+  return { ...why, sentence: truncateText(plainLine(why.sentence), maxCharacters), ...others };
 }

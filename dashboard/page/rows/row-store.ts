@@ -2,9 +2,9 @@
 // server's change stream to it.
 import type { Change, Rows, Topic } from '../../messages.ts';
 
-export type Lists = { readonly [Name in Topic]: readonly Rows[Name][] | undefined };
+export type LiveLists = { readonly [Name in Topic]: readonly Rows[Name][] | undefined };
 
-export const nothingKnown: Lists = { workflows: undefined, queues: undefined, pools: undefined, workers: undefined };
+export const unloadedLists: LiveLists = { workflows: undefined, queues: undefined, pools: undefined, workers: undefined };
 
 /**
  * Stores rows by UID, and exposes them as sorted arrays. Only the arrays of changed topics are rebuilt, so the others
@@ -12,29 +12,29 @@ export const nothingKnown: Lists = { workflows: undefined, queues: undefined, po
  */
 export class RowStore {
   readonly #rows = new Map<Topic, Map<string, Rows[Topic]>>();
-  #lists: Lists = nothingKnown;
+  #lists: LiveLists = unloadedLists;
 
-  lists(): Lists {
+  lists(): LiveLists {
     return this.#lists;
   }
 
   apply(changes: readonly Change[]): void {
     const touched = new Set<Topic>();
     for (const change of changes) {
-      const known = change.isWhole ? undefined : this.#rows.get(change.topic);
-      const rows = known ?? new Map<string, Rows[Topic]>();
+      const existing = change.isWhole ? undefined : this.#rows.get(change.topic);
+      const rows = existing ?? new Map<string, Rows[Topic]>();
       this.#rows.set(change.topic, rows);
       for (const row of change.rows) rows.set(row.uid, row);
       for (const uid of change.gone) rows.delete(uid);
       touched.add(change.topic);
     }
-    const fresh = [...touched].map((topic) => [topic, inOrder(topic, [...(this.#rows.get(topic)?.values() ?? [])])]);
-    this.#lists = { ...this.#lists, ...(Object.fromEntries(fresh) as Partial<Lists>) };
+    const fresh = [...touched].map((topic) => [topic, sortRows(topic, [...(this.#rows.get(topic)?.values() ?? [])])]);
+    this.#lists = { ...this.#lists, ...(Object.fromEntries(fresh) as Partial<LiveLists>) };
   }
 
   clear(): void {
     this.#rows.clear();
-    this.#lists = nothingKnown;
+    this.#lists = unloadedLists;
   }
 }
 
@@ -42,7 +42,7 @@ export class RowStore {
  * Sorts Workflows newest first, and everything else by namespace and name. The UID breaks ties, so that the order is
  * stable.
  */
-function inOrder(topic: Topic, rows: Rows[Topic][]): readonly Rows[Topic][] {
+function sortRows(topic: Topic, rows: Rows[Topic][]): readonly Rows[Topic][] {
   if (topic === 'workflows') return rows.sort(newestFirst);
   return rows.sort((a, b) => compare(a.namespace, b.namespace) || compare(a.name, b.name) || compare(a.uid, b.uid));
 }

@@ -1,12 +1,12 @@
 // Filters the dashboard's list of Workflows by search text and by state category, and counts the runs in each category.
 import type { WorkflowRow } from '../../messages.ts';
-import { hasEnded, signOf } from '../text/state-signs.ts';
+import { hasEnded, stateStyleOf } from '../text/state-signs.ts';
 
 /** The categories into which the states of runs are grouped, one for each tab of the list. */
-export const standings = ['waiting', 'running', 'failed', 'succeeded', 'cancelled'] as const;
-export type Standing = (typeof standings)[number];
+export const runCategories = ['waiting', 'running', 'failed', 'succeeded', 'cancelled'] as const;
+export type RunCategory = (typeof runCategories)[number];
 
-export const standingWords: Readonly<Record<Standing, string>> = {
+export const runCategoryLabels: Readonly<Record<RunCategory, string>> = {
   waiting: 'Held up',
   running: 'Running',
   failed: 'Failed',
@@ -14,20 +14,20 @@ export const standingWords: Readonly<Record<Standing, string>> = {
   cancelled: 'Cancelled',
 };
 
-export function standingOf({ state, isHeldUp = false }: Pick<WorkflowRow, 'state' | 'isHeldUp'>): Standing {
+export function runCategoryOf({ state, isHeldUp = false }: Pick<WorkflowRow, 'state' | 'isHeldUp'>): RunCategory {
   if (state === 'Succeeded') return 'succeeded';
   if (state === 'Cancelled') return 'cancelled';
   if (hasEnded(state)) return 'failed';
-  return isHeldUp || signOf(state).tone === 'held' ? 'waiting' : 'running';
+  return isHeldUp || stateStyleOf(state).tone === 'held' ? 'waiting' : 'running';
 }
 
 export interface WorkflowFilter {
   readonly words: string;
-  readonly standing?: Standing | undefined;
+  readonly standing?: RunCategory | undefined;
 }
 
 export function workflowFilterOf(query: Readonly<Record<string, string>>): WorkflowFilter {
-  const standing = standings.find((name) => name === query['show']);
+  const standing = runCategories.find((name) => name === query['show']);
   return { words: query['q'] ?? '', standing };
 }
 
@@ -39,14 +39,14 @@ export function workflowFilterOf(query: Readonly<Record<string, string>>): Workf
 export function filterWorkflows(
   rows: readonly WorkflowRow[],
   { words, standing }: WorkflowFilter,
-): { readonly rows: readonly WorkflowRow[]; readonly counts: Readonly<Record<Standing, number>> } {
+): { readonly rows: readonly WorkflowRow[]; readonly counts: Readonly<Record<RunCategory, number>> } {
   const matches = matcherOf(words);
   const counts = { waiting: 0, running: 0, failed: 0, succeeded: 0, cancelled: 0 };
   const shown = rows.filter((row) => {
     if (!matches(row)) return false;
-    const own = standingOf(row);
-    counts[own] += 1;
-    return standing === undefined || own === standing;
+    const category = runCategoryOf(row);
+    counts[category] += 1;
+    return standing === undefined || category === standing;
   });
   return { rows: shown, counts };
 }
@@ -65,13 +65,13 @@ function matcherOf(words: string): (row: WorkflowRow) => boolean {
 }
 
 /** Rows are immutable, so the search text of each is built only once. */
-const texts = new WeakMap<WorkflowRow, string>();
+const searchTexts = new WeakMap<WorkflowRow, string>();
 
 function searchedText(row: WorkflowRow): string {
-  const known = texts.get(row);
-  if (known !== undefined) return known;
+  const cached = searchTexts.get(row);
+  if (cached !== undefined) return cached;
   const { name, namespace, state, step = '', why = '', labels } = row;
   const text = [name, namespace, state, step, why, ...labels].join('\n').toLowerCase();
-  texts.set(row, text);
+  searchTexts.set(row, text);
   return text;
 }

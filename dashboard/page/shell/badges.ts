@@ -2,12 +2,12 @@
 // dead letters.
 import { useContext, useMemo } from 'react';
 import type { PageName } from '../address/routes.ts';
-import { useCell } from '../connection/cell.ts';
+import { useObservable } from '../connection/cell.ts';
 import { DefinitionsContext } from '../connection/definitions.tsx';
 import { lists } from '../connection/live.ts';
 import { useMinute } from '../connection/use-now.ts';
-import { attentionOf } from '../rows/attention.ts';
-import { standingOf } from '../rows/workflow-filter.ts';
+import { attentionItemsOf } from '../rows/attention.ts';
+import { runCategoryOf } from '../rows/workflow-filter.ts';
 
 export interface Badge {
   readonly count: number;
@@ -17,17 +17,17 @@ export interface Badge {
 
 /** The badge of each page. A count of 0 gets no badge. */
 export function useBadges(): Partial<Record<PageName, Badge>> {
-  const known = useCell(lists);
+  const liveLists = useObservable(lists);
   const definitions = useContext(DefinitionsContext);
   const minute = useMinute();
   return useMemo(() => {
-    const troubles = attentionOf({ ...known, ...definitions }, minute).length;
-    const running = (known.workflows ?? []).filter((row) => standingOf(row) === 'running').length;
-    const dead = (known.queues ?? []).reduce((sum, queue) => sum + (queue.dead ?? 0), 0);
+    const troubles = attentionItemsOf({ ...liveLists, ...definitions }, minute).length;
+    const running = (liveLists.workflows ?? []).filter((row) => runCategoryOf(row) === 'running').length;
+    const dead = (liveLists.queues ?? []).reduce((sum, queue) => sum + (queue.dead ?? 0), 0);
     return {
       ...(troubles === 0 ? {} : { overview: { count: troubles, words: 'need attention', tone: 'bad' } as const }),
       ...(running === 0 ? {} : { workflows: { count: running, words: 'running', tone: 'busy' } as const }),
       ...(dead === 0 ? {} : { letters: { count: dead, words: 'kept', tone: 'busy' } as const }),
     };
-  }, [known, definitions, minute]);
+  }, [liveLists, definitions, minute]);
 }

@@ -1,5 +1,5 @@
 /** The Arpeggio logo as inline SVG: the rising notes of a broken chord. */
-export function Mark() {
+export function Logo() {
   return (
     <svg className="brand-mark" viewBox="0 0 32 32" width="28" height="28" aria-hidden="true">
       <rect width="32" height="32" rx="8" />

@@ -1,5 +1,5 @@
 // The dashboard's navigation menu: its groups of pages, their titles, and their badges.
-import { addressOf, type PageName } from '../address/routes.ts';
+import { pageHref, type PageName } from '../address/routes.ts';
 import { useBadges, type Badge } from './badges.ts';
 
 const overview = { page: 'overview', title: 'Overview' } as const;
@@ -37,12 +37,12 @@ const groups = [
 
 type Entry = typeof overview | (typeof groups)[number]['entries'][number];
 
-const covers = (entry: Entry, page: PageName): boolean =>
+const isEntryFor = (entry: Entry, page: PageName): boolean =>
   entry.page === page || ('below' in entry && entry.below === page);
 
-export function titleOf(page: PageName): string {
+export function pageTitleOf(page: PageName): string {
   const entries = groups.flatMap((group): readonly Entry[] => group.entries);
-  return (entries.find((entry) => covers(entry, page)) ?? overview).title;
+  return (entries.find((entry) => isEntryFor(entry, page)) ?? overview).title;
 }
 
 /** On a phone, the menu shows the group names as links, and only the pages of the current group. */
@@ -51,11 +51,11 @@ export function Menu({ page, namespace }: { readonly page: PageName; readonly na
   const linkTo = (entry: Entry) => (
     <a
       key={entry.page}
-      href={addressOf(entry.page, {}, { namespace })}
-      aria-current={covers(entry, page) ? 'page' : undefined}
+      href={pageHref(entry.page, {}, { namespace })}
+      aria-current={isEntryFor(entry, page) ? 'page' : undefined}
     >
       {entry.title}
-      <Count badge={badges[entry.page]} />
+      <CountBadge badge={badges[entry.page]} />
     </a>
   );
   return (
@@ -66,7 +66,7 @@ export function Menu({ page, namespace }: { readonly page: PageName; readonly na
           <span className="menu-title" aria-hidden>
             {title}
           </span>
-          <a className="menu-tab" href={addressOf(entries[0].page, {}, { namespace })}>
+          <a className="menu-tab" href={pageHref(entries[0].page, {}, { namespace })}>
             {title}
           </a>
           <div className="menu-pages">{entries.map(linkTo)}</div>
@@ -76,7 +76,7 @@ export function Menu({ page, namespace }: { readonly page: PageName; readonly na
   );
 }
 
-function Count({ badge }: { readonly badge: Badge | undefined }) {
+function CountBadge({ badge }: { readonly badge: Badge | undefined }) {
   if (badge === undefined) return null;
   return (
     <span className={`badge badge-${badge.tone}`} title={badge.words}>

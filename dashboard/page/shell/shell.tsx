@@ -2,13 +2,13 @@
 // connection state and the signed-in user.
 import { useEffect, useRef, type ReactNode } from 'react';
 import type { Session } from '../../messages.ts';
-import { addressOf, type Route } from '../address/routes.ts';
+import { pageHref, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
-import { useCell } from '../connection/cell.ts';
-import { keepToken, token } from '../connection/token.ts';
-import { ConnectionState, LostBanner } from './connection-state.tsx';
-import { Mark } from './mark.tsx';
-import { Menu, titleOf } from './menu.tsx';
+import { useObservable } from '../connection/cell.ts';
+import { storeToken, token } from '../connection/token.ts';
+import { ConnectionState, DisconnectedBanner } from './connection-state.tsx';
+import { Logo } from './mark.tsx';
+import { Menu, pageTitleOf } from './menu.tsx';
 import { chooseTheme, theme, themes } from './theme.ts';
 
 interface ShellProps {
@@ -23,7 +23,7 @@ export function Shell({ session, place, namespace, choose, children }: ShellProp
   const main = useRef<HTMLElement>(null);
   const { page } = place;
   useEffect(() => {
-    document.title = `${titleOf(page)} · Arpeggio`;
+    document.title = `${pageTitleOf(page)} · Arpeggio`;
   }, [page]);
   return (
     <div className="shell">
@@ -31,26 +31,26 @@ export function Shell({ session, place, namespace, choose, children }: ShellProp
         Skip to the content
       </button>
       <header className="side">
-        <a className="brand" href={addressOf('overview', {}, { namespace })}>
-          <Mark /> <span>Arpeggio</span>
+        <a className="brand" href={pageHref('overview', {}, { namespace })}>
+          <Logo /> <span>Arpeggio</span>
         </a>
-        <NamespaceChoice session={session} place={place} namespace={namespace} choose={choose} />
+        <NamespaceSelect session={session} place={place} namespace={namespace} choose={choose} />
         <Menu page={page} namespace={namespace} />
         <footer className="side-foot">
           <ConnectionState />
-          <ThemeChoice />
-          <Who session={session} />
+          <ThemeSelect />
+          <CurrentUser session={session} />
         </footer>
       </header>
       <main ref={main} tabIndex={-1}>
-        <LostBanner />
+        <DisconnectedBanner />
         {children}
       </main>
     </div>
   );
 }
 
-function NamespaceChoice({ session, place, namespace, choose }: Omit<ShellProps, 'children'>) {
+function NamespaceSelect({ session, place, namespace, choose }: Omit<ShellProps, 'children'>) {
   if (session.namespaces.length < 2) return <p className="one-namespace">{session.namespaces[0] ?? 'no namespace'}</p>;
   return (
     <label className="namespace">
@@ -71,13 +71,13 @@ function NamespaceChoice({ session, place, namespace, choose }: Omit<ShellProps,
   );
 }
 
-function ThemeChoice() {
-  const chosen = useCell(theme);
+function ThemeSelect() {
+  const selected = useObservable(theme);
   return (
     <label className="theme">
       <span className="unseen">Colours</span>
       <select
-        value={chosen}
+        value={selected}
         onChange={(event) => {
           chooseTheme(themes.find((name) => name === event.target.value) ?? 'system');
         }}
@@ -90,8 +90,8 @@ function ThemeChoice() {
   );
 }
 
-function Who({ session }: { readonly session: Session }) {
-  const bearer = useCell(token);
+function CurrentUser({ session }: { readonly session: Session }) {
+  const bearer = useObservable(token);
   return (
     <p className="who">
       <span className="clip" title={session.user}>
@@ -102,7 +102,7 @@ function Who({ session }: { readonly session: Session }) {
           type="button"
           className="quiet"
           onClick={() => {
-            keepToken('');
+            storeToken('');
           }}
         >
           Sign out

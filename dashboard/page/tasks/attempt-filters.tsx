@@ -3,15 +3,15 @@
 import type { TaskAttemptState } from '#core/resources/queue-contents/task-attempt.ts';
 import type { Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
-import { useCell } from '../connection/cell.ts';
+import { useObservable } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { useTaskList, type TaskAttempt } from './task-lists.ts';
-import { sinceChoices } from './time-choices.ts';
+import { timeRangeChoices } from './time-choices.ts';
 
 type Choice = readonly [value: string, words: string];
 
-const usualStates: readonly Choice[] = [
+const commonStates: readonly Choice[] = [
   ['', 'Recent'],
   ...['Running', 'Failed', 'Retried', 'Succeeded', 'Scheduled'].map((state) => [state, state] as const),
 ];
@@ -34,36 +34,36 @@ interface AttemptFiltersProps {
 }
 
 export function AttemptFilters({ place, attempts }: AttemptFiltersProps) {
-  const { queues = [], workers = [], pools = [] } = useCell(lists);
+  const { queues = [], workers = [], pools = [] } = useObservable(lists);
   const { value: summaries } = useTaskList('tasksummaries', { selector: 'since=24h' });
   const { state = '' } = place.query;
   const names = (rows: readonly { readonly name: string }[]) => rows.map(({ name }) => name);
   const tasks = [...(summaries?.items ?? []), ...attempts].map(({ task }) => task).filter((task) => task !== '(other)');
   const pods = [...names(workers), ...attempts.flatMap(({ pod }) => pod ?? [])];
-  const isUsual = usualStates.some(([usual]) => usual === state);
+  const isCommon = commonStates.some(([common]) => common === state);
   return (
     <div className="filters">
-      <ChoiceChips label="State" place={place} name="state" choices={usualStates} chosen={state} />
+      <ChoiceChips label="State" place={place} name="state" choices={commonStates} chosen={state} />
       <div className="selects">
         <Select
           place={place}
           name="state"
           label="More states"
           any="More states"
-          choices={same(otherStates)}
-          isIdle={isUsual}
+          choices={toChoices(otherStates)}
+          isIdle={isCommon}
         />
-        <Select place={place} name="task" label="Task" any="Any task" choices={same(tasks)} />
-        <Select place={place} name="queue" label="Queue" any="Any queue" choices={same(names(queues))} />
-        <Select place={place} name="pool" label="Pool" any="Any pool" choices={same(names(pools))} />
-        <Select place={place} name="pod" label="Pod" any="Any pod" choices={same(pods)} />
-        <Select place={place} name="since" label="Time" any="Any time" choices={sinceChoices('10m', '1h', '24h')} />
+        <Select place={place} name="task" label="Task" any="Any task" choices={toChoices(tasks)} />
+        <Select place={place} name="queue" label="Queue" any="Any queue" choices={toChoices(names(queues))} />
+        <Select place={place} name="pool" label="Pool" any="Any pool" choices={toChoices(names(pools))} />
+        <Select place={place} name="pod" label="Pod" any="Any pod" choices={toChoices(pods)} />
+        <Select place={place} name="since" label="Time" any="Any time" choices={timeRangeChoices('10m', '1h', '24h')} />
       </div>
     </div>
   );
 }
 
-function same(values: readonly string[]): readonly Choice[] {
+function toChoices(values: readonly string[]): readonly Choice[] {
   return [...new Set(values)].toSorted().map((value) => [value, value]);
 }
 
@@ -80,18 +80,18 @@ interface SelectProps {
 }
 
 function Select({ place, name, label, any, choices, isIdle = false }: SelectProps) {
-  const chosen = isIdle ? '' : (place.query[name] ?? '');
-  const isOffered = chosen === '' || choices.some(([value]) => value === chosen);
+  const selected = isIdle ? '' : (place.query[name] ?? '');
+  const isOffered = selected === '' || choices.some(([value]) => value === selected);
   return (
     <select
       aria-label={label}
-      className={chosen === '' ? undefined : 'chosen'}
-      value={chosen}
+      className={selected === '' ? undefined : 'chosen'}
+      value={selected}
       onChange={(event) => replaceQuery(place, { [name]: event.target.value })}
     >
-      {[['', any], ...(isOffered ? [] : same([chosen])), ...choices].map(([value, words]) => (
+      {[['', any], ...(isOffered ? [] : toChoices([selected])), ...choices].map(([value, text]) => (
         <option key={value} value={value}>
-          {words}
+          {text}
         </option>
       ))}
     </select>

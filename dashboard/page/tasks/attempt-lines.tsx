@@ -1,8 +1,8 @@
 // A short list of task attempts, on the pages of a task and of a failure group.
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
-import { addressOf } from '../address/routes.ts';
-import { Ago } from '../parts/ago.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
+import { pageHref } from '../address/routes.ts';
+import { RelativeTime } from '../parts/ago.tsx';
+import { StateLabel } from '../parts/state-mark.tsx';
 
 interface AttemptListItem extends Pick<TaskAttemptFields, 'taskId' | 'error' | 'pod' | 'startTime' | 'endTime'> {
   /** The name of the TaskAttempt. */
@@ -17,11 +17,11 @@ export function AttemptList({ namespace, lines }: { readonly namespace: string; 
       {lines.map(({ attempt, taskId, state, error, pod, startTime, endTime }) => (
         <li key={attempt}>
           <span className="faint">
-            <Ago time={endTime ?? startTime} />
+            <RelativeTime time={endTime ?? startTime} />
           </span>
-          <StateWord state={state} />
+          <StateLabel state={state} />
           <span>
-            <a href={addressOf('task', { namespace, name: attempt })}>{error ?? taskId}</a>{' '}
+            <a href={pageHref('task', { namespace, name: attempt })}>{error ?? taskId}</a>{' '}
             <span className="faint">{pod === undefined ? '' : `in ${pod}`}</span>
           </span>
         </li>

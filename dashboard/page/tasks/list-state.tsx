@@ -23,7 +23,7 @@ export function ListState<Item>({ list: { value, problem, reload }, what, comman
     );
   return (
     <>
-      <Lacks
+      <DataWarnings
         warnings={[...(problem === undefined ? [] : [`This is not up to date. ${problem.message}`]), ...value.warnings]}
       />
       {children(value)}
@@ -34,7 +34,7 @@ export function ListState<Item>({ list: { value, problem, reload }, what, comman
 const MAX_VISIBLE_WARNINGS = 3;
 
 /** Warnings about missing or stale data. All but the first few are collapsed. */
-export function Lacks({ warnings }: { readonly warnings: readonly string[] }) {
+export function DataWarnings({ warnings }: { readonly warnings: readonly string[] }) {
   if (warnings.length === 0) return null;
   const paragraphs = (texts: readonly string[]) => texts.map((text) => <p key={text}>{text}</p>);
   return (

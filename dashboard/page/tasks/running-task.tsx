@@ -16,23 +16,23 @@ const REFRESH_MS = 5_000;
 export function RunningTask({ attempt }: { readonly attempt: TaskAttempt }) {
   const { namespace, name } = attempt.metadata;
   const path = dataPath('runningtasks', namespace, name);
-  const [isRead, setRead] = useState(false);
+  const [isLoaded, setLoaded] = useState(false);
   const mayRevoke = useMayChange('runningTasks', namespace) && attempt.workflow === undefined;
   const { value, problem } = useRemote(path, (signal) => readJson<RunningTaskFields>(path, signal), {
-    everyMs: isRead ? undefined : REFRESH_MS,
+    everyMs: isLoaded ? undefined : REFRESH_MS,
   });
-  if ((value !== undefined || problem?.kind === 'Denied') && !isRead) setRead(true);
-  const lack = lackOf(value, problem);
+  if ((value !== undefined || problem?.kind === 'Denied') && !isLoaded) setLoaded(true);
+  const unavailableReason = whyArgumentsUnavailable(value, problem);
   return (
     <>
-      {mayRevoke ? <Revoke attempt={attempt} /> : null}
+      {mayRevoke ? <RevokeButton attempt={attempt} /> : null}
       <h2>Arguments</h2>
-      {lack === undefined ? <Arguments {...value} /> : <p className="faint">{lack}</p>}
+      {unavailableReason === undefined ? <Arguments {...value} /> : <p className="faint">{unavailableReason}</p>}
     </>
   );
 }
 
-function Revoke({ attempt }: { readonly attempt: TaskAttempt }) {
+function RevokeButton({ attempt }: { readonly attempt: TaskAttempt }) {
   const [isRevoked, setRevoked] = useState(false);
   if (!isRevoked) return <ActionButtons actions={[revokeAction(attempt)]} done={() => setRevoked(true)} />;
   return (
@@ -42,7 +42,7 @@ function Revoke({ attempt }: { readonly attempt: TaskAttempt }) {
   );
 }
 
-function lackOf(task: RunningTaskFields | undefined, problem: Problem | undefined): string | undefined {
+function whyArgumentsUnavailable(task: RunningTaskFields | undefined, problem: Problem | undefined): string | undefined {
   if (task !== undefined)
     return task.args === undefined ? 'They are not known: its message cannot be read.' : undefined;
   if (problem === undefined) return 'Reading its arguments…';

@@ -1,13 +1,13 @@
 // Loads and renders what each worker pod is running, for the dashboard's Workers page.
 import { useMemo } from 'react';
 import type { WorkerRow } from '../../messages.ts';
-import { addressOf } from '../address/routes.ts';
-import { Took } from '../parts/took.tsx';
+import { pageHref } from '../address/routes.ts';
+import { ElapsedTime } from '../parts/took.tsx';
 import { useCurrentTasks, type CurrentTask } from '../workflow/current-tasks.ts';
 import { useTaskList, type TaskWorker } from './task-lists.ts';
 
 /** What a worker pod is running. */
-export interface Work {
+export interface WorkerActivity {
   /**
    * From the worker's attempt events. Undefined until it has started a task, and for worker versions that do not report
    * events.
@@ -20,25 +20,25 @@ export interface Work {
 const REFRESH_MS = 3_000;
 
 /** Loads the activity of the pods in these namespaces, with warnings about what could not be read. */
-export function useWork(namespaces: readonly string[]) {
+export function useWorkerActivity(namespaces: readonly string[]) {
   const steps = useCurrentTasks(namespaces);
   const { value, problem } = useTaskList('taskworkers', { everyMs: REFRESH_MS });
   const recorded = useMemo(
     () => new Map(value?.items.map((each) => [`${each.metadata.namespace}/${each.metadata.name}`, each])),
     [value],
   );
-  const unread = problem === undefined ? [] : [`What the workers run cannot be read now. ${problem.message}`];
+  const readErrors = problem === undefined ? [] : [`What the workers run cannot be read now. ${problem.message}`];
   return {
-    workOf: ({ namespace, name }: WorkerRow): Work => ({
+    workOf: ({ namespace, name }: WorkerRow): WorkerActivity => ({
       recorded: recorded.get(`${namespace}/${name}`),
       steps: steps.get(`${namespace}/${name}`) ?? [],
     }),
-    warnings: [...unread, ...(value?.warnings ?? [])],
+    warnings: [...readErrors, ...(value?.warnings ?? [])],
   };
 }
 
 /** Shows a worker's longest-running task, and how many others it is running. */
-export function RunsNow({ worker, work: { recorded, steps } }: { readonly worker: WorkerRow; readonly work: Work }) {
+export function RunningTasksCell({ worker, work: { recorded, steps } }: { readonly worker: WorkerRow; readonly work: WorkerActivity }) {
   const { namespace, name, why } = worker;
   const [first, ...others] = recorded?.running ?? [];
   if (first === undefined) {
@@ -47,29 +47,29 @@ export function RunsNow({ worker, work: { recorded, steps } }: { readonly worker
     return (
       <span>
         {step.task}
-        <OfWorkflow namespace={namespace} step={step} />
+        <WorkflowStepLink namespace={namespace} step={step} />
         {otherSteps.length === 0 ? null : <span className="faint"> and {otherSteps.length} more</span>}
       </span>
     );
   }
   const step = steps.find(({ taskId }) => taskId === first.taskId);
-  const all = addressOf('tasks', {}, { pod: name, state: 'Running' });
+  const all = pageHref('tasks', {}, { pod: name, state: 'Running' });
   return (
     <>
       <span>
-        <a href={addressOf('task', { namespace, name: first.attempt })}>{first.task}</a>
-        {step === undefined ? null : <OfWorkflow namespace={namespace} step={step} />}
+        <a href={pageHref('task', { namespace, name: first.attempt })}>{first.task}</a>
+        {step === undefined ? null : <WorkflowStepLink namespace={namespace} step={step} />}
       </span>
       <span className="faint spread">
-        <Took from={first.startTime} to={undefined} />
+        <ElapsedTime from={first.startTime} to={undefined} />
         {others.length === 0 ? null : <a href={all}> and {others.length} more</a>}
       </span>
     </>
   );
 }
 
-function OfWorkflow({ namespace, step }: { readonly namespace: string; readonly step: CurrentTask }) {
-  const href = addressOf('workflow', { namespace, name: step.workflow }, { step: step.path });
+function WorkflowStepLink({ namespace, step }: { readonly namespace: string; readonly step: CurrentTask }) {
+  const href = pageHref('workflow', { namespace, name: step.workflow }, { step: step.path });
   return (
     <>
       {' of '}

@@ -1,5 +1,5 @@
 import { useNamespaces } from '../connection/namespace.ts';
-import { EndKept } from '../parts/end-kept.tsx';
+import { TruncateStart } from '../parts/end-kept.tsx';
 
 interface TaskCellProps {
   readonly task: string;
@@ -16,7 +16,7 @@ export function TaskCell({ task, namespace, href }: TaskCellProps) {
   return (
     <>
       <a className="row-link" href={href} title={task}>
-        <EndKept name={task} />
+        <TruncateStart name={task} />
       </a>
       {useNamespaces().length > 1 ? <span className="faint">{namespace}</span> : null}
     </>

@@ -1,14 +1,14 @@
 // Loads the data API's lists of task attempts, failure groups, statistics, workers and pool costs, across the selected
 // namespaces. A namespace that cannot be read becomes a warning instead of failing the list.
 import { useMemo } from 'react';
-import { warningsIn } from '#core/base/http-warnings.ts';
+import { parseWarningHeader } from '#core/base/http-warnings.ts';
 import type { PoolCostFields } from '#core/resources/queue-contents/pool-cost.ts';
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
 import type { TaskFailureFields } from '#core/resources/queue-contents/task-failure.ts';
 import type { TaskSummaryFields } from '#core/resources/queue-contents/task-summary.ts';
 import type { TaskWorkerFields } from '#core/resources/queue-contents/task-worker.ts';
-import { useCell } from '../connection/cell.ts';
-import { askEach } from '../connection/every-namespace.ts';
+import { useObservable } from '../connection/cell.ts';
+import { mapSettled } from '../connection/every-namespace.ts';
 import { lists } from '../connection/live.ts';
 import { useNamespaces } from '../connection/namespace.ts';
 import { asProblem, Problem } from '../connection/problem.ts';
@@ -51,8 +51,8 @@ export function useTaskList<Resource extends keyof Items>(
   resource: Resource,
   { selector = '', everyMs, namespace }: ListOptions,
 ): Remote<TaskList<Items[Resource]>> {
-  const chosen = useNamespacesWithQueues();
-  const namespaces = namespace === undefined ? chosen : [namespace];
+  const selected = useNamespacesWithQueues();
+  const namespaces = namespace === undefined ? selected : [namespace];
   const query = new URLSearchParams(selector === '' ? {} : { fieldSelector: selector }).toString();
   return useRemote(
     namespaces === undefined ? undefined : `${resource} ${query} ${namespaces.join(' ')}`,
@@ -67,7 +67,7 @@ export function useTaskList<Resource extends keyof Items>(
  */
 export function useNamespacesWithQueues(): readonly string[] | undefined {
   const namespaces = useNamespaces();
-  const { queues } = useCell(lists);
+  const { queues } = useObservable(lists);
   return useMemo(() => {
     const used = new Set(queues?.map(({ namespace }) => namespace));
     return queues && namespaces.filter((namespace) => used.has(namespace));
@@ -80,36 +80,36 @@ async function readAll<Item>(
   pathOf: (namespace: string) => string,
   signal: AbortSignal,
 ): Promise<TaskList<Item>> {
-  const answers = await askEach(namespaces, async (namespace): Promise<TaskList<Item>> => {
+  const results = await mapSettled(namespaces, async (namespace): Promise<TaskList<Item>> => {
     const response = await request(pathOf(namespace), { signal });
     const { items, metadata } = (await response.json()) as { items: readonly Item[]; metadata?: { continue?: string } };
-    const warnings = warningsIn(response.headers.get('warning') ?? '');
+    const warnings = parseWarningHeader(response.headers.get('warning') ?? '');
     return { items, warnings, cutShort: (metadata?.continue ?? '') === '' ? [] : [namespace] };
   });
-  const [first] = answers;
-  if (first?.status === 'rejected' && answers.every(({ status }) => status === 'rejected'))
-    throw explained(first.reason);
-  const read = answers.map((answer, index) => {
-    const list = answer.status === 'fulfilled' ? answer.value : lacking<Item>(answer.reason);
+  const [first] = results;
+  if (first?.status === 'rejected' && results.every(({ status }) => status === 'rejected'))
+    throw explainListError(first.reason);
+  const perNamespace = results.map((result, index) => {
+    const list = result.status === 'fulfilled' ? result.value : emptyListWithWarning<Item>(result.reason);
     const where = namespaces.length > 1 ? `${namespaces[index] ?? ''}: ` : '';
     return { ...list, warnings: list.warnings.map((warning) => where + warning) };
   });
   return {
-    items: read.flatMap(({ items }) => items),
-    warnings: [...new Set(read.flatMap(({ warnings }) => warnings))],
-    cutShort: read.flatMap(({ cutShort }) => cutShort),
+    items: perNamespace.flatMap(({ items }) => items),
+    warnings: [...new Set(perNamespace.flatMap(({ warnings }) => warnings))],
+    cutShort: perNamespace.flatMap(({ cutShort }) => cutShort),
   };
 }
 
 /** Explains a 404: a request for a list gets one only if the data API is not served at all. */
-function explained(error: unknown): Problem {
+function explainListError(error: unknown): Problem {
   const problem = asProblem(error);
   return problem.kind === 'Missing'
     ? new Problem('Missing', 'Tasks come from the data API, which this cluster does not serve.')
     : problem;
 }
 
-function lacking<Item>(error: unknown): TaskList<Item> {
+function emptyListWithWarning<Item>(error: unknown): TaskList<Item> {
   const { kind, message } = asProblem(error);
   return { items: [], warnings: [kind === 'Denied' ? 'Your account may not see this there.' : message], cutShort: [] };
 }

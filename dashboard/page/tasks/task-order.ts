@@ -2,7 +2,7 @@
 // task slower or faster.
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
 import type { TaskSummaryFields } from '#core/resources/queue-contents/task-summary.ts';
-import { timeOf } from '../text/time-words.ts';
+import { parseTimestamp } from '../text/time-words.ts';
 
 type Attempt = Pick<TaskAttemptFields, 'state' | 'startTime' | 'endTime' | 'dueTime'> & {
   readonly metadata: { readonly namespace: string };
@@ -18,8 +18,8 @@ function compareAttempts(one: Attempt, other: Attempt): number {
 }
 
 function sortKeyOf({ state, startTime, endTime, dueTime }: Attempt): readonly [group: number, atMs: number] {
-  if (state === 'Running') return [0, timeOf(startTime) ?? 0];
-  return state === 'Scheduled' ? [1, timeOf(dueTime) ?? 0] : [2, -(timeOf(endTime) ?? 0)];
+  if (state === 'Running') return [0, parseTimestamp(startTime) ?? 0];
+  return state === 'Scheduled' ? [1, parseTimestamp(dueTime) ?? 0] : [2, -(parseTimestamp(endTime) ?? 0)];
 }
 
 /**
@@ -47,7 +47,7 @@ type Summary = Pick<
 const [MIN_RATIO, MIN_SECONDS] = [1.2, 0.02];
 
 /** How the running time of a task changed with its newest release. Undefined if two releases cannot be compared. */
-export function changeOf({ sinceRelease }: Pick<Summary, 'sinceRelease'>): 'slower' | 'faster' | 'same' | undefined {
+export function runTimeChangeOf({ sinceRelease }: Pick<Summary, 'sinceRelease'>): 'slower' | 'faster' | 'same' | undefined {
   if (sinceRelease === undefined) return undefined;
   const { beforeSeconds, afterSeconds } = sinceRelease;
   if (Math.abs(afterSeconds - beforeSeconds) < MIN_SECONDS) return 'same';
@@ -63,7 +63,7 @@ export const summaryOrders = {
   waiting: { words: 'Longest wait', numberOf: ({ waitSeconds }) => waitSeconds?.p95 ?? -1 },
   slower: {
     words: 'Slower since the release',
-    numberOf: (summary) => (changeOf(summary) === 'same' ? 1 : (summary.sinceRelease?.runRatio ?? -1)),
+    numberOf: (summary) => (runTimeChangeOf(summary) === 'same' ? 1 : (summary.sinceRelease?.runRatio ?? -1)),
   },
 } as const satisfies Record<string, { words: string; numberOf: (summary: Summary) => number }>;
 

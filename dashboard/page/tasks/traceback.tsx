@@ -1,8 +1,8 @@
 // Renders the traceback of a failed task. The frames of the user's code come first, and the full traceback is collapsed
 // below them.
-import { addressOf } from '../address/routes.ts';
+import { pageHref } from '../address/routes.ts';
 import { Collapsible } from '../parts/fold.tsx';
-import { ownFramesOf } from '../text/own-frames.ts';
+import { userFramesOf } from '../text/own-frames.ts';
 
 interface TracebackProps {
   readonly namespace: string;
@@ -19,7 +19,7 @@ export function Traceback({ namespace, traceback, of }: TracebackProps) {
       <h2>Traceback</h2>
       {of === undefined ? null : (
         <p className="faint">
-          It is from <a href={addressOf('task', { namespace, name: of })}>another task</a> with the same kind of error.
+          It is from <a href={pageHref('task', { namespace, name: of })}>another task</a> with the same kind of error.
         </p>
       )}
       <TracebackText text={traceback} />
@@ -29,12 +29,12 @@ export function Traceback({ namespace, traceback, of }: TracebackProps) {
 
 /** Shows the user's frames. If library frames were removed, the full text follows in a collapsed section. */
 export function TracebackText({ text }: { readonly text: string }) {
-  const own = ownFramesOf(text);
-  const more = own.hidden === 1 ? '1 more frame' : `${own.hidden} more frames`;
+  const filtered = userFramesOf(text);
+  const more = filtered.hidden === 1 ? '1 more frame' : `${filtered.hidden} more frames`;
   return (
     <>
-      <pre tabIndex={0}>{own.text}</pre>
-      {own.hidden === 0 ? null : (
+      <pre tabIndex={0}>{filtered.text}</pre>
+      {filtered.hidden === 0 ? null : (
         <Collapsible title={`With ${more} of libraries`} isOpen={false}>
           <pre tabIndex={0}>{text}</pre>
         </Collapsible>

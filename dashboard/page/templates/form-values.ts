@@ -3,20 +3,20 @@
 import { problemOfValue, textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
 
 /** The text of each field that the user has edited, by parameter name. */
-export type Typed = ReadonlyMap<string, string>;
+export type FieldEdits = ReadonlyMap<string, string>;
 
 /** The text of a field. A field that the user has not edited shows the default. */
-export function shownText({ name, default: standard }: Parameter, typed: Typed): string {
-  return typed.get(name) ?? (standard === undefined ? '' : textOfValue(standard));
+export function fieldTextOf({ name, default: defaultValue }: Parameter, edits: FieldEdits): string {
+  return edits.get(name) ?? (defaultValue === undefined ? '' : textOfValue(defaultValue));
 }
 
 /** The parameters whose field differs from the default. */
-export function overriddenParameters(parameters: readonly Parameter[], typed: Typed): readonly Parameter[] {
-  return parameters.filter((each) => shownText(each, typed) !== shownText(each, new Map()));
+export function overriddenParameters(parameters: readonly Parameter[], edits: FieldEdits): readonly Parameter[] {
+  return parameters.filter((each) => fieldTextOf(each, edits) !== fieldTextOf(each, new Map()));
 }
 
-export function problemOfField(parameter: Parameter, typed: Typed): string | undefined {
-  const text = shownText(parameter, typed);
+export function validateField(parameter: Parameter, edits: FieldEdits): string | undefined {
+  const text = fieldTextOf(parameter, edits);
   if (text === '' && parameter.default === undefined) return 'needs a value';
   const value = valueOfText(parameter, text);
   const isJson = parameter.type === 'array' || parameter.type === 'object';
@@ -28,12 +28,12 @@ export function problemOfField(parameter: Parameter, typed: Typed): string | und
 export function submitCommand(
   { name, namespace }: { readonly name: string; readonly namespace: string },
   overridden: readonly Parameter[],
-  typed: Typed,
+  edits: FieldEdits,
 ): string {
-  const values = overridden.map((each) => ` -p ${shellWord(`${each.name}=${shownText(each, typed)}`)}`);
+  const values = overridden.map((each) => ` -p ${shellQuote(`${each.name}=${fieldTextOf(each, edits)}`)}`);
   return `kubectl arpeggio submit template/${name} -n ${namespace}${values.join('')}`;
 }
 
-function shellWord(text: string): string {
+function shellQuote(text: string): string {
   return /^[\w=.,:/@+-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }

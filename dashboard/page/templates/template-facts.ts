@@ -14,17 +14,17 @@ export function parametersOf({ spec }: WorkflowTemplate): readonly Parameter[] {
 }
 
 /** The state of the template's current generation. It is `Pending` until the operator has validated that generation. */
-export function stateOf(template: WorkflowTemplate): string {
-  const { status } = readyOf(template) ?? {};
+export function templateStateOf(template: WorkflowTemplate): string {
+  const { status } = currentReadyCondition(template) ?? {};
   return status === undefined ? 'Pending' : status === 'True' ? 'Ready' : 'Invalid';
 }
 
-export function mistakeOf(template: WorkflowTemplate): string | undefined {
-  const ready = readyOf(template);
+export function validationErrorOf(template: WorkflowTemplate): string | undefined {
+  const ready = currentReadyCondition(template);
   return ready?.status === 'False' ? ready.message : undefined;
 }
 
-function readyOf({ metadata, status }: WorkflowTemplate) {
+function currentReadyCondition({ metadata, status }: WorkflowTemplate) {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   return ready?.observedGeneration === metadata.generation ? ready : undefined;
 }

@@ -5,27 +5,27 @@ import { stringifyJson } from '#core/base/json-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { addressOf } from '../address/routes.ts';
+import { pageHref } from '../address/routes.ts';
 import { asProblem } from '../connection/problem.ts';
 import { listPath, request } from '../connection/request.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { overriddenParameters, problemOfField, shownText, submitCommand, type Typed } from './form-values.ts';
+import { overriddenParameters, validateField, fieldTextOf, submitCommand, type FieldEdits } from './form-values.ts';
 import { parametersOf } from './template-facts.ts';
 
 export function TemplateForm({ template }: { readonly template: WorkflowTemplate }) {
   const parameters = parametersOf(template);
-  const [typed, setTyped] = useState<Typed>(new Map());
+  const [edits, setEdits] = useState<FieldEdits>(new Map());
   const [stage, setStage] = useState<'Typing' | 'Tried' | 'Sending'>('Typing');
-  const [refusal, setRefusal] = useState('');
-  const overridden = overriddenParameters(parameters, typed);
+  const [submitError, setSubmitError] = useState('');
+  const overridden = overriddenParameters(parameters, edits);
   const run = (event: SyntheticEvent): void => {
     event.preventDefault();
-    const isSound = parameters.every((each) => problemOfField(each, typed) === undefined);
-    setStage(isSound ? 'Sending' : 'Tried');
-    if (!isSound) return;
-    const values = overridden.map((each) => [each.name, valueOfText(each, shownText(each, typed))] as const);
+    const isValid = parameters.every((each) => validateField(each, edits) === undefined);
+    setStage(isValid ? 'Sending' : 'Tried');
+    if (!isValid) return;
+    const values = overridden.map((each) => [each.name, valueOfText(each, fieldTextOf(each, edits))] as const);
     startRun(template, Object.fromEntries(values)).catch((error: unknown) => {
-      setRefusal(asProblem(error).message);
+      setSubmitError(asProblem(error).message);
       setStage('Tried');
     });
   };
@@ -35,20 +35,20 @@ export function TemplateForm({ template }: { readonly template: WorkflowTemplate
         <ParameterField
           key={parameter.name}
           parameter={parameter}
-          text={shownText(parameter, typed)}
-          problem={stage === 'Typing' ? undefined : problemOfField(parameter, typed)}
-          change={(text) => setTyped(new Map([...typed, [parameter.name, text]]))}
+          text={fieldTextOf(parameter, edits)}
+          problem={stage === 'Typing' ? undefined : validateField(parameter, edits)}
+          change={(text) => setEdits(new Map([...edits, [parameter.name, text]]))}
         />
       ))}
-      {refusal === '' ? null : (
+      {submitError === '' ? null : (
         <p className="refused" role="alert">
-          {refusal}
+          {submitError}
         </p>
       )}
       <button type="submit" className="main" disabled={stage === 'Sending'}>
         Run
       </button>
-      <CopyCommand command={submitCommand(template.metadata, overridden, typed)} label="The same in a terminal" />
+      <CopyCommand command={submitCommand(template.metadata, overridden, edits)} label="The same in a terminal" />
     </form>
   );
 }
@@ -60,8 +60,8 @@ async function startRun({ metadata: { namespace, name } }: WorkflowTemplate, par
     headers: { 'content-type': 'application/json' },
     body: stringifyJson({ apiVersion, kind: 'Workflow', metadata, spec: { template: { name, parameters } } }),
   });
-  const made = (await response.json()) as { readonly metadata: { readonly name: string } };
-  location.hash = addressOf('workflow', { namespace, name: made.metadata.name });
+  const created = (await response.json()) as { readonly metadata: { readonly name: string } };
+  location.hash = pageHref('workflow', { namespace, name: created.metadata.name });
 }
 
 interface ParameterFieldProps {
@@ -100,12 +100,12 @@ function ParameterField({ parameter, text, problem, change }: ParameterFieldProp
 }
 
 function Control({ parameter, control }: { readonly parameter: Parameter; readonly control: object }) {
-  const { type, default: standard } = parameter;
+  const { type, default: defaultValue } = parameter;
   const choices = parameter.enum ?? (type === 'boolean' ? [true, false] : undefined);
   if (choices !== undefined)
     return (
       <select {...control}>
-        {standard === undefined ? <option value="">Choose…</option> : null}
+        {defaultValue === undefined ? <option value="">Choose…</option> : null}
         {[...new Set(choices.map(textOfValue))].map((choice) => (
           <option key={choice} value={choice}>
             {choice}
@@ -114,6 +114,6 @@ function Control({ parameter, control }: { readonly parameter: Parameter; readon
       </select>
     );
   // Use a textarea for a multi-line default, because an input would drop its line breaks.
-  const isLong = type === 'array' || type === 'object' || (typeof standard === 'string' && standard.includes('\n'));
+  const isLong = type === 'array' || type === 'object' || (typeof defaultValue === 'string' && defaultValue.includes('\n'));
   return isLong ? <textarea rows={3} spellCheck={false} {...control} /> : <input autoComplete="off" {...control} />;
 }

@@ -2,12 +2,12 @@
 // template is invalid.
 import { parseJson } from '#core/base/json-text.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { addressOf, type RouteOf } from '../address/routes.ts';
+import { pageHref, type RouteOf } from '../address/routes.ts';
 import { arpeggioPath, request } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { ObjectHead } from '../parts/object-head.tsx';
-import { mistakeOf, stateOf } from './template-facts.ts';
+import { ObjectHeader } from '../parts/object-head.tsx';
+import { validationErrorOf, templateStateOf } from './template-facts.ts';
 import { TemplateForm } from './template-form.tsx';
 
 const REFRESH_MS = 5_000;
@@ -22,13 +22,13 @@ export function TemplatePage({ place }: { readonly place: RouteOf<'template'> })
     ) : (
       <ProblemNotice problem={problem} retry={reload} command={`kubectl get awft -n ${namespace}`} />
     );
-  const sentence = mistakeOf(value);
+  const sentence = validationErrorOf(value);
   const command = `kubectl edit awft ${name} -n ${namespace}`;
   const why = sentence === undefined ? undefined : { sentence, command };
-  const head = { list: 'Templates', listHref: addressOf('templates', {}), namespace, name, state: stateOf(value), why };
+  const head = { list: 'Templates', listHref: pageHref('templates', {}), namespace, name, state: templateStateOf(value), why };
   return (
     <section className="page" aria-labelledby="title">
-      <ObjectHead {...head}>{null}</ObjectHead>
+      <ObjectHeader {...head}>{null}</ObjectHeader>
       {why === undefined ? <TemplateForm key={value.metadata.uid} template={value} /> : null}
     </section>
   );

@@ -1,20 +1,20 @@
 // The dashboard's Templates page: a searchable list of WorkflowTemplates, each with a link to the form that runs it.
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { addressOf, type Route } from '../address/routes.ts';
+import { pageHref, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { readAcrossNamespaces } from '../connection/every-namespace.ts';
 import { useNamespaces } from '../connection/namespace.ts';
 import { listPath, readPage } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { NotAll } from '../parts/not-all.tsx';
+import { TruncationNotice } from '../parts/not-all.tsx';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
-import { mistakeOf, parametersOf } from './template-facts.ts';
+import { validationErrorOf, parametersOf } from './template-facts.ts';
 
 const MAX_TEMPLATES_PER_NAMESPACE = 500;
 const REFRESH_MS = 15_000;
-const listing = 'kubectl get awft -A';
+const listCommand = 'kubectl get awft -A';
 
 export function TemplatesPage({ place }: { readonly place: Route }) {
   const namespaces = useNamespaces();
@@ -38,13 +38,13 @@ export function TemplatesPage({ place }: { readonly place: Route }) {
           }}
         />
       </header>
-      {problem === undefined ? null : <ProblemNotice problem={problem} retry={reload} command={listing} />}
+      {problem === undefined ? null : <ProblemNotice problem={problem} retry={reload} command={listCommand} />}
       {shown !== undefined ? (
         <Templates templates={shown} isFiltered={q !== ''} />
       ) : problem === undefined ? (
         <Loading what="templates" />
       ) : null}
-      <NotAll shown={value?.length ?? 0} limit={MAX_TEMPLATES_PER_NAMESPACE} command={listing} />
+      <TruncationNotice shown={value?.length ?? 0} limit={MAX_TEMPLATES_PER_NAMESPACE} command={listCommand} />
     </section>
   );
 }
@@ -72,16 +72,16 @@ async function readTemplates(namespace: string, signal: AbortSignal): Promise<re
 function TemplateCard({ template }: { readonly template: WorkflowTemplate }) {
   const { namespace, name } = template.metadata;
   const names = parametersOf(template).map((parameter) => parameter.name);
-  const mistake = mistakeOf(template);
+  const validationError = validationErrorOf(template);
   return (
     <article className="template-card">
       <h2>
-        <a href={addressOf('template', { namespace, name })}>{name}</a>
+        <a href={pageHref('template', { namespace, name })}>{name}</a>
       </h2>
       <p className="faint">
         {namespace} · {names.length === 0 ? 'no parameters' : names.join(', ')}
       </p>
-      {mistake === undefined ? null : <p className="refused">{mistake}</p>}
+      {validationError === undefined ? null : <p className="refused">{validationError}</p>}
     </article>
   );
 }

@@ -1,7 +1,7 @@
 // Formats progress, counts and rates for display in the dashboard.
 
 /** The progress of a run or of one of its elements, in tasks. */
-export interface Counts {
+export interface ProgressCounts {
   readonly done: number;
   readonly total: number;
   readonly running: number;
@@ -11,7 +11,7 @@ export interface Counts {
 }
 
 /** `3 of 8 done, 2 queued or running, 1 failed` */
-export function progressWords({ done, total, running, failed }: Counts): string {
+export function formatProgress({ done, total, running, failed }: ProgressCounts): string {
   return [
     `${done.toLocaleString('en')} of ${total.toLocaleString('en')} done`,
     ...(running === 0 ? [] : [`${running.toLocaleString('en')} queued or running`]),
@@ -20,12 +20,12 @@ export function progressWords({ done, total, running, failed }: Counts): string 
 }
 
 /** Formats a count. An unknown count is shown as a dash, never as 0. */
-export function countWords(count: number | undefined): string {
+export function formatCount(count: number | undefined): string {
   return count === undefined ? '–' : count.toLocaleString('en');
 }
 
 /** Formats a rate per second, or per minute if it is below one per second. */
-export function rateWords(perSecond: number | undefined): string {
+export function formatRate(perSecond: number | undefined): string {
   if (perSecond === undefined) return '–';
   if (perSecond === 0) return '0';
   const isSlow = perSecond < 1;

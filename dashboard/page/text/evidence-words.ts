@@ -3,10 +3,10 @@
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 
 /** Explains what the `view` role may see. The manual contains the same sentences. */
-export const whatViewSees =
+export const viewRoleExplanation =
   'Stored results and tracebacks need the role edit. The role view sees the spec of a Workflow with its arguments, the small result and the errors in its status, and the logs of pods, where Celery also writes results.';
 
-const toCome: ReadonlySet<string | undefined> = new Set([
+const unfinishedStates: ReadonlySet<string | undefined> = new Set([
   'Waiting',
   'Scheduled',
   'Held',
@@ -16,11 +16,11 @@ const toCome: ReadonlySet<string | undefined> = new Set([
 ]);
 
 /** Whether a task in this state has not ended yet. */
-export function isToCome(state: string | undefined): boolean {
-  return toCome.has(state);
+export function isUnfinishedState(state: string | undefined): boolean {
+  return unfinishedStates.has(state);
 }
 
-const failed: ReadonlySet<string | undefined> = new Set(['Failed', 'Lost', 'Continued', 'Retried', 'Rejected']);
+const failedStates: ReadonlySet<string | undefined> = new Set(['Failed', 'Lost', 'Continued', 'Retried', 'Rejected']);
 
 /**
  * The title of the section with a task's stored result. Until the result has loaded, the task's state determines it.
@@ -30,7 +30,7 @@ export function outcomeTitle(
   state: string | undefined,
   isShownAbove: boolean,
 ): string {
-  const hasTraceback = stored === undefined ? failed.has(state) : stored.traceback !== undefined;
+  const hasTraceback = stored === undefined ? failedStates.has(state) : stored.traceback !== undefined;
   if (hasTraceback) return isShownAbove ? 'Whole traceback' : 'Traceback';
   return stored?.error === undefined ? 'Result' : 'Error';
 }

@@ -2,7 +2,7 @@
 // dashboard can show the user's code first.
 
 /** A traceback that has only the frames of the user's code. */
-export interface OwnFrames {
+export interface UserFrames {
   readonly text: string;
   /** How many frames were removed. */
   readonly hidden: number;
@@ -23,7 +23,7 @@ const nodeFrame = /^\s+at (?:.*? \((.*)\)(?: \{)?|(?:async )?(\S*:\d+:\d+)(?: \{
  * The paths of the runtimes, Celery and Arpeggio's workers, both in their images and in a checkout. In a pod, the
  * launcher's paths are relative.
  */
-const ofWorker = [
+const workerPathPatterns = [
   /^(node:|<|index \d|native$)/,
   /(^|\/)(worker-image|arpeggio_launcher|arpeggio_celery)\//,
   /^(file:\/\/)?\/app\/[^/]+\.mjs:/,
@@ -31,19 +31,19 @@ const ofWorker = [
   /-packages\/(celery|billiard|kombu|gevent|eventlet)\//,
   /\/lib(64)?\/python[\d.]+\/(?!(site|dist)-packages\/)/,
 ];
-const ofPackages = /\/(node_modules|site-packages|dist-packages)\//;
+const packagePathPattern = /\/(node_modules|site-packages|dist-packages)\//;
 
 /**
  * Removes library frames, and keeps all other lines in order. If the app itself is installed as a package, the frames
  * of all packages are kept. A traceback without any user frame is returned unchanged.
  */
-export function ownFramesOf(traceback: string): OwnFrames {
+export function userFramesOf(traceback: string): UserFrames {
   const parts = partsOf(traceback);
   const files = parts.flatMap(({ file }) => file ?? []);
-  const foreign = [[...ofWorker, ofPackages], ofWorker]
+  const libraryFiles = [[...workerPathPatterns, packagePathPattern], workerPathPatterns]
     .map((patterns) => new Set(files.filter((file) => patterns.some((pattern) => pattern.test(file)))))
-    .find((some) => files.some((file) => !some.has(file)));
-  const kept = parts.filter(({ file }) => file === undefined || foreign?.has(file) !== true);
+    .find((excluded) => files.some((file) => !excluded.has(file)));
+  const kept = parts.filter(({ file }) => file === undefined || libraryFiles?.has(file) !== true);
   return { text: kept.flatMap(({ lines }) => lines).join('\n'), hidden: parts.length - kept.length };
 }
 
@@ -57,12 +57,12 @@ function partsOf(traceback: string): readonly Part[] {
       continue;
     }
     sourceStart = indent === undefined ? undefined : `${indent} `;
-    parts.push({ file: file ?? fileOfNode(line), lines: [line] });
+    parts.push({ file: file ?? fileOfNodeFrame(line), lines: [line] });
   }
   return parts;
 }
 
-function fileOfNode(line: string): string | undefined {
+function fileOfNodeFrame(line: string): string | undefined {
   const [, named, bare] = nodeFrame.exec(line) ?? [];
   return named ?? bare;
 }

@@ -9,21 +9,21 @@ import { plainText } from '#core/base/plain-text.ts';
 export const { Fragment } = runtime;
 
 type Props = Readonly<Record<string, unknown>>;
-type Make = (type: ElementType, props: Props, key?: Key) => ReactElement;
+type JsxFactory = (type: ElementType, props: Props, key?: Key) => ReactElement;
 
-function plain(child: unknown): unknown {
+function sanitise(child: unknown): unknown {
   if (typeof child === 'string') return plainText(child);
-  return Array.isArray(child) ? child.map(plain) : child;
+  return Array.isArray(child) ? child.map(sanitise) : child;
 }
 
-function plainly(make: Make): Make {
+function withSanitisedText(factory: JsxFactory): JsxFactory {
   return (type, props, key) => {
-    if (typeof type !== 'string' && type !== Fragment) return make(type, props, key);
-    const shown = { ...props };
-    for (const name of ['children', 'title']) if (name in shown) shown[name] = plain(shown[name]);
-    return make(type, shown, key);
+    if (typeof type !== 'string' && type !== Fragment) return factory(type, props, key);
+    const sanitised = { ...props };
+    for (const name of ['children', 'title']) if (name in sanitised) sanitised[name] = sanitise(sanitised[name]);
+    return factory(type, sanitised, key);
   };
 }
 
-export const jsx = plainly(runtime.jsx);
-export const jsxs = plainly(runtime.jsxs);
+export const jsx = withSanitisedText(runtime.jsx);
+export const jsxs = withSanitisedText(runtime.jsxs);

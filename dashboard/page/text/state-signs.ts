@@ -6,77 +6,77 @@ export type Tone = 'good' | 'bad' | 'busy' | 'held' | 'quiet';
 /** The icon of a state. The icons are drawn in `parts/state-mark.tsx`. */
 export type Shape = 'check' | 'cross' | 'ring' | 'disc' | 'square' | 'dash' | 'clock' | 'pause' | 'turn' | 'alert';
 
-export interface StateSign {
+export interface StateStyle {
   readonly shape: Shape;
   readonly tone: Tone;
   readonly word: string;
 }
 
-const sign = (shape: Shape, tone: Tone, word: string): StateSign => ({ shape, tone, word });
+const style = (shape: Shape, tone: Tone, word: string): StateStyle => ({ shape, tone, word });
 
-const signs: Readonly<Record<string, StateSign>> = {
-  Succeeded: sign('check', 'good', 'Succeeded'),
-  Failed: sign('cross', 'bad', 'Failed'),
-  Lost: sign('cross', 'bad', 'Lost'),
-  Continued: sign('cross', 'held', 'Failed, went on'),
-  DeadlineExceeded: sign('cross', 'bad', 'Deadline exceeded'),
-  DataLost: sign('cross', 'bad', 'Data lost'),
-  Invalid: sign('cross', 'bad', 'Invalid'),
-  SpecChanged: sign('cross', 'bad', 'Spec changed'),
-  Cancelled: sign('square', 'quiet', 'Cancelled'),
-  Restored: sign('square', 'quiet', 'Restored'),
-  Skipped: sign('dash', 'quiet', 'Skipped'),
-  PassedOver: sign('dash', 'quiet', 'Passed over'),
-  NotListed: sign('dash', 'quiet', 'See the tab Tasks'),
-  PerItem: sign('turn', 'quiet', 'For each item'),
-  Running: sign('disc', 'busy', 'Running'),
-  Active: sign('disc', 'busy', 'Running'),
-  Finalizing: sign('disc', 'busy', 'Finalizing'),
-  Cancelling: sign('square', 'busy', 'Cancelling'),
-  Retrying: sign('turn', 'busy', 'Retrying'),
-  Retried: sign('turn', 'held', 'Retried'),
-  Rejected: sign('cross', 'bad', 'Rejected'),
-  Revoked: sign('square', 'quiet', 'Revoked'),
-  Requeued: sign('turn', 'quiet', 'Requeued'),
-  Ignored: sign('dash', 'quiet', 'Ignored'),
-  Replaced: sign('dash', 'quiet', 'Replaced'),
-  Merged: sign('dash', 'quiet', 'Merged'),
-  Scheduled: sign('clock', 'quiet', 'Scheduled'),
-  Queued: sign('ring', 'busy', 'Queued'),
-  Held: sign('pause', 'held', 'Held'),
-  HeldUp: sign('alert', 'held', 'Held up'),
-  OperatorFull: sign('pause', 'held', 'Operator full'),
-  Suspended: sign('pause', 'held', 'Suspended'),
-  Ready: sign('check', 'good', 'Ready'),
-  Idle: sign('ring', 'quiet', 'No work'),
-  Starting: sign('turn', 'busy', 'Starting'),
-  Stopping: sign('square', 'quiet', 'Stopping'),
-  Paused: sign('pause', 'held', 'Paused'),
-  QueuePaused: sign('pause', 'held', 'Queue paused'),
-  TooSmall: sign('alert', 'held', 'Too small'),
-  InTrouble: sign('alert', 'held', 'Needs help'),
-  NotReady: sign('cross', 'bad', 'Not ready'),
-  Stuck: sign('cross', 'bad', 'Stuck'),
-  Failing: sign('cross', 'bad', 'Failing'),
-  Waiting: sign('ring', 'quiet', 'Waiting'),
-  Pending: sign('ring', 'quiet', 'Pending'),
+const stateStyles: Readonly<Record<string, StateStyle>> = {
+  Succeeded: style('check', 'good', 'Succeeded'),
+  Failed: style('cross', 'bad', 'Failed'),
+  Lost: style('cross', 'bad', 'Lost'),
+  Continued: style('cross', 'held', 'Failed, went on'),
+  DeadlineExceeded: style('cross', 'bad', 'Deadline exceeded'),
+  DataLost: style('cross', 'bad', 'Data lost'),
+  Invalid: style('cross', 'bad', 'Invalid'),
+  SpecChanged: style('cross', 'bad', 'Spec changed'),
+  Cancelled: style('square', 'quiet', 'Cancelled'),
+  Restored: style('square', 'quiet', 'Restored'),
+  Skipped: style('dash', 'quiet', 'Skipped'),
+  PassedOver: style('dash', 'quiet', 'Passed over'),
+  NotListed: style('dash', 'quiet', 'See the tab Tasks'),
+  PerItem: style('turn', 'quiet', 'For each item'),
+  Running: style('disc', 'busy', 'Running'),
+  Active: style('disc', 'busy', 'Running'),
+  Finalizing: style('disc', 'busy', 'Finalizing'),
+  Cancelling: style('square', 'busy', 'Cancelling'),
+  Retrying: style('turn', 'busy', 'Retrying'),
+  Retried: style('turn', 'held', 'Retried'),
+  Rejected: style('cross', 'bad', 'Rejected'),
+  Revoked: style('square', 'quiet', 'Revoked'),
+  Requeued: style('turn', 'quiet', 'Requeued'),
+  Ignored: style('dash', 'quiet', 'Ignored'),
+  Replaced: style('dash', 'quiet', 'Replaced'),
+  Merged: style('dash', 'quiet', 'Merged'),
+  Scheduled: style('clock', 'quiet', 'Scheduled'),
+  Queued: style('ring', 'busy', 'Queued'),
+  Held: style('pause', 'held', 'Held'),
+  HeldUp: style('alert', 'held', 'Held up'),
+  OperatorFull: style('pause', 'held', 'Operator full'),
+  Suspended: style('pause', 'held', 'Suspended'),
+  Ready: style('check', 'good', 'Ready'),
+  Idle: style('ring', 'quiet', 'No work'),
+  Starting: style('turn', 'busy', 'Starting'),
+  Stopping: style('square', 'quiet', 'Stopping'),
+  Paused: style('pause', 'held', 'Paused'),
+  QueuePaused: style('pause', 'held', 'Queue paused'),
+  TooSmall: style('alert', 'held', 'Too small'),
+  InTrouble: style('alert', 'held', 'Needs help'),
+  NotReady: style('cross', 'bad', 'Not ready'),
+  Stuck: style('cross', 'bad', 'Stuck'),
+  Failing: style('cross', 'bad', 'Failing'),
+  Waiting: style('ring', 'quiet', 'Waiting'),
+  Pending: style('ring', 'quiet', 'Pending'),
 };
 
 /**
  * The style of a state. An unlisted state is the reason why something needs intervention, such as `NoQueue`, so it gets
  * an alert icon.
  */
-export function signOf(state: string): StateSign {
-  return Object.hasOwn(signs, state) && signs[state] !== undefined
-    ? signs[state]
-    : sign('alert', 'held', spaced(state));
+export function stateStyleOf(state: string): StateStyle {
+  return Object.hasOwn(stateStyles, state) && stateStyles[state] !== undefined
+    ? stateStyles[state]
+    : style('alert', 'held', toSentenceCase(state));
 }
 
 /**
  * The state to display. A blocked run has the state `Running`, which would suggest that all is well, so it is shown as
  * `HeldUp`.
  */
-export function shownState({
+export function displayStateOf({
   state,
   isHeldUp = false,
 }: {
@@ -87,12 +87,12 @@ export function shownState({
 }
 
 /** Converts `ConnectionNotReady` to `Connection not ready`. */
-export function spaced(word: string): string {
+export function toSentenceCase(word: string): string {
   const words = word.replaceAll(/([a-z0-9])([A-Z])/g, '$1 $2').toLowerCase();
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-const ended: ReadonlySet<string> = new Set([
+const endedStates: ReadonlySet<string> = new Set([
   'Succeeded',
   'Failed',
   'Cancelled',
@@ -105,5 +105,5 @@ const ended: ReadonlySet<string> = new Set([
 
 /** Whether a Workflow in this state has ended. */
 export function hasEnded(state: string): boolean {
-  return ended.has(state);
+  return endedStates.has(state);
 }

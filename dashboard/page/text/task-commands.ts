@@ -1,10 +1,10 @@
 // Builds the kubectl commands that print a task's result and log, for users to copy from the dashboard. Task ids are
 // shell-quoted, because a Celery client can choose any text as an id.
-import { shellWord } from '#core/why/commands.ts';
+import { shellQuote } from '#core/why/commands.ts';
 
 
 export function resultCommand(namespace: string, taskId: string): string {
-  return `kubectl get taskresult ${shellWord(taskId)} -n ${namespace} -o yaml`;
+  return `kubectl get taskresult ${shellQuote(taskId)} -n ${namespace} -o yaml`;
 }
 
 /** Without a pod, the command searches the logs of all pools. */
@@ -12,6 +12,6 @@ export function logCommand(namespace: string, taskId: string, pod?: string): str
   const logs =
     pod === undefined
       ? `-l arpeggio.dev/pool -c worker -n ${namespace} --tail=-1 --prefix`
-      : `${shellWord(pod)} -n ${namespace}`;
-  return `kubectl logs ${logs} | grep -Fe ${shellWord(taskId)}`;
+      : `${shellQuote(pod)} -n ${namespace}`;
+  return `kubectl logs ${logs} | grep -Fe ${shellQuote(taskId)}`;
 }

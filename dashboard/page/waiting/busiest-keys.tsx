@@ -22,12 +22,12 @@ export function BusiestKeys({ namespace, name, seen }: QueueRow) {
     <section className="keys" aria-label="Busiest keys">
       <h2>Busiest keys</h2>
       {problem === undefined ? null : <p className="faint">{problem.message}</p>}
-      {value === undefined ? null : <Counts queue={seen} backlog={value} />}
+      {value === undefined ? null : <KeyCounts queue={seen} backlog={value} />}
     </section>
   );
 }
 
-function Counts({ queue, backlog }: { readonly queue: QueueRow['seen']; readonly backlog: BacklogFields }) {
+function KeyCounts({ queue, backlog }: { readonly queue: QueueRow['seen']; readonly backlog: BacklogFields }) {
   const { busiestKeys = [] } = backlog;
   const areHidden = busiestKeys.some(({ line, key }) => line === 'Key' && key === undefined);
   return (

@@ -1,13 +1,13 @@
 // The dashboard action that drops waiting tasks from a queue through the data API. Dropped tasks never run, and end as
 // REVOKED.
 import { numberText } from '#core/queue-contents/waiting/waiting-words.ts';
-import { shellWord } from '#core/why/commands.ts';
+import { shellQuote } from '#core/why/commands.ts';
 import type { Action } from '../actions/action.ts';
 import { Problem } from '../connection/problem.ts';
-import { selectorOf } from '../tasks/task-selector.ts';
+import { fieldSelectorOf } from '../tasks/task-selector.ts';
 import { waitingPages } from './waiting-pages.ts';
 
-export interface Dropped {
+export interface DropTarget {
   readonly namespace: string;
   readonly queue: string;
   readonly task: string;
@@ -15,12 +15,12 @@ export interface Dropped {
   readonly taskId?: string;
 }
 
-const TASKS_A_CALL = 2_000;
+const DROP_BATCH_SIZE = 2_000;
 
 /** Drops one waiting task, or all tasks with a name in a queue. `done` receives the number of dropped tasks. */
-export function dropAction({ namespace, queue, task, taskId }: Dropped, done: (count: number) => void): Action {
+export function dropAction({ namespace, queue, task, taskId }: DropTarget, done: (count: number) => void): Action {
   const isOne = taskId !== undefined;
-  const which = isOne ? shellWord(taskId) : `--task ${shellWord(task)}`;
+  const which = isOne ? shellQuote(taskId) : `--task ${shellQuote(task)}`;
   return {
     label: isOne ? 'Drop' : 'Drop all',
     question: isOne ? `Drop the task ${taskId}?` : `Drop all ${task} that wait in ${queue}?`,
@@ -30,7 +30,7 @@ export function dropAction({ namespace, queue, task, taskId }: Dropped, done: (c
     run: async (report) => {
       // An empty value would be omitted from the selector, which would then match too many tasks.
       if ((taskId ?? task) === '') throw new Problem('Refused', 'The message says no name or id to choose it by.');
-      const query = { namespace, selector: selectorOf({ queue, task, taskId }), limit: TASKS_A_CALL };
+      const query = { namespace, selector: fieldSelectorOf({ queue, task, taskId }), limit: DROP_BATCH_SIZE };
       const warnings = new Set<string>();
       let count = 0;
       for await (const page of waitingPages(query, { method: 'DELETE' })) {
@@ -44,7 +44,7 @@ export function dropAction({ namespace, queue, task, taskId }: Dropped, done: (c
   };
 }
 
-export function droppedWords(count: number): string {
+export function describeDropResult(count: number): string {
   if (count === 0) return 'Nothing was dropped: no such task waits any more.';
   return count === 1 ? '1 task was dropped.' : `${numberText(count)} tasks were dropped.`;
 }

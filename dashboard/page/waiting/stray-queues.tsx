@@ -1,6 +1,6 @@
 // The section of the dashboard's overview that warns about stray queues: queues in the broker that have waiting tasks
 // but no TaskQueue.
-import { warningsIn } from '#core/base/http-warnings.ts';
+import { parseWarningHeader } from '#core/base/http-warnings.ts';
 import { strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
 import { whyStray } from '#core/why/why-stray.ts';
 import { readAcrossNamespaces } from '../connection/every-namespace.ts';
@@ -11,7 +11,7 @@ import { useNamespacesWithQueues } from '../tasks/task-lists.ts';
 import type { Why } from '#core/why/why.ts';
 
 /** The interval is long, because each request scans the keys of Redis. */
-const RENEW_MS = 300_000;
+const REFRESH_MS = 300_000;
 const MAX_WARNINGS = 10;
 
 /** Renders nothing if there are no warnings. */
@@ -20,7 +20,7 @@ export function StrayQueues() {
   const { value: warnings = [] } = useRemote(
     namespaces && `strays ${namespaces.join(' ')}`,
     (signal) => readAcrossNamespaces(namespaces ?? [], (namespace) => readStrayWarnings(namespace, signal)),
-    { everyMs: RENEW_MS },
+    { everyMs: REFRESH_MS },
   );
   if (warnings.length === 0) return null;
   return (
@@ -39,6 +39,6 @@ async function readStrayWarnings(namespace: string, signal: AbortSignal): Promis
   const response = await request(`${dataPath('backlogs', namespace)}?${query}`, { signal });
   const { items } = (await response.json()) as { items: readonly Backlog[] };
   const found = items.flatMap(({ queueName, stray }) => (stray ? [whyStray(queueName, stray, namespace)] : []));
-  const unseen = warningsIn(response.headers.get('warning') ?? '').map((sentence): Why => ({ sentence }));
-  return [...found, ...unseen].map((why) => ({ ...why, sentence: `${namespace}: ${why.sentence}` }));
+  const apiWarnings = parseWarningHeader(response.headers.get('warning') ?? '').map((sentence): Why => ({ sentence }));
+  return [...found, ...apiWarnings].map((why) => ({ ...why, sentence: `${namespace}: ${why.sentence}` }));
 }

@@ -4,15 +4,15 @@ import { useContext, useState } from 'react';
 import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { positionText } from '#core/queue-contents/waiting/waiting-words.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
-import { addressOf, type Query } from '../address/routes.ts';
-import { askEach } from '../connection/every-namespace.ts';
+import { pageHref, type Query } from '../address/routes.ts';
+import { mapSettled } from '../connection/every-namespace.ts';
 import { asProblem } from '../connection/problem.ts';
 import { mayChangeIn, SessionContext } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { Lacks } from '../tasks/list-state.tsx';
+import { DataWarnings } from '../tasks/list-state.tsx';
 import { useNamespacesWithQueues } from '../tasks/task-lists.ts';
-import { selectorOf } from '../tasks/task-selector.ts';
-import { dropAction, droppedWords } from './drop-action.ts';
+import { fieldSelectorOf } from '../tasks/task-selector.ts';
+import { dropAction, describeDropResult } from './drop-action.ts';
 import { waitingPages } from './waiting-pages.ts';
 
 const MAX_MATCHES = 5;
@@ -23,46 +23,46 @@ interface Matches {
 }
 
 /** Renders nothing if the filter has no text, task name or id, or if it can match only tasks that have started. */
-export function WaitingMatches({ query }: { readonly query: Query }) {
+export function WaitingTaskSearch({ query }: { readonly query: Query }) {
   const { q = '', id: taskId, task, queue, state, pool, pod, until } = query;
-  const isAsked = [q.trim(), taskId, task].some(Boolean) && ![state, pool, pod, until].some(Boolean);
-  const selector = selectorOf({ q, taskId, task, queue });
-  return isAsked ? <Search key={selector} selector={selector} /> : null;
+  const shouldSearch = [q.trim(), taskId, task].some(Boolean) && ![state, pool, pod, until].some(Boolean);
+  const selector = fieldSelectorOf({ q, taskId, task, queue });
+  return shouldSearch ? <SearchResults key={selector} selector={selector} /> : null;
 }
 
-function Search({ selector }: { readonly selector: string }) {
+function SearchResults({ selector }: { readonly selector: string }) {
   const namespaces = useNamespacesWithQueues();
-  const [said, setSaid] = useState<string>();
-  const [round, setRound] = useState(0);
+  const [statusMessage, setStatusMessage] = useState<string>();
+  const [searchCount, setSearchCount] = useState(0);
   // A search reads entire queues, so it is repeated only when the user asks for it.
-  const { value } = useRemote(namespaces && `${round} ${namespaces.join(' ')}`, (signal) =>
+  const { value } = useRemote(namespaces && `${searchCount} ${namespaces.join(' ')}`, (signal) =>
     searchAll(namespaces ?? [], selector, signal),
   );
-  const again = (words?: string): void => {
-    setSaid(words);
-    setRound(round + 1);
+  const searchAgain = (message?: string): void => {
+    setStatusMessage(message);
+    setSearchCount(searchCount + 1);
   };
   return (
     <section className="waiting" aria-label="Waiting tasks">
       <p className="faint" role="status">
-        {said} {value === undefined ? 'Searching the queues…' : headOf(value)}{' '}
+        {statusMessage} {value === undefined ? 'Searching the queues…' : summariseMatches(value)}{' '}
         {value === undefined ? null : (
-          <button type="button" onClick={() => again()}>
+          <button type="button" onClick={() => searchAgain()}>
             Search again
           </button>
         )}
       </p>
-      <Lacks warnings={value?.warnings ?? []} />
+      <DataWarnings warnings={value?.warnings ?? []} />
       <ul>
         {value?.items.slice(0, MAX_MATCHES).map((task, at) => (
-          <Match key={`${task.metadata.uid} ${at}`} task={task} dropped={(count) => again(droppedWords(count))} />
+          <Match key={`${task.metadata.uid} ${at}`} task={task} dropped={(count) => searchAgain(describeDropResult(count))} />
         ))}
       </ul>
     </section>
   );
 }
 
-function headOf({ items, warnings }: Matches): string {
+function summariseMatches({ items, warnings }: Matches): string {
   if (items.length > MAX_MATCHES) return `More than ${MAX_MATCHES} such tasks wait. These are the first.`;
   if (items.length > 0) return items.length === 1 ? 'This task waits.' : 'These tasks wait.';
   return warnings.length === 0 ? 'No such task waits in a TaskQueue.' : 'Not all waiting tasks could be searched.';
@@ -78,7 +78,7 @@ function Match({ task: waiting, dropped }: { readonly task: QueuedTask; readonly
       <span>
         <strong>{task}</strong> <code>{taskId}</code> {positionText(waiting)}.{' '}
         {waiting.stray === undefined ? (
-          <a href={addressOf('queue', { namespace, name: queue })}>
+          <a href={pageHref('queue', { namespace, name: queue })}>
             Why {namespace}/{queue} waits
           </a>
         ) : (
@@ -93,7 +93,7 @@ function Match({ task: waiting, dropped }: { readonly task: QueuedTask; readonly
 
 async function searchAll(namespaces: readonly string[], selector: string, signal: AbortSignal): Promise<Matches> {
   const [items, warnings]: [QueuedTask[], string[]] = [[], []];
-  await askEach(namespaces, async (namespace) => {
+  await mapSettled(namespaces, async (namespace) => {
     const where = namespaces.length > 1 ? `${namespace}: ` : '';
     try {
       for await (const page of waitingPages({ namespace, selector, limit: MAX_MATCHES + 1 }, { signal })) {

@@ -1,6 +1,6 @@
 // Pages through the data API's list of waiting tasks (`queuedtasks`): with GET to search for tasks, or with DELETE to
 // drop them.
-import { warningsIn } from '#core/base/http-warnings.ts';
+import { parseWarningHeader } from '#core/base/http-warnings.ts';
 import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { dataPath, request } from '../connection/request.ts';
 
@@ -31,6 +31,6 @@ export async function* waitingPages(
     const { items, metadata } = (await response.json()) as { items: QueuedTask[]; metadata?: { continue?: string } };
     next = metadata?.continue ?? '';
     query.set('continue', next);
-    yield { items, warnings: warningsIn(response.headers.get('warning') ?? ''), isLast: next === '' };
+    yield { items, warnings: parseWarningHeader(response.headers.get('warning') ?? ''), isLast: next === '' };
   }
 }

@@ -4,14 +4,14 @@ import { useMemo } from 'react';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { workflowRow } from '../../server/rows/workflow-row.ts';
-import { useCell } from '../connection/cell.ts';
-import { askEach } from '../connection/every-namespace.ts';
+import { useObservable } from '../connection/cell.ts';
+import { mapSettled } from '../connection/every-namespace.ts';
 import { lists } from '../connection/live.ts';
 import { useNamespaces } from '../connection/namespace.ts';
 import { asProblem, type Problem } from '../connection/problem.ts';
-import { arpeggioPath, dataPath, readExactly, readPage } from '../connection/request.ts';
+import { arpeggioPath, dataPath, readLosslessJson, readPage } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { useSettled } from '../connection/use-settled.ts';
+import { useDebounced } from '../connection/use-settled.ts';
 import { canvasRunSelectors, namespacesWithCanvasRuns, withCanvasRuns } from '../rows/canvas-run-rows.ts';
 
 /**
@@ -37,10 +37,10 @@ export interface RunRows extends Omit<CanvasRunRows, 'rows'> {
  * The rows of all Workflows and of the newest CanvasRuns. CanvasRuns change too often to be streamed, so the page polls
  * them every few seconds with the user's own token.
  */
-export function useRunRows(words: string): RunRows {
-  const { workflows, queues } = useCell(lists);
+export function useRunRows(searchText: string): RunRows {
+  const { workflows, queues } = useObservable(lists);
   const namespaces = namespacesWithCanvasRuns(useNamespaces(), queues);
-  const selectors = canvasRunSelectors(useSettled(words));
+  const selectors = canvasRunSelectors(useDebounced(searchText));
   const key = namespaces.length === 0 ? undefined : JSON.stringify([namespaces, selectors]);
   const { value } = useRemote(key, (signal) => readRows(namespaces, selectors, signal), { everyMs: REFRESH_MS });
   const rows = useMemo(() => workflows && withCanvasRuns(workflows, value?.rows ?? []), [workflows, value]);
@@ -52,7 +52,7 @@ async function readRows(
   selectors: readonly string[],
   signal: AbortSignal,
 ): Promise<CanvasRunRows> {
-  const answers = await askEach(namespaces, async (namespace) => {
+  const results = await mapSettled(namespaces, async (namespace) => {
     const pages = [];
     // Live runs are read first, so that a run that ends between the requests is read twice instead of being missed.
     for (const fieldSelector of selectors) {
@@ -66,8 +66,8 @@ async function readRows(
     }
     return pages;
   });
-  const pages = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
-  const [problem] = answers.flatMap((answer) => (answer.status === 'rejected' ? [asProblem(answer.reason)] : []));
+  const pages = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+  const [problem] = results.flatMap((result) => (result.status === 'rejected' ? [asProblem(result.reason)] : []));
   const rows = pages.flatMap(({ items }) => items.map(rowOf));
   return { rows, hasMore: pages.some(({ next }) => next !== ''), problem };
 }
@@ -87,15 +87,15 @@ function rowOf(run: ListedRun): WorkflowRow {
 export async function readRun(
   namespace: string,
   name: string,
-  isLikelyInRedis: boolean,
+  mayBeCanvasRun: boolean,
   signal?: AbortSignal,
 ): Promise<Workflow> {
   const readWorkflow = (): Promise<Workflow> =>
-    readExactly<Workflow>(arpeggioPath('workflows', namespace, name), signal);
-  const readInRedis = (): Promise<Workflow> => readExactly<Workflow>(dataPath('canvasruns', namespace, name), signal);
-  if (!isLikelyInRedis) return readWorkflow();
+    readLosslessJson<Workflow>(arpeggioPath('workflows', namespace, name), signal);
+  const readCanvasRun = (): Promise<Workflow> => readLosslessJson<Workflow>(dataPath('canvasruns', namespace, name), signal);
+  if (!mayBeCanvasRun) return readWorkflow();
   try {
-    return await readInRedis();
+    return await readCanvasRun();
   } catch (error) {
     // A promoted CanvasRun disappears from the data API only after its Workflow exists, so try that next.
     return readWorkflow().catch((other: unknown) => {

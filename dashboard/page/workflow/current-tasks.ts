@@ -14,7 +14,7 @@ const MAX_TASKS_PER_NAMESPACE = 500;
 /** The running tasks, keyed by `namespace/pod`. Namespaces whose tasks the user may not see are omitted. */
 export function useCurrentTasks(namespaces: readonly string[]): ReadonlyMap<string, readonly CurrentTask[]> {
   const key = namespaces.length === 0 ? undefined : namespaces.join(' ');
-  const { value } = useRemote(key, (signal) => readAcrossNamespaces(namespaces, (name) => runningIn(name, signal)), {
+  const { value } = useRemote(key, (signal) => readAcrossNamespaces(namespaces, (name) => readRunningTasks(name, signal)), {
     everyMs: REFRESH_MS,
   });
   return useMemo(() => {
@@ -24,7 +24,7 @@ export function useCurrentTasks(namespaces: readonly string[]): ReadonlyMap<stri
   }, [value]);
 }
 
-async function runningIn(namespace: string, signal: AbortSignal): Promise<readonly (readonly [string, CurrentTask])[]> {
+async function readRunningTasks(namespace: string, signal: AbortSignal): Promise<readonly (readonly [string, CurrentTask])[]> {
   const query = new URLSearchParams({ fieldSelector: 'state=Running', limit: String(MAX_TASKS_PER_NAMESPACE) });
   const path = `${dataPath('workflowtasks', namespace)}?${query.toString()}`;
   const { items } = await readJson<{ items: readonly CurrentTask[] }>(path, signal);

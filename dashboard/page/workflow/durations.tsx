@@ -1,13 +1,13 @@
 // Compares the duration of each step of an ended run with earlier successful runs. This is the Durations tab of a
 // Workflow, and a section of a past run's page.
-import { usualTimeOf } from '#core/history/usual-steps.ts';
+import { typicalDurationOf } from '#core/history/usual-steps.ts';
 import type { PastStep } from '#core/resources/queue-contents/past-workflow.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
-import { spanWords } from '../text/time-words.ts';
+import { formatTimeSpan } from '../text/time-words.ts';
 import { readEarlierRuns, type PastRun } from './past-runs.ts';
 
 /** The Durations tab. Its data comes from the run history, which has a run only once it has ended. */
@@ -54,7 +54,7 @@ export function Durations({ run }: { readonly run: PastRun }) {
         </tbody>
       </table>
       {problem === undefined ? (
-        <p className="faint">{basisWords(value?.length)}</p>
+        <p className="faint">{describeBaseline(value?.length)}</p>
       ) : (
         <ProblemNotice problem={problem} retry={reload} />
       )}
@@ -62,7 +62,7 @@ export function Durations({ run }: { readonly run: PastRun }) {
   );
 }
 
-function basisWords(count: number | undefined): string {
+function describeBaseline(count: number | undefined): string {
   if (count === undefined) return 'Reading earlier runs…';
   if (count === 0) return 'No earlier run was found that succeeded with the same steps.';
   return `Compared with ${count} earlier ${count === 1 ? 'run' : 'runs'} that succeeded with the same steps.`;
@@ -77,7 +77,7 @@ interface StepRowProps {
 
 function StepRow({ step, earlier, share }: StepRowProps) {
   const { path, name, task, members, cached, seconds } = step;
-  const before = usualTimeOf(step, earlier);
+  const baseline = typicalDurationOf(step, earlier);
   return (
     <tr>
       <th scope="row">
@@ -88,14 +88,14 @@ function StepRow({ step, earlier, share }: StepRowProps) {
           <span className="bar-pods" style={{ width: `${100 * share}%` }} />
         </span>
       </th>
-      <td>{span(seconds)}</td>
-      <td>{before === undefined ? '–' : span(before.usual)}</td>
+      <td>{renderDuration(seconds)}</td>
+      <td>{baseline === undefined ? '–' : renderDuration(baseline.usual)}</td>
       <td>
-        {before === undefined ? (
+        {baseline === undefined ? (
           '–'
         ) : (
           <>
-            {span(before.shortest)} – {span(before.longest)}
+            {renderDuration(baseline.shortest)} – {renderDuration(baseline.longest)}
           </>
         )}
       </td>
@@ -103,4 +103,4 @@ function StepRow({ step, earlier, share }: StepRowProps) {
   );
 }
 
-const span = (seconds: number) => <span>{spanWords(seconds * 1_000)}</span>;
+const renderDuration = (seconds: number) => <span>{formatTimeSpan(seconds * 1_000)}</span>;

@@ -8,11 +8,11 @@ import { useRemote } from '../connection/use-remote.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Collapsible } from '../parts/fold.tsx';
 import { TracebackText } from '../tasks/traceback.tsx';
-import { isToCome, outcomeTitle, whatViewSees } from '../text/evidence-words.ts';
+import { isUnfinishedState, outcomeTitle, viewRoleExplanation } from '../text/evidence-words.ts';
 import { resultCommand } from '../text/task-commands.ts';
 import { LogPanel, type LoggedAttempt } from './log-panel.tsx';
 
-interface EvidenceProps extends LoggedAttempt {
+interface AttemptOutputProps extends LoggedAttempt {
   readonly taskId?: string | undefined;
   /** Whether the sections start expanded. */
   readonly isOpen?: boolean;
@@ -23,14 +23,14 @@ interface EvidenceProps extends LoggedAttempt {
 const REFRESH_MS = 5_000;
 
 /** Each section loads its data when it is first expanded. */
-export function Evidence({ taskId, isOpen = false, hasTraceback = false, ...attempt }: EvidenceProps) {
+export function AttemptOutput({ taskId, isOpen = false, hasTraceback = false, ...attempt }: AttemptOutputProps) {
   const [stored, setStored] = useState<TaskResultFields>();
   if (taskId === undefined) return <p className="faint">It was never sent to a worker.</p>;
   const { namespace, state, worker = '' } = attempt;
   return (
     <div className="evidence">
       <Collapsible title={outcomeTitle(stored, state, hasTraceback)} isOpen={isOpen && !hasTraceback}>
-        <Outcome namespace={namespace} taskId={taskId} state={state} isWhole={hasTraceback} onRead={setStored} />
+        <ResultSection namespace={namespace} taskId={taskId} state={state} isWhole={hasTraceback} onRead={setStored} />
       </Collapsible>
       <Collapsible title="Log" isOpen={isOpen}>
         <LogPanel key={`${worker} ${taskId}`} {...attempt} taskId={taskId} />
@@ -43,28 +43,28 @@ interface TaskRef extends Pick<LoggedAttempt, 'namespace' | 'state'> {
   readonly taskId: string;
 }
 
-interface OutcomeProps extends TaskRef {
+interface ResultSectionProps extends TaskRef {
   /** Whether to show a traceback with all its frames, including those of libraries. */
   readonly isWhole: boolean;
   readonly onRead: (stored: TaskResultFields | undefined) => void;
 }
 
-function Outcome({ isWhole, onRead, ...task }: OutcomeProps) {
+function ResultSection({ isWhole, onRead, ...task }: ResultSectionProps) {
   const { namespace, taskId, state } = task;
   const path = dataPath('taskresults', namespace, taskId);
   const { value, problem, isLoading } = useRemote(path, (signal) => readJson<TaskResultFields>(path, signal), {
     version: state,
-    everyMs: isToCome(state) ? REFRESH_MS : undefined,
+    everyMs: isUnfinishedState(state) ? REFRESH_MS : undefined,
   });
   useEffect(() => onRead(value), [onRead, value]);
   if (isLoading) return <p className="faint">Reading its result…</p>;
   if (value === undefined) return <NoResult {...task} problem={problem} />;
   // A task that has started stores the name of its worker instead of a result.
   if (value.state === 'STARTED') return <p className="faint">It has not ended, so it has no result yet.</p>;
-  return <Stored value={value} isWhole={isWhole} />;
+  return <StoredResultText value={value} isWhole={isWhole} />;
 }
 
-function Stored({ value, isWhole }: { readonly value: TaskResultFields; readonly isWhole: boolean }) {
+function StoredResultText({ value, isWhole }: { readonly value: TaskResultFields; readonly isWhole: boolean }) {
   if (value.traceback !== undefined && !isWhole) return <TracebackText text={value.traceback} />;
   const text = value.traceback ?? value.error ?? value.result;
   return text === undefined ? (
@@ -75,7 +75,7 @@ function Stored({ value, isWhole }: { readonly value: TaskResultFields; readonly
 }
 
 function NoResult({ namespace, taskId, state, problem }: TaskRef & { readonly problem: Problem | undefined }) {
-  if (problem?.kind === 'Denied') return <p>{whatViewSees}</p>;
+  if (problem?.kind === 'Denied') return <p>{viewRoleExplanation}</p>;
   if (problem !== undefined && problem.kind !== 'Missing')
     return (
       <>
@@ -83,7 +83,7 @@ function NoResult({ namespace, taskId, state, problem }: TaskRef & { readonly pr
         <CopyCommand command={resultCommand(namespace, taskId)} />
       </>
     );
-  if (isToCome(state)) return <p className="faint">It has not ended, so it has no result yet.</p>;
+  if (isUnfinishedState(state)) return <p className="faint">It has not ended, so it has no result yet.</p>;
   const unended = state === undefined ? 'has not ended, ' : '';
   return <p>No result is stored. The task {unended}stores none, or its result has expired.</p>;
 }

@@ -1,18 +1,18 @@
 import { useNow } from '../connection/use-now.ts';
-import { inWords, timeOf } from '../text/time-words.ts';
+import { formatTimeUntil, parseTimestamp } from '../text/time-words.ts';
 
 /**
  * Shows the estimated time until a run ends. Once that time has passed, it says that the run is taking longer than
  * usual.
  */
 export function ExpectedEnd({ time }: { readonly time: string }) {
-  const leftMs = (timeOf(time) ?? 0) - useNow();
-  if (leftMs <= 0) return <span>takes longer than usual</span>;
+  const remainingMs = (parseTimestamp(time) ?? 0) - useNow();
+  if (remainingMs <= 0) return <span>takes longer than usual</span>;
   return (
     <span>
       probably done{' '}
       <time dateTime={time} title={new Date(time).toLocaleString()}>
-        {inWords(leftMs)}
+        {formatTimeUntil(remainingMs)}
       </time>
     </span>
   );

@@ -1,12 +1,12 @@
 // The section of a run's page that lists its failed tasks, each with its error, traceback and log.
 import type { StepFailure, StepStatus } from '#core/resources/workflow-status.ts';
 import { Collapsible } from '../parts/fold.tsx';
-import { StateMark } from '../parts/state-mark.tsx';
-import { Evidence } from './evidence.tsx';
-import { itemText } from './item-text.ts';
+import { StateIcon } from '../parts/state-mark.tsx';
+import { AttemptOutput } from './evidence.tsx';
+import { formatItemIndex } from './item-text.ts';
 import type { LoggedAttempt } from './log-panel.tsx';
 
-interface FailuresProps {
+interface RunFailuresProps {
   readonly namespace: string;
   readonly failures: readonly StepFailure[];
   /** How many tasks failed. The Workflow's status lists only the first ones. */
@@ -22,7 +22,7 @@ interface FailuresProps {
 }
 
 /** A single failure is expanded immediately. Several get one collapsible line each. */
-export function Failures({ namespace, failures, count, steps = [], isBrief = false, about }: FailuresProps) {
+export function RunFailures({ namespace, failures, count, steps = [], isBrief = false, about }: RunFailuresProps) {
   if (failures.length === 0) return null;
   const more = count - failures.length;
   const cards = failures.map((failure) => ({
@@ -68,8 +68,8 @@ function withoutPath(message: string, path: string): string {
 
 /** The range of failed items, such as `4–7`. A batch or chunk fails with all its items. */
 function failedItems({ item, items = 1, itemPath }: StepFailure): string | undefined {
-  if (item === undefined || items < 2) return itemText(item, itemPath);
-  return `${itemText(item, itemPath)}–${itemText(item + items - 1, itemPath?.with(-1, item + items - 1))}`;
+  if (item === undefined || items < 2) return formatItemIndex(item, itemPath);
+  return `${formatItemIndex(item, itemPath)}–${formatItemIndex(item + items - 1, itemPath?.with(-1, item + items - 1))}`;
 }
 
 function failureKey({ path, member = 0, item = 0 }: StepFailure): string {
@@ -95,14 +95,14 @@ function Failure({ namespace, failure, queue, about }: FailureProps) {
   return (
     <article className="failure">
       <h3>
-        <StateMark state="Failed" isAlone /> {name ?? task ?? path}
+        <StateIcon state="Failed" isAlone /> {name ?? task ?? path}
       </h3>
       <p className="error-text">
         <strong>{type}</strong>
         {message === undefined ? null : `: ${message}`}
       </p>
       <p className="faint">{facts.join(' · ')}</p>
-      <Evidence {...{ namespace, taskId, worker, queue, about }} state="Failed" isOpen />
+      <AttemptOutput {...{ namespace, taskId, worker, queue, about }} state="Failed" isOpen />
     </article>
   );
 }

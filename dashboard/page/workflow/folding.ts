@@ -1,12 +1,12 @@
 // How the graph of a run shows large groups: when a group is collapsed, and the order and page size of its members once
 // it is expanded. Also finds a graph element by its path.
 import type { GraphElement } from '#core/canvas/graph-element.ts';
-import type { Standing } from './standings.ts';
+import type { ElementStatus } from './standings.ts';
 
 /** A group with more members than this is drawn as one box until the user expands it. */
-export const UNFOLDED_MEMBERS = 12;
+export const MAX_UNCOLLAPSED_MEMBERS = 12;
 /** How many members of an expanded group are drawn at a time. */
-export const MEMBERS_A_PAGE = 60;
+export const MEMBERS_PAGE_SIZE = 60;
 
 const urgency: Readonly<Record<string, number>> = {
   Failed: 0,
@@ -19,16 +19,16 @@ const urgency: Readonly<Record<string, number>> = {
   Queued: 3,
   Cancelled: 4,
 };
-const LAST = 5;
+const DEFAULT_RANK = 5;
 
 /**
  * Sorts the members of an expanded group: failed ones first, then running ones, and otherwise in their original order.
  */
 export function byUrgency(
   members: readonly GraphElement[],
-  standings: ReadonlyMap<string, Standing>,
+  statuses: ReadonlyMap<string, ElementStatus>,
 ): readonly GraphElement[] {
-  const rank = ({ path }: GraphElement): number => urgency[standings.get(path)?.state ?? ''] ?? LAST;
+  const rank = ({ path }: GraphElement): number => urgency[statuses.get(path)?.state ?? ''] ?? DEFAULT_RANK;
   return members
     .map((member, index) => ({ member, index, rank: rank(member) }))
     .sort((a, b) => a.rank - b.rank || a.index - b.index)
@@ -39,8 +39,8 @@ export function byUrgency(
 export function elementAt(root: GraphElement, path: string): GraphElement | undefined {
   if (root.path === path) return root;
   for (const child of root.children) {
-    const isOnTheWay = path === child.path || path.startsWith(`${child.path}.`);
-    const found = isOnTheWay ? elementAt(child, path) : undefined;
+    const containsPath = path === child.path || path.startsWith(`${child.path}.`);
+    const found = containsPath ? elementAt(child, path) : undefined;
     if (found !== undefined) return found;
   }
   return undefined;

@@ -1,12 +1,12 @@
 // The Graph tab of a run's page: its canvas with the state of each step, and a side panel for the selected step.
 import { useMemo } from 'react';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
-import { addressWith, type RouteOf } from '../address/routes.ts';
+import { hrefWithQuery, type RouteOf } from '../address/routes.ts';
 import { Notice } from '../parts/notice.tsx';
-import { drawnGraph } from './drawn-graph.ts';
+import { tryGraphOf } from './drawn-graph.ts';
 import { elementAt } from './folding.ts';
 import { Graph } from './graph.tsx';
-import { standingsOf } from './standings.ts';
+import { elementStatusesOf } from './standings.ts';
 import { StepPanel } from './step-panel.tsx';
 
 interface GraphViewProps {
@@ -19,9 +19,9 @@ export function GraphView({ place, workflow }: GraphViewProps) {
   const { template } = workflow.spec as WorkflowSpec;
   const lacksSteps = template !== undefined && template.resolved === undefined;
   // A Workflow's canvas never changes once it is set, so the graph is built only once.
-  const graph = useMemo(() => (lacksSteps ? undefined : drawnGraph(workflow.spec)), [uid, lacksSteps]);
+  const graph = useMemo(() => (lacksSteps ? undefined : tryGraphOf(workflow.spec)), [uid, lacksSteps]);
   const { status } = workflow;
-  const standings = useMemo(() => graph && standingsOf(graph, status ?? {}), [graph, status]);
+  const standings = useMemo(() => graph && elementStatusesOf(graph, status ?? {}), [graph, status]);
   if (graph === undefined || standings === undefined)
     return (
       <Notice
@@ -40,8 +40,8 @@ export function GraphView({ place, workflow }: GraphViewProps) {
           element={graph}
           standings={standings}
           chosen={step}
-          hrefOf={(path) => addressWith(place, { step: path, task: '' })}
-          membersHref={(path) => addressWith(place, { view: 'tasks', path, step: '', task: '' })}
+          hrefOf={(path) => hrefWithQuery(place, { step: path, task: '' })}
+          membersHref={(path) => hrefWithQuery(place, { view: 'tasks', path, step: '', task: '' })}
         />
       </section>
       {element === undefined ? null : (
@@ -50,7 +50,7 @@ export function GraphView({ place, workflow }: GraphViewProps) {
           workflow={workflow}
           element={element}
           standing={standings.get(element.path)}
-          closeHref={addressWith(place, { step: '' })}
+          closeHref={hrefWithQuery(place, { step: '' })}
         />
       )}
     </div>

@@ -3,18 +3,18 @@
 import { useMemo, useState } from 'react';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 import { ProgressBar } from '../parts/progress-bar.tsx';
-import { boundWords, memberWords } from '../text/bound-words.ts';
-import { progressWords } from '../text/counts.ts';
-import { StateMark } from '../parts/state-mark.tsx';
-import { signOf } from '../text/state-signs.ts';
-import { byUrgency, MEMBERS_A_PAGE, UNFOLDED_MEMBERS } from './folding.ts';
-import { memberColumns } from './member-columns.ts';
-import { MemberGraph } from './member-graph.tsx';
-import { headerPathOf, type Standing } from './standings.ts';
+import { describeElementLimits, describeMapMember } from '../text/bound-words.ts';
+import { formatProgress } from '../text/counts.ts';
+import { StateIcon } from '../parts/state-mark.tsx';
+import { stateStyleOf } from '../text/state-signs.ts';
+import { byUrgency, MEMBERS_PAGE_SIZE, MAX_UNCOLLAPSED_MEMBERS } from './folding.ts';
+import { layOutColumns } from './member-columns.ts';
+import { DependencyGraph } from './member-graph.tsx';
+import { headerPathOf, type ElementStatus } from './standings.ts';
 
 interface GraphProps {
   readonly element: GraphElement;
-  readonly standings: ReadonlyMap<string, Standing>;
+  readonly standings: ReadonlyMap<string, ElementStatus>;
   /** The path of the selected element. */
   readonly chosen: string | undefined;
   readonly hrefOf: (path: string) => string;
@@ -22,7 +22,7 @@ interface GraphProps {
   readonly membersHref: (path: string) => string;
 }
 
-const handlerWords: Readonly<Record<string, string>> = {
+const handlerLabels: Readonly<Record<string, string>> = {
   link: 'after success',
   linkError: 'after a failure',
   finally: 'at the very end',
@@ -34,7 +34,7 @@ const handlerWords: Readonly<Record<string, string>> = {
  */
 export function Graph(props: GraphProps) {
   const { element } = props;
-  const isHandler = ({ role }: GraphElement): boolean => role in handlerWords;
+  const isHandler = ({ role }: GraphElement): boolean => role in handlerLabels;
   const handlers = element.children.filter(isHandler);
   const body = { ...element, children: element.children.filter((child) => !isHandler(child)) };
   if (handlers.length === 0) return <Body {...props} element={body} />;
@@ -44,7 +44,7 @@ export function Graph(props: GraphProps) {
       <ul className="handlers" aria-label="Callbacks">
         {handlers.map((handler) => (
           <li key={handler.path}>
-            <span className="faint">{handlerWords[handler.role]}</span>
+            <span className="faint">{handlerLabels[handler.role]}</span>
             <Graph {...props} element={handler} />
           </li>
         ))}
@@ -64,8 +64,8 @@ function Body(props: GraphProps) {
 
 function Chain(props: GraphProps) {
   const { element } = props;
-  const [visibleCount, setVisibleCount] = useState(MEMBERS_A_PAGE);
-  const left = element.children.length - visibleCount;
+  const [visibleCount, setVisibleCount] = useState(MEMBERS_PAGE_SIZE);
+  const hiddenCount = element.children.length - visibleCount;
   return (
     <ol className="chain" aria-label={element.name ?? 'one after the other'}>
       {element.children.slice(0, visibleCount).map((child) => (
@@ -73,9 +73,9 @@ function Chain(props: GraphProps) {
           <Graph {...props} element={child} />
         </li>
       ))}
-      {left > 0 ? (
+      {hiddenCount > 0 ? (
         <li>
-          <More left={left} show={() => setVisibleCount(visibleCount + MEMBERS_A_PAGE)} />
+          <ShowMoreButton left={hiddenCount} show={() => setVisibleCount(visibleCount + MEMBERS_PAGE_SIZE)} />
         </li>
       ) : null}
     </ol>
@@ -106,17 +106,17 @@ type GroupProps = GraphProps & { readonly members: readonly GraphElement[] };
 function Group({ members, ...props }: GroupProps) {
   // Keyed on the first member, because `members` is a new array on every render while the elements of a run never
   // change.
-  const columns = useMemo(() => (members.length > MEMBERS_A_PAGE ? undefined : memberColumns(members)), [members[0]]);
-  if (columns === undefined) return <SideBySide {...props} members={members} />;
+  const columns = useMemo(() => (members.length > MEMBERS_PAGE_SIZE ? undefined : layOutColumns(members)), [members[0]]);
+  if (columns === undefined) return <ParallelGroup {...props} members={members} />;
   return (
     <div className="box box-graph">
-      <BoxHead {...headOf(props, members)} />
-      <MemberGraph members={members} columns={columns} draw={(member) => <Graph {...props} element={member} />} />
+      <BoxHeader {...boxHeaderPropsOf(props, members)} />
+      <DependencyGraph members={members} columns={columns} draw={(member) => <Graph {...props} element={member} />} />
     </div>
   );
 }
 
-function headOf({ element, standings }: GraphProps, members: readonly GraphElement[]): BoxHeadProps {
+function boxHeaderPropsOf({ element, standings }: GraphProps, members: readonly GraphElement[]): BoxHeaderProps {
   const standing = standings.get(headerPathOf(element)) ?? standings.get(element.path);
   return { standing, title: element.name ?? titleOf(members), element };
 }
@@ -126,30 +126,30 @@ function titleOf(members: readonly GraphElement[]): string {
   return `${members.length.toLocaleString('en')} ${isGraph ? 'with dependencies' : 'side by side'}`;
 }
 
-function SideBySide({ members, ...props }: GroupProps) {
+function ParallelGroup({ members, ...props }: GroupProps) {
   const { standings } = props;
-  const isLarge = members.length > UNFOLDED_MEMBERS;
-  const [opened, setOpened] = useState<readonly GraphElement[]>();
-  const [visibleCount, setVisibleCount] = useState(MEMBERS_A_PAGE);
-  const shown = isLarge ? (opened ?? []).slice(0, visibleCount) : members;
-  const left = opened === undefined ? 0 : opened.length - visibleCount;
+  const isLarge = members.length > MAX_UNCOLLAPSED_MEMBERS;
+  const [expandedMembers, setExpandedMembers] = useState<readonly GraphElement[]>();
+  const [visibleCount, setVisibleCount] = useState(MEMBERS_PAGE_SIZE);
+  const shown = isLarge ? (expandedMembers ?? []).slice(0, visibleCount) : members;
+  const hiddenCount = expandedMembers === undefined ? 0 : expandedMembers.length - visibleCount;
   return (
     <div className="box">
-      <BoxHead {...headOf(props, members)}>
+      <BoxHeader {...boxHeaderPropsOf(props, members)}>
         {isLarge ? (
           <button
             type="button"
             className="quiet"
-            aria-expanded={opened !== undefined}
+            aria-expanded={expandedMembers !== undefined}
             onClick={() => {
-              setOpened(opened === undefined ? byUrgency(members, standings) : undefined);
-              setVisibleCount(MEMBERS_A_PAGE);
+              setExpandedMembers(expandedMembers === undefined ? byUrgency(members, standings) : undefined);
+              setVisibleCount(MEMBERS_PAGE_SIZE);
             }}
           >
-            {opened === undefined ? 'Open' : 'Fold'}
+            {expandedMembers === undefined ? 'Open' : 'Fold'}
           </button>
         ) : null}
-      </BoxHead>
+      </BoxHeader>
       {shown.length === 0 ? null : (
         <ul className={isLarge ? 'group group-many' : 'group'} aria-label="side by side">
           {shown.map((child) => (
@@ -159,12 +159,12 @@ function SideBySide({ members, ...props }: GroupProps) {
           ))}
         </ul>
       )}
-      {left > 0 ? <More left={left} show={() => setVisibleCount(visibleCount + MEMBERS_A_PAGE)} /> : null}
+      {hiddenCount > 0 ? <ShowMoreButton left={hiddenCount} show={() => setVisibleCount(visibleCount + MEMBERS_PAGE_SIZE)} /> : null}
     </div>
   );
 }
 
-function More({ left, show }: { readonly left: number; readonly show: () => void }) {
+function ShowMoreButton({ left, show }: { readonly left: number; readonly show: () => void }) {
   return (
     <button type="button" className="quiet more" onClick={show}>
       {left.toLocaleString('en')} more
@@ -179,13 +179,13 @@ function MapBox(props: GraphProps) {
   const standing = standings.get(path);
   return (
     <div className="box box-map">
-      <BoxHead standing={standing} title={titleOfMap(element)} element={element}>
+      <BoxHeader standing={standing} title={titleOfMap(element)} element={element}>
         {children.length === 0 && standing?.row?.progress !== undefined ? (
           <a href={membersHref(`${path}.map`)}>List</a>
         ) : (
           <span className="faint">{details[0]}</span>
         )}
-      </BoxHead>
+      </BoxHeader>
       {children.length === 0 ? (
         <a className="task" href={hrefOf(path)} aria-current={chosen === path ? 'true' : undefined}>
           <span className="task-name">{label.replace(/^map /, '')}</span>
@@ -198,23 +198,23 @@ function MapBox(props: GraphProps) {
 }
 
 function titleOfMap({ name, bounds }: GraphElement): string {
-  if (name === undefined) return memberWords(bounds);
-  return (bounds?.batch ?? bounds?.chunk) === undefined ? name : `${name}, ${memberWords(bounds)}`;
+  if (name === undefined) return describeMapMember(bounds);
+  return (bounds?.batch ?? bounds?.chunk) === undefined ? name : `${name}, ${describeMapMember(bounds)}`;
 }
 
-interface BoxHeadProps {
-  readonly standing: Standing | undefined;
+interface BoxHeaderProps {
+  readonly standing: ElementStatus | undefined;
   readonly title: string;
   readonly element: GraphElement;
   readonly children?: React.ReactNode;
 }
 
-function BoxHead({ standing = { state: 'Waiting' }, title, element, children }: BoxHeadProps) {
-  const captions = [boundWords(element), waitWords(standing) ?? ''].filter((words) => words !== '');
+function BoxHeader({ standing = { state: 'Waiting' }, title, element, children }: BoxHeaderProps) {
+  const captions = [describeElementLimits(element), describeCacheWait(standing) ?? ''].filter((caption) => caption !== '');
   return (
     <>
       <div className="box-head">
-        <StateMark state={standing.state} isAlone />
+        <StateIcon state={standing.state} isAlone />
         <span className="box-title">{title}</span>
         <BoxCounts {...standing} />
         {children}
@@ -228,12 +228,12 @@ function BoxHead({ standing = { state: 'Waiting' }, title, element, children }: 
  * A box with one member shows no counts, unless that member was cached or failed, which the state of the box may not
  * reveal.
  */
-function BoxCounts({ counts, row }: Standing) {
+function BoxCounts({ counts, row }: ElementStatus) {
   const { cached = 0, failed = 0 } = row ?? {};
   if (counts === undefined || (counts.total < 2 && cached + failed === 0)) return null;
   const others = Object.entries({ cached, cancelled: counts.cancelled ?? 0 }).filter(([, count]) => count > 0);
   return (
-    <span className="box-counts" title={progressWords(counts)}>
+    <span className="box-counts" title={formatProgress(counts)}>
       <ProgressBar {...counts} />
       {counts.done.toLocaleString('en')}/{counts.total.toLocaleString('en')}
       {others.map(([word, count]) => `, ${count.toLocaleString('en')} ${word}`).join('')}
@@ -242,7 +242,7 @@ function BoxCounts({ counts, row }: Standing) {
   );
 }
 
-function waitWords({ row }: Pick<Standing, 'row'>): string | undefined {
+function describeCacheWait({ row }: Pick<ElementStatus, 'row'>): string | undefined {
   return row?.waitsFor === undefined ? undefined : `Waits for the same call in ${row.waitsFor}`;
 }
 
@@ -250,14 +250,14 @@ function Task({ element, standings, chosen, hrefOf }: GraphProps) {
   const { path, label, name } = element;
   const standing = standings.get(path) ?? { state: 'Waiting' };
   const { state, row } = standing;
-  const { word, tone } = signOf(state);
+  const { word, tone } = stateStyleOf(state);
   const { attempt, cached, progress } = row ?? {};
   return (
     <a className={`task task-${tone}`} href={hrefOf(path)} aria-current={chosen === path ? 'true' : undefined}>
-      <StateMark state={state} />
+      <StateIcon state={state} />
       <span className="task-name">{name ?? label}</span>
       <span className="task-state">
-        {cached === undefined ? (waitWords(standing) ?? word) : 'Cached'}
+        {cached === undefined ? (describeCacheWait(standing) ?? word) : 'Cached'}
         {attempt === undefined ? '' : `, attempt ${attempt + 1}`}
         {progress === undefined ? '' : ` ${progress}`}
       </span>

@@ -1,15 +1,15 @@
 // Loads and renders the task logs that Arpeggio has stored, which outlive their pods, and the link to an external log
 // store. The log panel uses both.
 import { stepSelector } from '#core/logs/id-ranges.ts';
-import { logLink, logTemplateAt, poolAt, type LoggingPool, type LogLinkContext } from '#core/logs/log-link.ts';
-import { keptLogHeading } from '#core/logs/log-words.ts';
+import { logLink, logUrlTemplateFor, poolOfAttempt, type LoggingPool, type LogLinkContext } from '#core/logs/log-link.ts';
+import { storedLogHeading } from '#core/logs/log-words.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { Fragment } from 'react';
 import { dataPath, listPath, readJson, readPage } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 
 /** Reads the stored logs of all attempts of a task, oldest first. */
-export async function readKeptLogs(
+export async function readStoredTaskLogs(
   namespace: string,
   taskId: string,
   signal: AbortSignal,
@@ -19,10 +19,10 @@ export async function readKeptLogs(
   return items.toReversed();
 }
 
-export function KeptLogs({ logs }: { readonly logs: readonly TaskLogFields[] }) {
+export function StoredLogs({ logs }: { readonly logs: readonly TaskLogFields[] }) {
   return logs.map((log) => (
     <Fragment key={`${log.taskId} ${log.startTime}`}>
-      <p className="faint">{keptLogHeading(log)}</p>
+      <p className="faint">{storedLogHeading(log)}</p>
       <pre tabIndex={0}>{log.text}</pre>
     </Fragment>
   ));
@@ -33,10 +33,10 @@ export function LogStoreLink({ place }: { readonly place: LogLinkContext }) {
   const path = listPath('workerpools', place.namespace);
   const { value } = useRemote(path, (signal) => readJson<{ readonly items: readonly LoggingPool[] }>(path, signal));
   const pools = value?.items ?? [];
-  const template = logTemplateAt(pools, place);
+  const template = logUrlTemplateFor(pools, place);
   // Allow only HTTP(S) URLs, so that a user who can annotate a pool cannot run a script in this page.
   if (template === undefined || !/^https?:\/\//i.test(template)) return null;
-  const href = logLink(template, { ...place, pool: poolAt(pools, place)?.metadata.name }, Date.now());
+  const href = logLink(template, { ...place, pool: poolOfAttempt(pools, place)?.metadata.name }, Date.now());
   return (
     <p>
       <a href={href} target="_blank" rel="noreferrer">

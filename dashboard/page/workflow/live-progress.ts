@@ -5,7 +5,7 @@ import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status
 /**
  * Whether status can lag behind in this state. In other states either no task ends, or status is written immediately.
  */
-export function isUnderWay(state: string | undefined): boolean {
+export function isInProgress(state: string | undefined): boolean {
   return state === 'Running' || state === 'Suspended';
 }
 
@@ -18,14 +18,14 @@ export function withProgress(
   return {
     ...status,
     ...{ done, total, running, failed },
-    steps: steps.map((now) => rowOf(written.get(now.path), now as StepStatus)),
+    steps: steps.map((current) => mergeStep(written.get(current.path), current as StepStatus)),
   };
 }
 
 /**
  * Only status has a task's worker and reported progress. They remain valid while the task id and state are unchanged.
  */
-function rowOf(written: StepStatus | undefined, now: StepStatus): StepStatus {
-  if (written?.state === now.state && written.taskId === now.taskId) return { ...written, ...now };
-  return { ...now, ...(written?.queue === undefined ? {} : { queue: written.queue }) };
+function mergeStep(written: StepStatus | undefined, current: StepStatus): StepStatus {
+  if (written?.state === current.state && written.taskId === current.taskId) return { ...written, ...current };
+  return { ...current, ...(written?.queue === undefined ? {} : { queue: written.queue }) };
 }

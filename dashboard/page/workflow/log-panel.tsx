@@ -1,21 +1,21 @@
 // Shows the log of a task attempt. It reads the log of the worker's pod, or searches the candidate pods if the pod is
 // unknown, and adds the stored logs of attempts that the pods no longer have.
 import type { LogLinkContext } from '#core/logs/log-link.ts';
-import { addsToPodLog, lackOfLog } from '#core/logs/log-words.ts';
+import { addsToPodLog, describeMissingLog } from '#core/logs/log-words.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { Fragment, useState } from 'react';
-import { useCell } from '../connection/cell.ts';
+import { useObservable } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
 import { asProblem, type Problem } from '../connection/problem.ts';
 import { request } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { isToCome } from '../text/evidence-words.ts';
+import { isUnfinishedState } from '../text/evidence-words.ts';
 import { logCommand } from '../text/task-commands.ts';
-import { KeptLogs, LogStoreLink, readKeptLogs } from './kept-logs.tsx';
-import { noLogWords, podsServing, searchLogs, type LogSearch, type PodLog } from './log-search.ts';
+import { StoredLogs, LogStoreLink, readStoredTaskLogs } from './kept-logs.tsx';
+import { describeEmptySearch, podsServing, searchLogs, type LogSearch, type PodLog } from './log-search.ts';
 import { linesOfTask } from './own-lines.ts';
-import { logWithTask, formatLogLine } from './task-log.ts';
+import { readLogContainingTask, formatLogLine } from './task-log.ts';
 
 export interface LoggedAttempt {
   readonly namespace: string;
@@ -29,9 +29,9 @@ export interface LoggedAttempt {
   readonly about?: Pick<LogLinkContext, 'workflow' | 'from' | 'to'> | undefined;
 }
 
-type Asked = LoggedAttempt & { readonly taskId: string };
+type LogRequest = LoggedAttempt & { readonly taskId: string };
 
-interface Read extends Omit<LogSearch, 'asked'> {
+interface LoadedLogs extends Omit<LogSearch, 'asked'> {
   /** The message to show if no pod has a log. */
   readonly words: string;
   readonly kept: readonly TaskLogFields[];
@@ -41,25 +41,25 @@ interface Read extends Omit<LogSearch, 'asked'> {
 const LOG_LINES = 5_000;
 const REFRESH_MS = 5_000;
 
-export function LogPanel(asked: Asked) {
-  const { namespace, taskId, worker, queue, state, about } = asked;
+export function LogPanel(logRequest: LogRequest) {
+  const { namespace, taskId, worker, queue, state, about } = logRequest;
   const pod = worker?.replace(/^.*@/, '');
   // Celery records the worker in a result only with `result_extended`, so the pod of a short task is often unknown.
-  const pods = podsServing(useCell(lists), namespace, queue);
+  const pods = podsServing(useObservable(lists), namespace, queue);
   // The list of pods may load after the run, which triggers one reload. Later changes to it must not discard a log that
   // the user is reading.
   const [hadPods, setHadPods] = useState(false);
   if (!hadPods && pod === undefined && pods.length > 0) setHadPods(true);
   const { value, reload } = useRemote(
     `${namespace} ${taskId} ${pod ?? String(hadPods)}`,
-    (signal) => readLogs(asked, pod ?? pods, signal),
-    { version: state, everyMs: pod !== undefined && isToCome(state) ? REFRESH_MS : undefined },
+    (signal) => readLogs(logRequest, pod ?? pods, signal),
+    { version: state, everyMs: pod !== undefined && isUnfinishedState(state) ? REFRESH_MS : undefined },
   );
   if (value === undefined) return <p className="faint">Reading the log…</p>;
   const last = value.kept.findLast((log) => log.taskId === taskId && (pod ?? log.pod) === log.pod);
   return (
     <>
-      <Logs {...value} asked={asked} pod={pod} isKept={last !== undefined} />
+      <Logs {...value} asked={logRequest} pod={pod} isKept={last !== undefined} />
       <LogStoreLink place={{ namespace, taskId, pod, ...logLinkContextOf(last), ...about }} />
       {pod === undefined ? (
         <p>
@@ -82,8 +82,8 @@ function logLinkContextOf(log: TaskLogFields | undefined): Partial<LogLinkContex
   return { pod, pool, from, to: state === 'Unfinished' ? undefined : saveTime };
 }
 
-interface LogsProps extends Read {
-  readonly asked: Asked;
+interface LogsProps extends LoadedLogs {
+  readonly asked: LogRequest;
   readonly pod: string | undefined;
   /** Whether the log of this particular attempt is stored. */
   readonly isKept: boolean;
@@ -95,7 +95,7 @@ function Logs({ found, kept, pod, isKept, ...rest }: LogsProps) {
     log.taskId === taskId && found.some((each) => each.pod === log.pod && each.log.includes(taskId));
   return (
     <>
-      <KeptLogs logs={kept.filter((log) => addsToPodLog(log, isInPodLog(log)))} />
+      <StoredLogs logs={kept.filter((log) => addsToPodLog(log, isInPodLog(log)))} />
       {found.map((each) => (
         <Fragment key={each.pod}>
           {pod === undefined ? <p className="faint">Found in {each.pod}</p> : null}
@@ -114,49 +114,49 @@ function Logs({ found, kept, pod, isKept, ...rest }: LogsProps) {
 function NoLog({ problem, keptProblem, words, asked, kept, pod }: Omit<LogsProps, 'found' | 'isKept'>) {
   if (problem?.kind === 'Denied') return <p>{problem.message}</p>;
   const why = keptProblem?.kind === 'Missing' ? 'The data API is not installed, or is too old.' : keptProblem?.message;
-  const lack = lackOfLog(kept.length).replace(/^./, (first) => first.toUpperCase());
+  const missingReason = describeMissingLog(kept.length).replace(/^./, (first) => first.toUpperCase());
   return (
     <>
       <p>{problem?.message ?? words}</p>
-      <p className="faint">{why === undefined ? `${lack}.` : `Kept logs cannot be read. ${why}`}</p>
+      <p className="faint">{why === undefined ? `${missingReason}.` : `Kept logs cannot be read. ${why}`}</p>
       {problem === undefined ? null : <CopyCommand command={logCommand(asked.namespace, asked.taskId, pod)} />}
     </>
   );
 }
 
-async function readLogs(asked: Asked, where: string | readonly string[], signal: AbortSignal): Promise<Read> {
+async function readLogs(logRequest: LogRequest, podOrCandidates: string | readonly string[], signal: AbortSignal): Promise<LoadedLogs> {
   const [inPods, kept] = await Promise.all([
-    readPods(asked, where, signal),
-    readKeptLogs(asked.namespace, asked.taskId, signal).catch(asProblem),
+    readPods(logRequest, podOrCandidates, signal),
+    readStoredTaskLogs(logRequest.namespace, logRequest.taskId, signal).catch(asProblem),
   ]);
   return 'kind' in kept ? { ...inPods, kept: [], keptProblem: kept } : { ...inPods, kept, keptProblem: undefined };
 }
 
 async function readPods(
-  { namespace, taskId }: Asked,
-  where: string | readonly string[],
+  { namespace, taskId }: LogRequest,
+  podOrCandidates: string | readonly string[],
   signal: AbortSignal,
-): Promise<Omit<Read, 'kept' | 'keptProblem'>> {
+): Promise<Omit<LoadedLogs, 'kept' | 'keptProblem'>> {
   const readPod = (pod: string): Promise<string> => {
     const path = `k8s/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}/log?container=worker&tailLines=${LOG_LINES}`;
     const read = async (isPrevious: boolean): Promise<string> =>
       (await request(isPrevious ? `${path}&previous=true` : path, { signal })).text();
-    return logWithTask(read, taskId);
+    return readLogContainingTask(read, taskId);
   };
-  if (typeof where !== 'string') {
-    const search = await searchLogs(where, taskId, readPod);
-    return { ...search, words: noLogWords(search.asked, where.length) };
+  if (typeof podOrCandidates !== 'string') {
+    const search = await searchLogs(podOrCandidates, taskId, readPod);
+    return { ...search, words: describeEmptySearch(search.asked, podOrCandidates.length) };
   }
-  const log = await readPod(where).catch(asProblem);
-  const words = `The pod ${where} is gone.`;
-  if (typeof log === 'string') return { found: [{ pod: where, log }], problem: undefined, words };
+  const log = await readPod(podOrCandidates).catch(asProblem);
+  const words = `The pod ${podOrCandidates} is gone.`;
+  if (typeof log === 'string') return { found: [{ pod: podOrCandidates, log }], problem: undefined, words };
   return { found: [], problem: log.kind === 'Missing' ? undefined : log, words };
 }
 
 function LogLines({ pod, log, taskId }: PodLog & { readonly taskId: string }) {
-  const [isWhole, setWhole] = useState(false);
-  const own = linesOfTask(log, taskId);
-  const lines = isWhole ? log.split('\n') : own;
+  const [showsFullLog, setShowsFullLog] = useState(false);
+  const taskLines = linesOfTask(log, taskId);
+  const lines = showsFullLog ? log.split('\n') : taskLines;
   return (
     <>
       {lines === undefined ? (
@@ -169,9 +169,9 @@ function LogLines({ pod, log, taskId }: PodLog & { readonly taskId: string }) {
       <label className="check">
         <input
           type="checkbox"
-          checked={isWhole}
+          checked={showsFullLog}
           onChange={(event) => {
-            setWhole(event.target.checked);
+            setShowsFullLog(event.target.checked);
           }}
         />
         The whole log of {pod}

@@ -1,10 +1,10 @@
 // Searches the logs of worker pods for a task id. The log panel uses it when the pod that ran a task was not recorded.
 import { asProblem, type Problem } from '../connection/problem.ts';
-import type { Lists } from '../rows/row-store.ts';
+import type { LiveLists } from '../rows/row-store.ts';
 
 /** The pods that may have run a task: those of its queue's pools, or of all pools if the queue is unknown. */
 export function podsServing(
-  { pools, workers = [] }: Lists,
+  { pools, workers = [] }: LiveLists,
   namespace: string,
   queue: string | undefined,
 ): readonly string[] {
@@ -40,12 +40,12 @@ export async function searchLogs(
   taskId: string,
   read: (pod: string) => Promise<string>,
 ): Promise<LogSearch> {
-  const left = pods.slice(0, MAX_PODS);
-  const asked = left.length;
+  const pending = pods.slice(0, MAX_PODS);
+  const asked = pending.length;
   const found: PodLog[] = [];
   const problems: Problem[] = [];
   const search = async (): Promise<void> => {
-    for (let pod = left.shift(); pod !== undefined; pod = left.shift()) {
+    for (let pod = pending.shift(); pod !== undefined; pod = pending.shift()) {
       const log = await read(pod).catch((error: unknown) => {
         problems.push(asProblem(error));
         return '';
@@ -59,10 +59,10 @@ export async function searchLogs(
 }
 
 /** Explains why a search found nothing. */
-export function noLogWords(asked: number, pods: number): string {
+export function describeEmptySearch(searchedCount: number, pods: number): string {
   const lead = 'No log was found. No pod is recorded for this task, and';
-  if (asked === 0) return `${lead} the page sees none that could have run it. The log of a pod goes with the pod.`;
-  const part = asked < pods ? `${asked} of ` : '';
+  if (searchedCount === 0) return `${lead} the page sees none that could have run it. The log of a pod goes with the pod.`;
+  const part = searchedCount < pods ? `${searchedCount} of ` : '';
   const all = pods === 1 ? 'the one pod' : `the ${pods.toLocaleString('en')} pods`;
   return `${lead} its id is not in the last lines of ${part}${all} that could have run it.`;
 }

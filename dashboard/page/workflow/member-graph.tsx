@@ -1,11 +1,11 @@
 // Draws the members of a group in columns, with an arrow for each `dependsOn`. It is part of the graph of a run.
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
-import type { Cell } from './member-columns.ts';
+import type { LayoutCell } from './member-columns.ts';
 
-interface MemberGraphProps {
+interface DependencyGraphProps {
   readonly members: readonly GraphElement[];
-  readonly columns: readonly (readonly Cell[])[];
+  readonly columns: readonly (readonly LayoutCell[])[];
   readonly draw: (member: GraphElement) => React.ReactNode;
 }
 
@@ -13,14 +13,14 @@ interface MemberGraphProps {
  * The browser lays out the boxes. The SVG edges are computed from their measured positions, and again after each
  * resize.
  */
-export function MemberGraph({ members, columns, draw }: MemberGraphProps) {
+export function DependencyGraph({ members, columns, draw }: DependencyGraphProps) {
   const frame = useRef<HTMLDivElement>(null);
   const [edges, setEdges] = useState('');
   useLayoutEffect(() => {
     const { current } = frame;
     if (current === null) return undefined;
     const observer = new ResizeObserver(() => setEdges(edgePathOf(current, columns)));
-    for (const each of [current, ...current.querySelectorAll(ownCells)]) observer.observe(each);
+    for (const each of [current, ...current.querySelectorAll(cellSelector)]) observer.observe(each);
     return () => observer.disconnect();
   }, [columns]);
   return (
@@ -45,12 +45,12 @@ export function MemberGraph({ members, columns, draw }: MemberGraphProps) {
   );
 }
 
-const ownCells = ':scope > ul > li';
+const cellSelector = ':scope > ul > li';
 
 /** The SVG path of all edges, for the current positions of the cells. */
-function edgePathOf(frame: HTMLElement, columns: MemberGraphProps['columns']): string {
+function edgePathOf(frame: HTMLElement, columns: DependencyGraphProps['columns']): string {
   const origin = frame.getBoundingClientRect();
-  const drawn = frame.querySelectorAll(ownCells);
+  const drawn = frame.querySelectorAll(cellSelector);
   const cells = columns.flat();
   const boxes = new Map(cells.map(({ key }, at) => [key, drawn[at]?.getBoundingClientRect() ?? origin]));
   const sidesOf = (key: string) => {

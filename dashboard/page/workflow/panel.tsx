@@ -1,6 +1,6 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 
-interface PanelProps {
+interface SidePanelProps {
   readonly title: string;
   /** The URL of the page with the panel closed. */
   readonly closeHref: string;
@@ -8,7 +8,7 @@ interface PanelProps {
 }
 
 /** A side panel next to a run's graph or task list, for the details of the selected step or task. Escape closes it. */
-export function Panel({ title, closeHref, children }: PanelProps) {
+export function SidePanel({ title, closeHref, children }: SidePanelProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.focus();

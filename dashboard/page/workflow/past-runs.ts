@@ -1,10 +1,10 @@
 // Reads the history of ended runs from the data API: the list for the Past runs page, and the earlier runs with which a
 // run's durations are compared.
-import { hasStepsOf, mayBeAlike } from '#core/history/usual-steps.ts';
+import { hasStepsOf, mayHaveSameSteps } from '#core/history/usual-steps.ts';
 import type { PastWorkflowFields } from '#core/resources/queue-contents/past-workflow.ts';
 import { readAcrossNamespaces } from '../connection/every-namespace.ts';
 import { dataPath, readJson, readPage, type ItemPage } from '../connection/request.ts';
-import { earlierSelectorOf } from './past-search.ts';
+import { earlierRunsSelectorOf } from './past-search.ts';
 
 /** An ended run, as the data API lists it. */
 export type PastRun = PastWorkflowFields & {
@@ -46,14 +46,14 @@ export async function readPastRuns(
 /** The latest runs that succeeded with the same steps before this one ended, each with its step durations. */
 export async function readEarlierRuns(run: PastRun, signal: AbortSignal): Promise<readonly PastRun[]> {
   const { namespace, uid } = run.metadata;
-  const fieldSelector = earlierSelectorOf(run.tasks, run.finishedAt);
+  const fieldSelector = earlierRunsSelectorOf(run.tasks, run.finishedAt);
   const { items } = await readRuns(namespace, { fieldSelector, limit: String(MAX_CANDIDATE_RUNS) }, signal);
-  const alike = items.filter((other) => other.metadata.uid !== uid && mayBeAlike(run, other));
-  const names = alike.slice(0, MAX_COMPARED_RUNS).map(({ metadata }) => metadata.name);
-  const whole = await readAcrossNamespaces(names, async (name) => [
+  const similar = items.filter((other) => other.metadata.uid !== uid && mayHaveSameSteps(run, other));
+  const names = similar.slice(0, MAX_COMPARED_RUNS).map(({ metadata }) => metadata.name);
+  const detailed = await readAcrossNamespaces(names, async (name) => [
     await readJson<PastRun>(dataPath('pastworkflows', namespace, name), signal),
   ]);
-  return whole.filter((other) => hasStepsOf(run, other));
+  return detailed.filter((other) => hasStepsOf(run, other));
 }
 
 function readRuns(namespace: string, query: Record<string, string>, signal: AbortSignal): Promise<ItemPage<PastRun>> {

@@ -4,13 +4,13 @@ import { useMemo } from 'react';
 import type { WorkflowProgressFields } from '#core/resources/queue-contents/workflow-progress.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
-import { askEach } from '../connection/every-namespace.ts';
+import { mapSettled } from '../connection/every-namespace.ts';
 import { asProblem, type Problem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { isUnderWay, withProgress } from './live-progress.ts';
+import { isInProgress, withProgress } from './live-progress.ts';
 
-export interface LiveRun {
+export interface RunWithProgress {
   readonly workflow: Workflow;
   /** Why live progress could not be read. The counts then come from status. */
   readonly lag?: Problem;
@@ -20,7 +20,7 @@ export interface LiveRun {
  * Status is updated within seconds whenever another twentieth of the tasks has ended, so lists need no live progress
  * for runs up to this size.
  */
-const FEW_TASKS = 20;
+const MAX_TASKS_WITHOUT_POLLING = 20;
 /**
  * Maximum number of rows that get live progress, because the data API reads all state slots of a run for each response.
  */
@@ -32,9 +32,9 @@ function readProgress(namespace: string, name: string, signal: AbortSignal): Pro
 }
 
 /** Returns the Workflow with its live progress merged into its status. */
-export async function liveRun(workflow: Workflow, signal: AbortSignal): Promise<LiveRun> {
+export async function readRunWithProgress(workflow: Workflow, signal: AbortSignal): Promise<RunWithProgress> {
   const { metadata, status } = workflow;
-  if (status === undefined || !isUnderWay(status.state)) return { workflow };
+  if (status === undefined || !isInProgress(status.state)) return { workflow };
   return readProgress(metadata.namespace, metadata.name, signal).then(
     (progress) => ({ workflow: { ...workflow, status: withProgress(status, progress) } }),
     (error: unknown) => ({ workflow, lag: asProblem(error) }),
@@ -43,11 +43,11 @@ export async function liveRun(workflow: Workflow, signal: AbortSignal): Promise<
 
 /** Returns the rows, with live counts for the first few large runs that are in progress. */
 export function useLiveRows(rows: readonly WorkflowRow[]): readonly WorkflowRow[] {
-  const large = rows.filter(({ state, total }) => isUnderWay(state) && total > FEW_TASKS).slice(0, MAX_LIVE_ROWS);
+  const large = rows.filter(({ state, total }) => isInProgress(state) && total > MAX_TASKS_WITHOUT_POLLING).slice(0, MAX_LIVE_ROWS);
   const runKeys = large.map(({ namespace, name }) => `${namespace}/${name}`);
   const read = async (signal: AbortSignal) => {
-    const answers = await askEach(runKeys, (runKey) => readProgress(...(runKey.split('/') as [string, string]), signal));
-    return new Map(answers.map((each, at) => [large[at]?.uid, each.status === 'fulfilled' ? each.value : undefined]));
+    const results = await mapSettled(runKeys, (runKey) => readProgress(...(runKey.split('/') as [string, string]), signal));
+    return new Map(results.map((each, at) => [large[at]?.uid, each.status === 'fulfilled' ? each.value : undefined]));
   };
   const { value } = useRemote(runKeys.length === 0 ? undefined : 'progress', read, { everyMs: REFRESH_MS });
   return useMemo(
@@ -56,8 +56,8 @@ export function useLiveRows(rows: readonly WorkflowRow[]): readonly WorkflowRow[
   );
 }
 
-function rowWith(row: WorkflowRow, now: WorkflowProgressFields | undefined): WorkflowRow {
-  if (now === undefined || !isUnderWay(row.state) || now.done < row.done) return row;
-  const { done, total, running, failed } = now;
+function rowWith(row: WorkflowRow, progress: WorkflowProgressFields | undefined): WorkflowRow {
+  if (progress === undefined || !isInProgress(row.state) || progress.done < row.done) return row;
+  const { done, total, running, failed } = progress;
   return { ...row, done, total, running, failed };
 }

@@ -9,7 +9,7 @@ export interface TaskPages {
   readonly hasMore: boolean;
 }
 
-export interface TaskQuestion {
+export interface RunTaskQuery {
   readonly namespace: string;
   readonly workflow: string;
   readonly state?: string | undefined;
@@ -24,26 +24,26 @@ interface TaskList {
   readonly items: readonly RunTask[];
 }
 
-const PAGE = 500;
+const PAGE_SIZE = 500;
 const REFRESH_MS = 3_000;
 
 /** Loads the tasks of a run page by page, until it has the requested number. */
-export function useRunTasks(question: TaskQuestion, everyMs: number | undefined): Remote<TaskPages> {
-  return useRemote(JSON.stringify(question), (signal) => readTasks(question, signal), { everyMs });
+export function useRunTasks(taskQuery: RunTaskQuery, everyMs: number | undefined): Remote<TaskPages> {
+  return useRemote(JSON.stringify(taskQuery), (signal) => readTasks(taskQuery, signal), { everyMs });
 }
 
 /** The single task of a step. Undefined for a step inside a map, and for a user who may not list tasks. */
-export function useStepTask(step: Omit<TaskQuestion, 'limit'> | undefined, isOver: boolean): RunTask | undefined {
+export function useStepTask(step: Omit<RunTaskQuery, 'limit'> | undefined, isFinal: boolean): RunTask | undefined {
   const read = async (signal: AbortSignal) => step && readTasks({ ...step, limit: 2 }, signal);
   const { value } = useRemote(step && JSON.stringify(step), read, {
-    version: isOver,
-    everyMs: isOver ? undefined : REFRESH_MS,
+    version: isFinal,
+    everyMs: isFinal ? undefined : REFRESH_MS,
   });
   return value?.tasks.find(({ member }) => member === undefined);
 }
 
-async function readTasks(question: TaskQuestion, signal: AbortSignal): Promise<TaskPages> {
-  const { namespace, workflow, state, path, isFailedFirst = false, limit: most } = question;
+async function readTasks(taskQuery: RunTaskQuery, signal: AbortSignal): Promise<TaskPages> {
+  const { namespace, workflow, state, path, isFailedFirst = false, limit: most } = taskQuery;
   const fields = [
     ...(state === undefined ? [] : [`state=${state}`]),
     ...(path === undefined ? [] : [`path=${path}`]),
@@ -52,11 +52,11 @@ async function readTasks(question: TaskQuestion, signal: AbortSignal): Promise<T
   const tasks: RunTask[] = [];
   let next: string | undefined = '';
   while (next !== undefined && tasks.length < most) {
-    const query = new URLSearchParams({ labelSelector: `workflow=${workflow}`, limit: String(PAGE) });
+    const query = new URLSearchParams({ labelSelector: `workflow=${workflow}`, limit: String(PAGE_SIZE) });
     if (fields.length > 0) query.set('fieldSelector', fields.join(','));
     if (next !== '') query.set('continue', next);
-    const address = `${dataPath('workflowtasks', namespace)}?${query.toString()}`;
-    const { items, metadata }: TaskList = await readJson<TaskList>(address, signal);
+    const url = `${dataPath('workflowtasks', namespace)}?${query.toString()}`;
+    const { items, metadata }: TaskList = await readJson<TaskList>(url, signal);
     tasks.push(...items);
     next = metadata.continue === '' ? undefined : metadata.continue;
   }

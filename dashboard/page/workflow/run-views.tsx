@@ -1,7 +1,7 @@
 // The tabs of a run's page: Graph, Tasks, Timeline, Durations, Cost, Spec and Events. The URL's query selects the tab,
 // and the task whose side panel is open.
 import type { Workflow } from '#core/resources/workflow.ts';
-import { addressWith, type RouteOf } from '../address/routes.ts';
+import { hrefWithQuery, type RouteOf } from '../address/routes.ts';
 import { CostView } from '../cost/run-cost.tsx';
 import { EventList } from '../events/event-list.tsx';
 import { DurationsView } from './durations.tsx';
@@ -10,9 +10,9 @@ import { SpecView } from './spec-view.tsx';
 import { TaskPanel } from './task-panel.tsx';
 import { TasksView } from './tasks-view.tsx';
 import { TimelineView } from './timeline.tsx';
-import { useIsSettled } from './use-settled-run.ts';
+import { useIsRunFinal } from './use-settled-run.ts';
 
-const views = {
+const tabTitles = {
   '': 'Graph',
   tasks: 'Tasks',
   timeline: 'Timeline',
@@ -22,20 +22,20 @@ const views = {
   events: 'Events',
 } as const;
 
-interface RunViewsProps {
+interface RunTabsProps {
   readonly place: RouteOf<'workflow'>;
   readonly workflow: Workflow;
 }
 
-export function RunViews({ place, workflow }: RunViewsProps) {
+export function RunTabs({ place, workflow }: RunTabsProps) {
   const { view = '', task } = place.query;
   return (
     <>
       <nav className="tabs" aria-label="Views of the run">
-        {Object.entries(views).map(([key, title]) => (
+        {Object.entries(tabTitles).map(([key, title]) => (
           <a
             key={key}
-            href={addressWith(place, { view: key, step: '', task: '' })}
+            href={hrefWithQuery(place, { view: key, step: '', task: '' })}
             aria-current={view === key ? 'page' : undefined}
           >
             {title}
@@ -44,22 +44,22 @@ export function RunViews({ place, workflow }: RunViewsProps) {
       </nav>
       <div className={task === undefined ? 'canvas' : 'canvas canvas-split'}>
         <div className="view">
-          <View place={place} workflow={workflow} />
+          <TabContent place={place} workflow={workflow} />
         </div>
         {task === undefined ? null : (
-          <TaskPanel key={task} workflow={workflow} name={task} closeHref={addressWith(place, { task: '' })} />
+          <TaskPanel key={task} workflow={workflow} name={task} closeHref={hrefWithQuery(place, { task: '' })} />
         )}
       </div>
     </>
   );
 }
 
-function View({ place, workflow }: RunViewsProps) {
+function TabContent({ place, workflow }: RunTabsProps) {
   const { namespace, name } = workflow.metadata;
-  const isOver = useIsSettled(workflow);
+  const isFinal = useIsRunFinal(workflow);
   const { view = '' } = place.query;
-  if (view === 'tasks') return <TasksView place={place} isOver={isOver} />;
-  if (view === 'timeline') return <TimelineView place={place} isOver={isOver} />;
+  if (view === 'tasks') return <TasksView place={place} isOver={isFinal} />;
+  if (view === 'timeline') return <TimelineView place={place} isOver={isFinal} />;
   if (view === 'durations') return <DurationsView workflow={workflow} />;
   if (view === 'cost') return <CostView workflow={workflow} />;
   if (view === 'spec') return <SpecView workflow={workflow} />;

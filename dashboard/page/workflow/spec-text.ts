@@ -5,7 +5,7 @@ import { fieldsOf } from '#core/base/json-fields.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 
 /** The part of a spec at a path such as `spec.chain[1].group[0]`. */
-export function partAt(spec: unknown, path: string): Readonly<Record<string, unknown>> {
+export function specPartAt(spec: unknown, path: string): Readonly<Record<string, unknown>> {
   const keys = path.match(/\w+/g)?.slice(1) ?? [];
   return keys.reduce((part, key) => fieldsOf(part[key]), fieldsOf(spec));
 }
@@ -14,16 +14,16 @@ export function partAt(spec: unknown, path: string): Readonly<Record<string, unk
  * The packed canvas from a Celery client is truncated to this length. It is unreadable, and the other fields show the
  * same steps.
  */
-const PACKED_CHARACTERS = 60;
+const MAX_PACKED_CANVAS_LENGTH = 60;
 
 /** Formats a spec as YAML. Integers beyond 2^53 keep their digits. */
-export function specText(spec: unknown): string {
+export function specToYaml(spec: unknown): string {
   const mark = `number${Math.random().toString(36).slice(2)}_`;
   const shown: unknown = JSON.parse(
     stringifyJson(spec),
     (key, value: unknown, { source }: { source?: string } = {}) => {
-      if (key === 'celeryCanvas' && typeof value === 'string' && value.length > PACKED_CHARACTERS)
-        return `${value.slice(0, PACKED_CHARACTERS)}…`;
+      if (key === 'celeryCanvas' && typeof value === 'string' && value.length > MAX_PACKED_CANVAS_LENGTH)
+        return `${value.slice(0, MAX_PACKED_CANVAS_LENGTH)}…`;
       return typeof value === 'number' && source !== undefined && source !== String(value) ? mark + source : value;
     },
   );

@@ -1,22 +1,22 @@
 // The Spec tab of a run's page, which shows the spec as YAML. Also provides the arguments of a step for the side
 // panels.
 import { useMemo } from 'react';
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { pluralOfRun } from '#core/why/commands.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import type { Fact } from '../parts/facts.tsx';
-import { whatViewSees } from '../text/evidence-words.ts';
-import { partAt, specText } from './spec-text.ts';
+import type { Detail } from '../parts/facts.tsx';
+import { viewRoleExplanation } from '../text/evidence-words.ts';
+import { specPartAt, specToYaml } from './spec-text.ts';
 
-const ARGUMENT_CHARACTERS = 500;
+const MAX_ARGUMENT_LENGTH = 500;
 
 /** Shows the spec, and the result if status has one. Any user who may read the run may see both. */
 export function SpecView({ workflow }: { readonly workflow: Workflow }) {
   const { metadata, spec, status } = workflow;
   const { name, namespace, uid, generation } = metadata;
-  const text = useMemo(() => specText(spec), [uid, generation]);
+  const text = useMemo(() => specToYaml(spec), [uid, generation]);
   return (
     <div className="spec">
       <pre tabIndex={0} aria-label="Spec">
@@ -29,14 +29,14 @@ export function SpecView({ workflow }: { readonly workflow: Workflow }) {
         </>
       )}
       <CopyCommand command={`kubectl get ${pluralOfRun(workflow)}.arpeggio.dev ${name} -n ${namespace} -o yaml`} />
-      <p className="faint">{whatViewSees}</p>
+      <p className="faint">{viewRoleExplanation}</p>
     </div>
   );
 }
 
 /** The arguments that the spec gives a step. They do not include the result of the previous step. */
-export function argumentFacts({ spec }: Workflow, path: string): readonly Fact[] {
-  const { args, kwargs } = partAt(spec, path);
+export function argumentDetails({ spec }: Workflow, path: string): readonly Detail[] {
+  const { args, kwargs } = specPartAt(spec, path);
   return [
     ['Args', args === undefined ? undefined : <Value value={args} />],
     ['Kwargs', kwargs === undefined ? undefined : <Value value={kwargs} />],
@@ -45,5 +45,5 @@ export function argumentFacts({ spec }: Workflow, path: string): readonly Fact[]
 
 function Value({ value }: { readonly value: unknown }) {
   const text = stringifyJson(value);
-  return <code>{text.length > ARGUMENT_CHARACTERS ? `${cutText(text, ARGUMENT_CHARACTERS)}…` : text}</code>;
+  return <code>{text.length > MAX_ARGUMENT_LENGTH ? `${truncateText(text, MAX_ARGUMENT_LENGTH)}…` : text}</code>;
 }

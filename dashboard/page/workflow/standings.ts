@@ -3,17 +3,17 @@
 import { limits } from '#core/base/limits.ts';
 import type { GraphElement, GraphRole } from '#core/canvas/graph-element.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { Counts } from '../text/counts.ts';
+import type { ProgressCounts } from '../text/counts.ts';
 import { hasEnded } from '../text/state-signs.ts';
 
 /** The state of a graph element. Anything but a single task also has the counts of its tasks. */
-export interface Standing {
+export interface ElementStatus {
   readonly state: string;
-  readonly counts?: Counts;
+  readonly counts?: ProgressCounts;
   readonly row?: StepStatus;
 }
 
-interface Tally extends Counts {
+interface Tally extends ProgressCounts {
   readonly cancelled: number;
   /** Tasks and entire maps that were cancelled. An aborted map has cancelled members, but counts as failed. */
   readonly cancelledLeaves: number;
@@ -35,43 +35,43 @@ const empty: Tally = {
   allowed: 0,
   unlisted: 0,
 };
-const notBegun: ReadonlySet<string> = new Set(['Waiting', 'Skipped', 'PassedOver']);
-const notRun: ReadonlySet<string> = new Set(['Skipped', 'PassedOver']);
-const broken: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
-const finished: ReadonlySet<string> = new Set(['Succeeded', 'Failed', 'Lost', 'Continued', 'Cancelled']);
-const underWay: ReadonlySet<string> = new Set(['Running', 'Retrying', 'Queued']);
+const notStartedStates: ReadonlySet<string> = new Set(['Waiting', 'Skipped', 'PassedOver']);
+const skippedStates: ReadonlySet<string> = new Set(['Skipped', 'PassedOver']);
+const failedStates: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
+const finishedStates: ReadonlySet<string> = new Set(['Succeeded', 'Failed', 'Lost', 'Continued', 'Cancelled']);
+const activeStates: ReadonlySet<string> = new Set(['Running', 'Retrying', 'Queued']);
 const handlerRoles: ReadonlySet<string> = new Set(['link', 'linkError', 'finally']);
 
 /**
  * The status of every element, keyed by path. The Workflow's status lists up to a hundred tasks, failed and running
  * ones first, and only counts the others. Those counts are exact for a group that contains all the unlisted tasks.
  */
-export function standingsOf(root: GraphElement, status: WorkflowStatus): ReadonlyMap<string, Standing> {
+export function elementStatusesOf(root: GraphElement, status: WorkflowStatus): ReadonlyMap<string, ElementStatus> {
   const rows = new Map<string, StepStatus>((status.steps ?? []).map((row) => [row.path, row]));
   const handlerState = handlerStates(status);
   const tallies = new Map<string, Tally>();
   const abortedPaths = new Set(status.failures?.filter(({ type }) => type === 'TooManyFailures').map(({ path }) => path));
-  const whole = tally(root, { rows, abortedPaths }, tallies);
+  const rootTally = tally(root, { rows, abortedPaths }, tallies);
   const rest = {
-    unlisted: whole.unlisted,
-    done: within((status.done ?? 0) - whole.done, whole.unlisted),
-    failed: within((status.failed ?? 0) - whole.failed, whole.unlisted),
-    running: within((status.running ?? 0) - whole.running, whole.unlisted),
+    unlisted: rootTally.unlisted,
+    done: clampCount((status.done ?? 0) - rootTally.done, rootTally.unlisted),
+    failed: clampCount((status.failed ?? 0) - rootTally.failed, rootTally.unlisted),
+    running: clampCount((status.running ?? 0) - rootTally.running, rootTally.unlisted),
   };
-  const standings = new Map<string, Standing>();
-  const known = { rows, tallies, rest };
-  const visit = (element: GraphElement, around: string): void => {
-    if (handlerRoles.has(element.role)) recordHandlerStatus(element, handlerState, standings);
+  const statuses = new Map<string, ElementStatus>();
+  const context = { rows, tallies, rest };
+  const visit = (element: GraphElement, parentState: string): void => {
+    if (handlerRoles.has(element.role)) recordHandlerStatus(element, handlerState, statuses);
     else {
-      const own = standing(element, known, around);
-      standings.set(element.path, own);
+      const elementStatus = elementStatusOf(element, context, parentState);
+      statuses.set(element.path, elementStatus);
       const header = headerPathOf(element);
-      if (tallies.has(header)) standings.set(header, standing({ path: header, kind: 'group' }, known, around));
-      for (const child of element.children) visit(child, own.state);
+      if (tallies.has(header)) statuses.set(header, elementStatusOf({ path: header, kind: 'group' }, context, parentState));
+      for (const child of element.children) visit(child, elementStatus.state);
     }
   };
   visit(root, 'Waiting');
-  return standings;
+  return statuses;
 }
 
 /** The key under which a chord's header has a status of its own, which excludes the body. */
@@ -96,7 +96,7 @@ type HandlerState = (path: string) => string;
  * Records the status of a handler and everything inside it. Status lists only tasks, so the state of a composite
  * element is derived from its members.
  */
-function recordHandlerStatus(element: GraphElement, stateAt: HandlerState, found: Map<string, Standing>): Tally {
+function recordHandlerStatus(element: GraphElement, stateAt: HandlerState, found: Map<string, ElementStatus>): Tally {
   const { path, kind, children } = element;
   const inner = children.map((child) => ({ role: child.role, tally: recordHandlerStatus(child, stateAt, found) }));
   if (isLeaf(element)) {
@@ -109,73 +109,73 @@ function recordHandlerStatus(element: GraphElement, stateAt: HandlerState, found
   return counts;
 }
 
-function within(count: number, max: number): number {
+function clampCount(count: number, max: number): number {
   return Math.min(max, Math.max(0, count));
 }
 
-interface Known {
+interface StatusContext {
   readonly rows: ReadonlyMap<string, StepStatus>;
   readonly tallies: ReadonlyMap<string, Tally>;
   readonly rest: Pick<Tally, 'unlisted' | 'done' | 'failed' | 'running'>;
 }
 
 /** `parentState` is the state of the enclosing element. */
-function standing(
+function elementStatusOf(
   { path, kind }: Pick<GraphElement, 'path' | 'kind'>,
-  { rows, tallies, rest }: Known,
-  around: string,
-): Standing {
+  { rows, tallies, rest }: StatusContext,
+  parentState: string,
+): ElementStatus {
   const row = rows.get(path);
-  const own = tallies.get(path);
+  const elementTally = tallies.get(path);
   const listed = row === undefined ? {} : { row };
   // Among the elements that run for each item of a map, only a nested map has a state of its own.
-  if (own === undefined)
-    return row === undefined ? { state: stateWithin(around) } : { state: row.state, counts: leafTally(row), row };
-  const counts = own.unlisted === 0 ? own : completed(own, rest);
+  if (elementTally === undefined)
+    return row === undefined ? { state: stateInsideMap(parentState) } : { state: row.state, counts: leafTally(row), row };
+  const counts = elementTally.unlisted === 0 ? elementTally : withUnlistedTasks(elementTally, rest);
   return { state: row?.state ?? stateOf(counts), ...(kind === 'task' ? {} : { counts }), ...listed };
 }
 
 /** The state of an element inside a map. Once the map has started, it differs for each item. */
-function stateWithin(map: string): string {
-  return notBegun.has(map) ? map : 'PerItem';
+function stateInsideMap(map: string): string {
+  return notStartedStates.has(map) ? map : 'PerItem';
 }
 
 /**
  * Adds the counts of unlisted tasks. If several groups have unlisted tasks, each gets a proportional part, rounded
  * down.
  */
-function completed(own: Tally, rest: Known['rest']): Tally {
-  const fraction = own.unlisted / rest.unlisted;
-  const add = (key: 'done' | 'failed' | 'running'): number => own[key] + Math.floor(rest[key] * fraction);
+function withUnlistedTasks(elementTally: Tally, rest: StatusContext['rest']): Tally {
+  const fraction = elementTally.unlisted / rest.unlisted;
+  const add = (key: 'done' | 'failed' | 'running'): number => elementTally[key] + Math.floor(rest[key] * fraction);
   // Failed tasks are listed first, so unlisted failures are assumed to be tolerated if all listed ones are.
-  const allowed = own.allowed > 0 && own.allowed === own.failed ? add('failed') : own.allowed;
+  const allowed = elementTally.allowed > 0 && elementTally.allowed === elementTally.failed ? add('failed') : elementTally.allowed;
   // Status does not count the unlisted tasks that were cancelled.
-  return { ...own, done: add('done'), failed: add('failed'), running: add('running'), allowed, cancelled: 0 };
+  return { ...elementTally, done: add('done'), failed: add('failed'), running: add('running'), allowed, cancelled: 0 };
 }
 
-interface Listed extends Pick<Known, 'rows'> {
+interface ListedSteps extends Pick<StatusContext, 'rows'> {
   /** The paths of the elements that aborted, because they had more failures than they allow. */
   readonly abortedPaths: ReadonlySet<string>;
 }
 
-function tally(element: GraphElement, listed: Listed, found: Map<string, Tally>): Tally {
+function tally(element: GraphElement, listed: ListedSteps, found: Map<string, Tally>): Tally {
   const mayFail = element.hasMaxFailures === true && !listed.abortedPaths.has(element.path);
-  const ofMember = (child: GraphElement): Tally => {
-    const own = tally(child, listed, found);
-    return mayFail && child.role !== 'body' ? { ...own, allowed: own.failed } : own;
+  const memberTallyOf = (child: GraphElement): Tally => {
+    const childTally = tally(child, listed, found);
+    return mayFail && child.role !== 'body' ? { ...childTally, allowed: childTally.failed } : childTally;
   };
   const sumOf = (role: GraphRole): Tally =>
     element.children
       .filter((child) => child.role === role)
-      .map(ofMember)
+      .map(memberTallyOf)
       .reduce(sum, empty);
   const header = sumOf('header');
   if (element.kind === 'chord') found.set(headerPathOf(element), header);
-  const own = isLeaf(element)
+  const elementTally = isLeaf(element)
     ? leafTally(listed.rows.get(element.path))
     : [sumOf('member'), sumOf('body')].reduce(sum, header);
-  found.set(element.path, own);
-  return own;
+  found.set(element.path, elementTally);
+  return elementTally;
 }
 
 function isLeaf({ kind }: GraphElement): boolean {
@@ -187,17 +187,17 @@ function leafTally(row: Pick<StepStatus, 'state' | 'progress' | 'taskId' | 'fail
   const { state, progress = '' } = row;
   const [, ended, members] = /^(\d+)\/(\d+)$/.exec(row.taskId === undefined ? progress : '') ?? [];
   const total = members === undefined ? 1 : Number(members);
-  const done = ended === undefined ? Number(finished.has(state)) : Number(ended);
-  const { failed, cancelled } = badEndsOf(row);
+  const done = ended === undefined ? Number(finishedStates.has(state)) : Number(ended);
+  const { failed, cancelled } = failedAndCancelledOf(row);
   return {
     total,
     done,
-    running: Number(underWay.has(state)),
+    running: Number(activeStates.has(state)),
     failed,
     cancelled,
     cancelledLeaves: Number(state === 'Cancelled'),
     // An aborted map has skipped its remaining members.
-    skipped: finished.has(state) ? total - done : Number(notRun.has(state)),
+    skipped: finishedStates.has(state) ? total - done : Number(skippedStates.has(state)),
     allowed: state === 'Failed' || state === 'Lost' ? 0 : failed,
     unlisted: 0,
   };
@@ -207,10 +207,10 @@ function leafTally(row: Pick<StepStatus, 'state' | 'progress' | 'taskId' | 'fail
  * The failed and cancelled counts of a step. A map reports them for its members. Otherwise the element itself counts as
  * one.
  */
-export function badEndsOf(
+export function failedAndCancelledOf(
   row: Pick<StepStatus, 'state' | 'progress' | 'failed' | 'cancelled'>,
 ): Pick<Tally, 'failed' | 'cancelled'> {
-  const { state, progress, failed = Number(broken.has(state)) } = row;
+  const { state, progress, failed = Number(failedStates.has(state)) } = row;
   const { cancelled = Number(state === 'Cancelled' && progress === undefined) } = row;
   return { failed, cancelled };
 }

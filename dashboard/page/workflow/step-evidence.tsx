@@ -1,6 +1,6 @@
 // Shows the result or traceback and the log of a step's latest attempt, in the side panel of a run's graph.
 import type { StepStatus } from '#core/resources/workflow-status.ts';
-import { Evidence } from './evidence.tsx';
+import { AttemptOutput } from './evidence.tsx';
 import { useRunTasks } from './run-tasks.ts';
 
 interface StepRef {
@@ -10,10 +10,10 @@ interface StepRef {
 }
 
 /** Uses the task id from status if there is one. Status has it for at most a hundred steps, and never for a handler. */
-export function StepEvidence({ row, ...place }: StepRef & { readonly row: StepStatus | undefined }) {
-  if (row?.taskId === undefined) return <UnlistedEvidence {...place} />;
+export function StepOutput({ row, ...place }: StepRef & { readonly row: StepStatus | undefined }) {
+  if (row?.taskId === undefined) return <UnlistedStepOutput {...place} />;
   return (
-    <Evidence
+    <AttemptOutput
       key={row.taskId}
       namespace={place.namespace}
       taskId={row.taskId}
@@ -27,13 +27,13 @@ export function StepEvidence({ row, ...place }: StepRef & { readonly row: StepSt
 }
 
 /** Looks the task up in the data API, which knows every task of the run. */
-function UnlistedEvidence({ namespace, workflow, path }: StepRef) {
+function UnlistedStepOutput({ namespace, workflow, path }: StepRef) {
   const { value, problem } = useRunTasks({ namespace, workflow, path, isFailedFirst: true, limit: 2 }, undefined);
   if (value === undefined) return <p className="faint">{problem?.message ?? 'Looking for its task…'}</p>;
   const [task, ...others] = value.tasks;
   if (others.length > 0) return <p className="faint">It runs for each item of a map. The tab Tasks lists them all.</p>;
   return (
-    <Evidence
+    <AttemptOutput
       key={task?.taskId}
       namespace={namespace}
       taskId={task?.taskId}

@@ -3,22 +3,22 @@
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 import type { StepStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { cacheWords } from '#core/cache/cache-words.ts';
-import { Ago } from '../parts/ago.tsx';
-import { Facts, type Fact } from '../parts/facts.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
-import { Panel } from './panel.tsx';
+import { describeCacheUse } from '#core/cache/cache-words.ts';
+import { RelativeTime } from '../parts/ago.tsx';
+import { DetailList, type Detail } from '../parts/facts.tsx';
+import { StateLabel } from '../parts/state-mark.tsx';
+import { SidePanel } from './panel.tsx';
 import { useStepTask } from './run-tasks.ts';
-import { argumentFacts } from './spec-view.tsx';
-import type { Standing } from './standings.ts';
-import { StepEvidence } from './step-evidence.tsx';
-import { useTimeFacts } from './task-times.tsx';
-import { useIsSettled } from './use-settled-run.ts';
+import { argumentDetails } from './spec-view.tsx';
+import type { ElementStatus } from './standings.ts';
+import { StepOutput } from './step-evidence.tsx';
+import { useTimingDetails } from './task-times.tsx';
+import { useIsRunFinal } from './use-settled-run.ts';
 
 interface StepPanelProps {
   readonly workflow: Workflow;
   readonly element: GraphElement;
-  readonly standing: Standing | undefined;
+  readonly standing: ElementStatus | undefined;
   readonly closeHref: string;
 }
 
@@ -26,39 +26,39 @@ export function StepPanel({ workflow, element, standing, closeHref }: StepPanelP
   const { namespace, name: run } = workflow.metadata;
   const { path, label, name, kind } = element;
   const row = standing?.row;
-  const times = useTimeFacts(
-    useStepTask(kind === 'task' ? { namespace, workflow: run, path } : undefined, useIsSettled(workflow)),
+  const times = useTimingDetails(
+    useStepTask(kind === 'task' ? { namespace, workflow: run, path } : undefined, useIsRunFinal(workflow)),
   );
   return (
-    <Panel title={name ?? label} closeHref={closeHref}>
-      <StateWord state={standing?.state ?? 'Waiting'} />
-      <Facts facts={[...factsOf(element, row), ...argumentFacts(workflow, path), ...times]} />
-      {kind === 'task' ? <StepEvidence {...{ namespace, workflow: run, path, row }} /> : null}
-    </Panel>
+    <SidePanel title={name ?? label} closeHref={closeHref}>
+      <StateLabel state={standing?.state ?? 'Waiting'} />
+      <DetailList facts={[...detailsOf(element, row), ...argumentDetails(workflow, path), ...times]} />
+      {kind === 'task' ? <StepOutput {...{ namespace, workflow: run, path, row }} /> : null}
+    </SidePanel>
   );
 }
 
-function factsOf(
+function detailsOf(
   { path, label, name, dependsOn, details }: GraphElement,
   row: StepStatus | undefined,
-): readonly Fact[] {
+): readonly Detail[] {
   return [
     ['Task', name === undefined ? undefined : label],
     ['Place', path],
     ['After', dependsOn?.join(', ')],
     ['Settings', details.join(', ')],
-    ...(row === undefined ? [] : courseOf(row)),
+    ...(row === undefined ? [] : executionDetailsOf(row)),
   ];
 }
 
-function courseOf(row: StepStatus): readonly Fact[] {
+function executionDetailsOf(row: StepStatus): readonly Detail[] {
   const { attempt, progress, heldBack, dueAt, lastError, queue, pool, worker, taskId } = row;
   return [
     ['Attempt', attempt === undefined ? undefined : attempt + 1],
     ['Progress', progress],
     ['Held back by maxParallel', heldBack?.toString()],
-    ['Cache', cacheWords(row)],
-    ['Due', dueAt === undefined ? undefined : <Ago time={dueAt} />],
+    ['Cache', describeCacheUse(row)],
+    ['Due', dueAt === undefined ? undefined : <RelativeTime time={dueAt} />],
     ['Last error', lastError],
     ['Queue', queue],
     ['Pool', pool],

@@ -5,7 +5,7 @@
  * Returns the pod's current log, or the previous container's log if only that mentions the task, as when the task
  * killed its worker. `read` rejects if the requested log does not exist.
  */
-export async function logWithTask(read: (isPrevious: boolean) => Promise<string>, taskId: string): Promise<string> {
+export async function readLogContainingTask(read: (isPrevious: boolean) => Promise<string>, taskId: string): Promise<string> {
   const log = await read(false);
   if (log.includes(taskId)) return log;
   const before = await read(true).catch(() => '');
@@ -21,7 +21,7 @@ const levels: Readonly<Record<string, string>> = {
   50: 'error',
   60: 'fatal',
 };
-const hidden: ReadonlySet<string> = new Set(['level', 'time', 'msg', 'pid', 'hostname', 'taskId', 'task', 'key']);
+const hiddenFields: ReadonlySet<string> = new Set(['level', 'time', 'msg', 'pid', 'hostname', 'taskId', 'task', 'key']);
 
 /** Formats a JSON line from an Arpeggio worker as plain text. Other lines are returned unchanged. */
 export function formatLogLine(line: string): string {
@@ -31,15 +31,15 @@ export function formatLogLine(line: string): string {
     const { level, time, msg } = entry;
     if (typeof msg !== 'string') return line;
     const fields = Object.entries(entry)
-      .filter(([key]) => !hidden.has(key))
+      .filter(([key]) => !hiddenFields.has(key))
       .map(([key, value]) => `${key}=${typeof value === 'string' ? value : JSON.stringify(value)}`);
-    return [clock(time), levels[String(level)] ?? String(level), msg, ...fields].join('  ');
+    return [formatTimeOfDay(time), levels[String(level)] ?? String(level), msg, ...fields].join('  ');
   } catch {
     return line;
   }
 }
 
-function clock(time: unknown): string {
+function formatTimeOfDay(time: unknown): string {
   const date = new Date(typeof time === 'number' || typeof time === 'string' ? time : Number.NaN);
   return Number.isNaN(date.getTime()) ? '' : date.toISOString().slice(11, 23);
 }

@@ -4,16 +4,16 @@ import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow
 import type { Workflow } from '#core/resources/workflow.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { Ago } from '../parts/ago.tsx';
-import { Facts } from '../parts/facts.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
+import { DetailList } from '../parts/facts.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
-import { Evidence } from './evidence.tsx';
-import { Panel } from './panel.tsx';
-import { argumentFacts } from './spec-view.tsx';
-import { useTimeFacts } from './task-times.tsx';
-import { useIsSettled } from './use-settled-run.ts';
-import { itemText } from './item-text.ts';
+import { StateLabel } from '../parts/state-mark.tsx';
+import { AttemptOutput } from './evidence.tsx';
+import { SidePanel } from './panel.tsx';
+import { argumentDetails } from './spec-view.tsx';
+import { useTimingDetails } from './task-times.tsx';
+import { useIsRunFinal } from './use-settled-run.ts';
+import { formatItemIndex } from './item-text.ts';
 
 interface TaskPanelProps {
   readonly workflow: Workflow;
@@ -27,16 +27,16 @@ const REFRESH_MS = 3_000;
 /** Polls the task until the run's data is final. */
 export function TaskPanel({ workflow, name, closeHref }: TaskPanelProps) {
   const { namespace } = workflow.metadata;
-  const isOver = useIsSettled(workflow);
+  const isFinal = useIsRunFinal(workflow);
   const path = dataPath('workflowtasks', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readJson<WorkflowTaskFields>(path, signal), {
-    everyMs: isOver ? undefined : REFRESH_MS,
-    version: isOver,
+    everyMs: isFinal ? undefined : REFRESH_MS,
+    version: isFinal,
   });
   return (
-    <Panel title={value === undefined ? name : (value.name ?? value.task)} closeHref={closeHref}>
+    <SidePanel title={value === undefined ? name : (value.name ?? value.task)} closeHref={closeHref}>
       {value !== undefined ? (
-        <TaskFacts workflow={workflow} task={value} />
+        <TaskDetails workflow={workflow} task={value} />
       ) : problem === undefined ? (
         <Loading what="the task" />
       ) : (
@@ -46,30 +46,30 @@ export function TaskPanel({ workflow, name, closeHref }: TaskPanelProps) {
           command={`kubectl get workflowtask ${name} -n ${namespace} -o yaml`}
         />
       )}
-    </Panel>
+    </SidePanel>
   );
 }
 
-function TaskFacts({ workflow, task }: { readonly workflow: Workflow; readonly task: WorkflowTaskFields }) {
-  const times = useTimeFacts(task);
+function TaskDetails({ workflow, task }: { readonly workflow: Workflow; readonly task: WorkflowTaskFields }) {
+  const times = useTimingDetails(task);
   const { state, path, member, attempt, dueAt, startedAt, finishedAt, queue, pool, worker, taskId } = task;
   return (
     <>
-      <StateWord state={state} />
+      <StateLabel state={state} />
       {task.errorType === undefined ? null : (
         <p className="error-text">
           <strong>{task.errorType}</strong>: {task.errorMessage}
         </p>
       )}
-      <Facts
+      <DetailList
         facts={[
           ['Place', path],
-          ['Item', itemText(member, task.itemPath)],
-          ...argumentFacts(workflow, path),
+          ['Item', formatItemIndex(member, task.itemPath)],
+          ...argumentDetails(workflow, path),
           ['Attempt', attempt + 1],
-          ['Due', dueAt && <Ago time={dueAt} />],
-          ['Began', startedAt && <Ago time={startedAt} />],
-          ['Ended', finishedAt && <Ago time={finishedAt} />],
+          ['Due', dueAt && <RelativeTime time={dueAt} />],
+          ['Began', startedAt && <RelativeTime time={startedAt} />],
+          ['Ended', finishedAt && <RelativeTime time={finishedAt} />],
           ...times,
           ['Queue', queue],
           ['Pool', pool],
@@ -77,7 +77,7 @@ function TaskFacts({ workflow, task }: { readonly workflow: Workflow; readonly t
           ['Task id', taskId],
         ]}
       />
-      <Evidence
+      <AttemptOutput
         key={taskId}
         namespace={workflow.metadata.namespace}
         {...{ taskId, worker, queue, state }}

@@ -1,15 +1,15 @@
 // The Tasks tab of a run's page: a list of all its tasks, failed ones first, which can be filtered by state and by
 // step.
 import { useState } from 'react';
-import { addressWith, type RouteOf } from '../address/routes.ts';
+import { hrefWithQuery, type RouteOf } from '../address/routes.ts';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
-import { StateWord } from '../parts/state-mark.tsx';
+import { StateLabel } from '../parts/state-mark.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { signOf } from '../text/state-signs.ts';
+import { stateStyleOf } from '../text/state-signs.ts';
 import type { RunTask } from './run-task.ts';
 import { useRunTasks } from './run-tasks.ts';
-import { Span } from './task-times.tsx';
-import { itemText } from './item-text.ts';
+import { DurationCell } from './task-times.tsx';
+import { formatItemIndex } from './item-text.ts';
 
 interface TasksViewProps {
   readonly place: RouteOf<'workflow'>;
@@ -17,18 +17,18 @@ interface TasksViewProps {
 }
 
 const states = ['', 'Failed', 'Running', 'Queued', 'Waiting', 'Succeeded'];
-const AT_FIRST = 500;
-const MORE = 10_000;
+const INITIAL_LIMIT = 500;
+const LIMIT_INCREMENT = 10_000;
 const REFRESH_MS = 5_000;
 
 /** Polling stops when the run's data is final, or when the user has loaded more than the initial number of tasks. */
 export function TasksView({ place, isOver }: TasksViewProps) {
   const { namespace, name: workflow } = place.parameters;
   const { state, path } = place.query;
-  const [limit, setLimit] = useState(AT_FIRST);
-  const isRefreshed = !isOver && limit === AT_FIRST;
-  const question = { namespace, workflow, state, path, isFailedFirst: true, most: limit };
-  const { value, problem, reload } = useRunTasks(question, isRefreshed ? REFRESH_MS : undefined);
+  const [limit, setLimit] = useState(INITIAL_LIMIT);
+  const shouldPoll = !isOver && limit === INITIAL_LIMIT;
+  const taskQuery = { namespace, workflow, state, path, isFailedFirst: true, most: limit };
+  const { value, problem, reload } = useRunTasks(taskQuery, shouldPoll ? REFRESH_MS : undefined);
   const command = `kubectl get workflowtasks -l workflow=${workflow} -n ${namespace}`;
   return (
     <>
@@ -58,7 +58,7 @@ export function TasksView({ place, isOver }: TasksViewProps) {
           type="button"
           className="more"
           onClick={() => {
-            setLimit(limit + MORE);
+            setLimit(limit + LIMIT_INCREMENT);
           }}
         >
           Load more than these {value.tasks.length.toLocaleString('en')}
@@ -76,14 +76,14 @@ function StateChips({ place }: { readonly place: RouteOf<'workflow'> }) {
         <a
           key={each}
           className="chip"
-          href={addressWith(place, { state: each })}
+          href={hrefWithQuery(place, { state: each })}
           aria-current={(state ?? '') === each ? 'true' : undefined}
         >
-          {each === '' ? 'All' : signOf(each).word}
+          {each === '' ? 'All' : stateStyleOf(each).word}
         </a>
       ))}
       {path === undefined ? null : (
-        <a className="chip" aria-current="true" href={addressWith(place, { path: '' })}>
+        <a className="chip" aria-current="true" href={hrefWithQuery(place, { path: '' })}>
           {path} <span aria-label="Show all steps">×</span>
         </a>
       )}
@@ -92,21 +92,21 @@ function StateChips({ place }: { readonly place: RouteOf<'workflow'> }) {
 }
 
 const columnsWith = (place: RouteOf<'workflow'>): readonly Column<RunTask>[] => [
-  { key: 'state', title: 'State', cell: ({ state }) => <StateWord state={state} /> },
+  { key: 'state', title: 'State', cell: ({ state }) => <StateLabel state={state} /> },
   {
     key: 'name',
     title: 'Task',
     cell: ({ metadata, name, task, member, itemPath }) => (
-      <a className="row-link" href={addressWith(place, { task: metadata.name, step: '' })}>
+      <a className="row-link" href={hrefWithQuery(place, { task: metadata.name, step: '' })}>
         {name ?? task}
-        {member === undefined ? null : <span className="faint"> {itemText(member, itemPath)}</span>}
+        {member === undefined ? null : <span className="faint"> {formatItemIndex(member, itemPath)}</span>}
       </a>
     ),
   },
   { key: 'path', title: 'Place', cell: ({ path }) => <span className="clip faint">{path}</span> },
   { key: 'why', title: 'Error', cell: errorOf },
-  { key: 'waited', title: 'Waited', cell: (task) => <Span task={task} part="waitedMs" /> },
-  { key: 'took', title: 'Ran', cell: (task) => <Span task={task} part="ranMs" /> },
+  { key: 'waited', title: 'Waited', cell: (task) => <DurationCell task={task} part="waitedMs" /> },
+  { key: 'took', title: 'Ran', cell: (task) => <DurationCell task={task} part="ranMs" /> },
 ];
 
 function errorOf({ errorType, errorMessage }: RunTask): string {

@@ -1,8 +1,8 @@
 // Computes the bars of a run's timeline (a Gantt chart) from the due, start and end times of its tasks. `timeline.tsx`
 // draws them.
-import { timeOf } from '../text/time-words.ts';
+import { parseTimestamp } from '../text/time-words.ts';
 import type { RunTask } from './run-task.ts';
-import { spansOf, type TaskSpans } from './task-spans.ts';
+import { taskDurationsOf, type TaskDurations } from './task-spans.ts';
 
 /** One task on the timeline. Positions are fractions of the timeline's width, from 0 to 1. */
 export interface TimelineBar {
@@ -11,7 +11,7 @@ export interface TimelineBar {
   readonly to: number;
   /** The position at which the task stopped waiting and started running. Undefined if unknown. */
   readonly began: number | undefined;
-  readonly spans: TaskSpans;
+  readonly spans: TaskDurations;
 }
 
 export interface Timeline {
@@ -22,9 +22,9 @@ export interface Timeline {
 /** Orders the tasks by when they became due, and omits those that never did. */
 export function timelineOf(tasks: readonly RunTask[], nowMs: number): Timeline {
   const spans = tasks.flatMap((task) => {
-    const from = timeOf(task.dueAt);
-    const own = spansOf(task, nowMs);
-    return from === undefined || own === undefined ? [] : [{ task, from, to: from + lengthOf(own), own }];
+    const from = parseTimestamp(task.dueAt);
+    const durations = taskDurationsOf(task, nowMs);
+    return from === undefined || durations === undefined ? [] : [{ task, from, to: from + lengthOf(durations), own: durations }];
   });
   const begin = spans.reduce((min, { from }) => Math.min(min, from), Infinity);
   const end = spans.reduce((max, { to }) => Math.max(max, to), -Infinity);
@@ -42,6 +42,6 @@ export function timelineOf(tasks: readonly RunTask[], nowMs: number): Timeline {
 }
 
 /** The length of a bar. It excludes the short delay until the operator learns that the task has ended. */
-function lengthOf({ waitedMs = 0, ranMs, wholeMs }: TaskSpans): number {
-  return ranMs === undefined ? wholeMs : Math.min(wholeMs, waitedMs + ranMs);
+function lengthOf({ waitedMs = 0, ranMs, totalElapsedMs }: TaskDurations): number {
+  return ranMs === undefined ? totalElapsedMs : Math.min(totalElapsedMs, waitedMs + ranMs);
 }

@@ -1,15 +1,15 @@
 // The Timeline tab of a run's page: a Gantt chart with a line for each task's waiting time and a bar for its running
 // time, which shows where the run spent its time.
 import { useMemo } from 'react';
-import { addressWith, type RouteOf } from '../address/routes.ts';
+import { hrefWithQuery, type RouteOf } from '../address/routes.ts';
 import { useNow } from '../connection/use-now.ts';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
-import { signOf } from '../text/state-signs.ts';
-import { spanWords } from '../text/time-words.ts';
+import { stateStyleOf } from '../text/state-signs.ts';
+import { formatTimeSpan } from '../text/time-words.ts';
 import { useRunTasks } from './run-tasks.ts';
-import { spansWords } from './task-times.tsx';
+import { describeDurations } from './task-times.tsx';
 import { timelineOf, type TimelineBar } from './timeline-model.ts';
-import { itemText } from './item-text.ts';
+import { formatItemIndex } from './item-text.ts';
 
 interface TimelineViewProps {
   readonly place: RouteOf<'workflow'>;
@@ -18,12 +18,12 @@ interface TimelineViewProps {
 
 const MAX_TASKS = 500;
 const REFRESH_MS = 5_000;
-const marks = [0, 0.25, 0.5, 0.75, 1];
+const axisTicks = [0, 0.25, 0.5, 0.75, 1];
 
 export function TimelineView({ place, isOver }: TimelineViewProps) {
   const { namespace, name: workflow } = place.parameters;
-  const question = { namespace, workflow, most: MAX_TASKS };
-  const { value, problem, reload } = useRunTasks(question, isOver ? undefined : REFRESH_MS);
+  const taskQuery = { namespace, workflow, most: MAX_TASKS };
+  const { value, problem, reload } = useRunTasks(taskQuery, isOver ? undefined : REFRESH_MS);
   const now = useNow();
   const timeline = useMemo(() => timelineOf(value?.tasks ?? [], now), [value, now]);
   if (value === undefined)
@@ -32,9 +32,9 @@ export function TimelineView({ place, isOver }: TimelineViewProps) {
   return (
     <div className="timeline">
       <div className="timeline-marks" aria-hidden="true">
-        {marks.map((part) => (
+        {axisTicks.map((part) => (
           <span key={part} style={{ left: `${part * 100}%` }}>
-            {spanWords(part * timeline.spanMs)}
+            {formatTimeSpan(part * timeline.spanMs)}
           </span>
         ))}
       </div>
@@ -51,13 +51,13 @@ export function TimelineView({ place, isOver }: TimelineViewProps) {
 
 function Bar({ place, task, from, began, to, spans }: TimelineBar & { readonly place: RouteOf<'workflow'> }) {
   const { metadata, name, task: label, member, state } = task;
-  const { tone, word } = signOf(state);
+  const { tone, word } = stateStyleOf(state);
   const between = (left: number, right: number) => ({ left: `${left * 100}%`, width: `${(right - left) * 100}%` });
   return (
     <li>
-      <a href={addressWith(place, { task: metadata.name, step: '' })}>
+      <a href={hrefWithQuery(place, { task: metadata.name, step: '' })}>
         <span className="timeline-name clip">
-          {name ?? label} <span className="faint">{itemText(member, task.itemPath)}</span>
+          {name ?? label} <span className="faint">{formatItemIndex(member, task.itemPath)}</span>
         </span>
         <span className="timeline-track">
           {began === undefined ? (
@@ -70,7 +70,7 @@ function Bar({ place, task, from, began, to, spans }: TimelineBar & { readonly p
           )}
         </span>
         <span className="timeline-took">
-          {spansWords(spans)}
+          {describeDurations(spans)}
           <span className="unseen">, {word}</span>
         </span>
       </a>

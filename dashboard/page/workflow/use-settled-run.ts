@@ -2,13 +2,13 @@
 import type { Workflow } from '#core/resources/workflow.ts';
 import { useNow } from '../connection/use-now.ts';
 import { hasEnded } from '../text/state-signs.ts';
-import { timeOf } from '../text/time-words.ts';
+import { parseTimestamp } from '../text/time-words.ts';
 
 /** The attempt events of a run's last tasks arrive some seconds after the run has ended. */
-const SETTLES_WITHIN_MS = 60_000;
+const FINAL_AFTER_MS = 60_000;
 
 /** Whether the run ended so long ago that no more data about its tasks will arrive. */
-export function useIsSettled({ status }: Workflow): boolean {
+export function useIsRunFinal({ status }: Workflow): boolean {
   const nowMs = useNow();
-  return hasEnded(status?.state ?? '') && nowMs - (timeOf(status?.finishedAt) ?? 0) > SETTLES_WITHIN_MS;
+  return hasEnded(status?.state ?? '') && nowMs - (parseTimestamp(status?.finishedAt) ?? 0) > FINAL_AFTER_MS;
 }

@@ -1,24 +1,24 @@
 import type { Workflow } from '#core/resources/workflow.ts';
-import { isHeldUp } from '#core/why/shown-cause.ts';
+import { isRunBlocked } from '#core/why/shown-cause.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
-import { useCell } from '../connection/cell.ts';
+import { useObservable } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
 import { Diagnosis } from '../parts/why-lines.tsx';
-import { surroundingsIn } from '../rows/causes.ts';
-import { hasEnded, signOf } from '../text/state-signs.ts';
+import { diagnosisContextIn } from '../rows/causes.ts';
+import { hasEnded, stateStyleOf } from '../text/state-signs.ts';
 
 /**
  * The box at the top of a run's page that says what the run is doing or waiting for, with a command that helps if it is
  * blocked.
  */
-export function WhyBox({ workflow }: { readonly workflow: Workflow }) {
+export function RunDiagnosis({ workflow }: { readonly workflow: Workflow }) {
   const { status = {}, metadata } = workflow;
   const state = status.state ?? 'Pending';
-  const known = useCell(lists);
+  const liveLists = useObservable(lists);
   // The failures are listed below, in more detail than this sentence has.
   if (state === 'Succeeded' || (hasEnded(state) && (status.failures ?? []).length > 0)) return null;
-  const why = whyWorkflow(workflow, surroundingsIn(metadata.namespace, known));
-  const tone = why.cause !== undefined || isHeldUp(status) ? 'held' : signOf(state).tone;
+  const why = whyWorkflow(workflow, diagnosisContextIn(metadata.namespace, liveLists));
+  const tone = why.cause !== undefined || isRunBlocked(status) ? 'held' : stateStyleOf(state).tone;
   return (
     <div className={`why why-${tone}`}>
       <Diagnosis why={why} />

@@ -6,25 +6,25 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { workflowActions } from '../actions/workflow-actions.ts';
-import { addressOf } from '../address/routes.ts';
+import { pageHref } from '../address/routes.ts';
 import { useMayChange } from '../connection/session.ts';
-import { Ago } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/ago.tsx';
 import { ProgressBar } from '../parts/progress-bar.tsx';
-import { progressWords } from '../text/counts.ts';
-import { StateWord } from '../parts/state-mark.tsx';
-import { Took } from '../parts/took.tsx';
-import { hasEnded, shownState } from '../text/state-signs.ts';
-import { badEndsOf } from './standings.ts';
-import { WhyBox } from './why-box.tsx';
+import { formatProgress } from '../text/counts.ts';
+import { StateLabel } from '../parts/state-mark.tsx';
+import { ElapsedTime } from '../parts/took.tsx';
+import { hasEnded, displayStateOf } from '../text/state-signs.ts';
+import { failedAndCancelledOf } from './standings.ts';
+import { RunDiagnosis } from './why-box.tsx';
 import { ExpectedEnd } from './expected-end.tsx';
 
-interface WorkflowHeadProps {
+interface WorkflowHeaderProps {
   readonly workflow: Workflow;
   readonly row: WorkflowRow | undefined;
   readonly reload: () => void;
 }
 
-export function WorkflowHead({ workflow, row, reload }: WorkflowHeadProps) {
+export function WorkflowHeader({ workflow, row, reload }: WorkflowHeaderProps) {
   const { metadata, status = {} } = workflow;
   const counts = countsOf(status);
   const mayChange = useMayChange(isCanvasRun(workflow) ? 'canvasRuns' : 'workflows', metadata.namespace);
@@ -33,43 +33,43 @@ export function WorkflowHead({ workflow, row, reload }: WorkflowHeadProps) {
       <div className="title-row">
         <div>
           <p className="crumbs">
-            <a href={addressOf('workflows', {})}>Workflows</a> / {metadata.namespace}
+            <a href={pageHref('workflows', {})}>Workflows</a> / {metadata.namespace}
             {isCanvasRun(workflow) ? ' · in Redis, without a Workflow' : null}
           </p>
           <h1 id="title">{metadata.name}</h1>
         </div>
         {mayChange ? <ActionButtons actions={workflowActions(workflow)} done={reload} /> : null}
       </div>
-      <Course workflow={workflow} expectedEnd={row?.expectedEnd} isHeldUp={row?.isHeldUp} />
-      <ProgressBar {...counts} cancelled={listedAsCancelled(status)} />
-      <WhyBox workflow={workflow} />
+      <RunSummaryLine workflow={workflow} expectedEnd={row?.expectedEnd} isHeldUp={row?.isHeldUp} />
+      <ProgressBar {...counts} cancelled={countListedCancelled(status)} />
+      <RunDiagnosis workflow={workflow} />
     </header>
   );
 }
 
-interface CourseProps {
+interface RunSummaryLineProps {
   readonly workflow: Workflow;
   readonly expectedEnd: string | undefined;
   readonly isHeldUp: boolean | undefined;
 }
 
-function Course({ workflow: { metadata, status = {} }, expectedEnd, isHeldUp }: CourseProps) {
+function RunSummaryLine({ workflow: { metadata, status = {} }, expectedEnd, isHeldUp }: RunSummaryLineProps) {
   const state = status.state ?? 'Pending';
-  const isOver = hasEnded(state);
+  const isEnded = hasEnded(state);
   return (
     <p className="run-facts">
-      <StateWord state={shownState({ state, isHeldUp })} />
+      <StateLabel state={displayStateOf({ state, isHeldUp })} />
       <span>
-        {progressWords(countsOf(status))}
+        {formatProgress(countsOf(status))}
         {status.cached === undefined ? null : `, ${status.cached.toLocaleString('en')} cached`}
       </span>
       <span>
-        started <Ago time={status.startedAt ?? metadata.creationTimestamp} />
+        started <RelativeTime time={status.startedAt ?? metadata.creationTimestamp} />
       </span>
       <span>
-        {isOver ? 'took' : 'for'} <Took from={status.startedAt} to={status.finishedAt} />
+        {isEnded ? 'took' : 'for'} <ElapsedTime from={status.startedAt} to={status.finishedAt} />
       </span>
-      {expectedEnd === undefined || isOver ? null : <ExpectedEnd time={expectedEnd} />}
+      {expectedEnd === undefined || isEnded ? null : <ExpectedEnd time={expectedEnd} />}
     </p>
   );
 }
@@ -78,9 +78,9 @@ function Course({ workflow: { metadata, status = {} }, expectedEnd, isHeldUp }: 
  * A lower bound on the number of cancelled tasks. Status lists at most a hundred steps, and does not count individual
  * tasks in the `each` of a map.
  */
-function listedAsCancelled({ steps = [] }: WorkflowStatus): number {
+function countListedCancelled({ steps = [] }: WorkflowStatus): number {
   const tasks = steps.filter(({ task }) => task !== undefined);
-  return tasks.reduce((sum, row) => sum + badEndsOf(row).cancelled, 0);
+  return tasks.reduce((sum, row) => sum + failedAndCancelledOf(row).cancelled, 0);
 }
 
 function countsOf({ done = 0, total = 0, running = 0, failed = 0 }: WorkflowStatus) {

@@ -3,13 +3,13 @@
 
 interface Entry<Value> {
   readonly value: Promise<Value>;
-  endsAtMs: number;
+  expiresAtMs: number;
 }
 
-export interface TimedCacheOptions<Value> {
+export interface TtlCacheOptions<Value> {
   readonly maxEntries: number;
   /** The time to live of a value. */
-  readonly lifeMsOf: (value: Value) => number;
+  readonly ttlMsOf: (value: Value) => number;
   readonly nowMs: () => number;
 }
 
@@ -17,21 +17,21 @@ export interface TimedCacheOptions<Value> {
  * Caches the results of asynchronous lookups. Concurrent lookups of a key share one request, and failures are not
  * cached. When it is full, it evicts the least recently used entry.
  */
-export class TimedCache<Value> {
-  readonly #options: TimedCacheOptions<Value>;
+export class TtlCache<Value> {
+  readonly #options: TtlCacheOptions<Value>;
   readonly #entries = new Map<string, Entry<Value>>();
 
-  constructor(options: TimedCacheOptions<Value>) {
+  constructor(options: TtlCacheOptions<Value>) {
     this.#options = options;
   }
 
-  get(key: string, ask: () => Promise<Value>): Promise<Value> {
-    const known = this.#entries.get(key);
+  get(key: string, load: () => Promise<Value>): Promise<Value> {
+    const cached = this.#entries.get(key);
     this.#entries.delete(key);
-    const entry = known !== undefined && known.endsAtMs > this.#options.nowMs() ? known : this.#ask(key, ask);
+    const entry = cached !== undefined && cached.expiresAtMs > this.#options.nowMs() ? cached : this.#load(key, load);
     // Reinserting the entry keeps the map in least-recently-used order.
     this.#entries.set(key, entry);
-    if (this.#entries.size > this.#options.maxEntries) this.#forgetOldest();
+    if (this.#entries.size > this.#options.maxEntries) this.#evictOldest();
     return entry.value;
   }
 
@@ -39,15 +39,15 @@ export class TimedCache<Value> {
     return this.#entries.has(key);
   }
 
-  forget(key: string): void {
+  invalidate(key: string): void {
     this.#entries.delete(key);
   }
 
-  #ask(key: string, ask: () => Promise<Value>): Entry<Value> {
-    const entry: Entry<Value> = { value: ask(), endsAtMs: Infinity };
+  #load(key: string, load: () => Promise<Value>): Entry<Value> {
+    const entry: Entry<Value> = { value: load(), expiresAtMs: Infinity };
     entry.value.then(
       (value) => {
-        entry.endsAtMs = this.#options.nowMs() + this.#options.lifeMsOf(value);
+        entry.expiresAtMs = this.#options.nowMs() + this.#options.ttlMsOf(value);
       },
       () => {
         if (this.#entries.get(key) === entry) this.#entries.delete(key);
@@ -56,7 +56,7 @@ export class TimedCache<Value> {
     return entry;
   }
 
-  #forgetOldest(): void {
+  #evictOldest(): void {
     const [oldest] = this.#entries.keys();
     if (oldest !== undefined) this.#entries.delete(oldest);
   }

@@ -2,7 +2,7 @@
 // and stores each as a row of JSON that all connected browsers share.
 import type { Change as ObjectChange } from '#io/kube/object-store.ts';
 import type { Topic } from '../../messages.ts';
-import { type ClusterOptions, followTopic, type RowReflector, type ShownObject } from '../rows/rows-of-cluster.ts';
+import { type ClusterOptions, createTopicReflector, type RowReflector, type CachedRow } from '../rows/rows-of-cluster.ts';
 
 /** A change to one row. `text` is the row as JSON, and is absent if the row was removed. */
 export interface RowChange {
@@ -19,7 +19,7 @@ export class ClusterRows {
   readonly #reflectors: Readonly<Record<Topic, RowReflector>>;
 
   constructor(options: ClusterOptions) {
-    const entries = allTopics.map((topic) => [topic, followTopic(topic, options)] as const);
+    const entries = allTopics.map((topic) => [topic, createTopicReflector(topic, options)] as const);
     this.#reflectors = Object.fromEntries(entries) as Record<Topic, RowReflector>;
   }
 
@@ -36,7 +36,7 @@ export class ClusterRows {
     return this.#reflectors[topic].size;
   }
 
-  list(topic: Topic): readonly ShownObject[] {
+  list(topic: Topic): readonly CachedRow[] {
     return this.#reflectors[topic].list();
   }
 
@@ -58,7 +58,7 @@ export class ClusterRows {
   }
 }
 
-function rowChangeOf(topic: Topic, { object, previous }: ObjectChange<ShownObject>): RowChange {
+function rowChangeOf(topic: Topic, { object, previous }: ObjectChange<CachedRow>): RowChange {
   const { uid = '', namespace = '' } = (object ?? previous)?.metadata ?? {};
   return { topic, uid, namespace, ...(object === undefined ? {} : { text: object.rowText }) };
 }

@@ -4,43 +4,43 @@ import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 
 /** A client that reads nothing for this long is disconnected, even if its connection is still open. */
-const patienceMs = 60_000;
-const beatMs = 15_000;
+const drainTimeoutMs = 60_000;
+const heartbeatIntervalMs = 15_000;
 
 /** Writes events no faster than the client reads them. */
 export class EventWriter {
   readonly #response: ServerResponse;
-  readonly #gone: AbortSignal;
-  readonly #beat: NodeJS.Timeout;
+  readonly #closed: AbortSignal;
+  readonly #heartbeat: NodeJS.Timeout;
 
   /** `gone` is aborted when the connection closes. */
-  constructor(response: ServerResponse, gone: AbortSignal) {
+  constructor(response: ServerResponse, closed: AbortSignal) {
     this.#response = response;
-    this.#gone = gone;
+    this.#closed = closed;
     response.writeHead(200, {
       'content-type': 'text/event-stream; charset=utf-8',
       // Proxies would otherwise buffer the events.
       'x-accel-buffering': 'no',
     });
     response.write(': this stream never ends by itself\n\n');
-    this.#beat = setInterval(() => {
+    this.#heartbeat = setInterval(() => {
       if (!response.writableNeedDrain) response.write(': still here\n\n');
-    }, beatMs);
+    }, heartbeatIntervalMs);
   }
 
   /** Resolves when the response can take more data. Rejects if the client has disconnected. */
   async send(data: string): Promise<void> {
     if (this.#response.write(`data: ${data}\n\n`)) return;
-    const tooLong = setTimeout(() => this.#response.destroy(), patienceMs);
+    const timeout = setTimeout(() => this.#response.destroy(), drainTimeoutMs);
     try {
-      await once(this.#response, 'drain', { signal: this.#gone });
+      await once(this.#response, 'drain', { signal: this.#closed });
     } finally {
-      clearTimeout(tooLong);
+      clearTimeout(timeout);
     }
   }
 
   end(): void {
-    clearInterval(this.#beat);
+    clearInterval(this.#heartbeat);
     this.#response.end();
   }
 }

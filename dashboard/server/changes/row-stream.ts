@@ -5,18 +5,18 @@ import type { Caller } from '#io/kube/caller.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { abortableSleep } from '#io/process-timers.ts';
 import type { Topic } from '../../messages.ts';
-import { type Rights, rightToSee } from '../callers/rights.ts';
+import { type Authorizer, listPermissionOf } from '../callers/rights.ts';
 import type { ClusterRows, RowChange } from './cluster-rows.ts';
 import { TopicChanges } from './topic-changes.ts';
 
 export interface RowStreamOptions {
   readonly rows: Pick<ClusterRows, 'list' | 'namespaces' | 'size' | 'subscribe'>;
-  readonly rights: Pick<Rights, 'scopeOf'>;
+  readonly rights: Pick<Authorizer, 'scopeOf'>;
   readonly caller: Caller;
   readonly topics: readonly Topic[];
   /** Undefined for all namespaces that the user may see. */
   readonly namespace: string | undefined;
-  readonly isStillGood: () => Promise<boolean>;
+  readonly isTokenStillValid: () => Promise<boolean>;
   /** Resolves when the next event can be sent. */
   readonly send: (event: string) => Promise<void>;
   readonly timers: Timers;
@@ -24,9 +24,9 @@ export interface RowStreamOptions {
 }
 
 /** Changes within this interval are sent as one batch. */
-const mergeMs = 300;
-const checkMs = 60_000;
-const checkAgainMs = 5_000;
+const batchIntervalMs = 300;
+const authCheckIntervalMs = 60_000;
+const authRetryDelayMs = 5_000;
 
 /** Runs until the client disconnects or the token is no longer valid. */
 export class RowStream {
@@ -34,7 +34,7 @@ export class RowStream {
   readonly #topics: ReadonlyMap<Topic, TopicChanges>;
   #wake = (): void => undefined;
   #hasChanges = true;
-  #checkAtMs = 0;
+  #nextAuthCheckAtMs = 0;
 
   constructor(options: RowStreamOptions) {
     this.#options = options;
@@ -47,14 +47,14 @@ export class RowStream {
       rows.subscribe(topic, (change) => this.#onChange(change)),
     );
     try {
-      this.#checkAtMs = timers.nowMs() + checkMs;
-      await this.#review();
+      this.#nextAuthCheckAtMs = timers.nowMs() + authCheckIntervalMs;
+      await this.#refreshScopes();
       while (!signal.aborted) {
         this.#hasChanges = false;
         await this.#sendChanges();
         await this.#waitForChanges();
-        await abortableSleep(timers, mergeMs, signal);
-        if (!(await this.#isAllowedOn())) return;
+        await abortableSleep(timers, batchIntervalMs, signal);
+        if (!(await this.#recheckAccess())) return;
       }
     } finally {
       for (const stop of subscriptions) stop();
@@ -77,38 +77,38 @@ export class RowStream {
   async #waitForChanges(): Promise<void> {
     const { signal, timers } = this.#options;
     if (this.#hasChanges) return;
-    const quiet = new AbortController();
+    const cancelTimer = new AbortController();
     const woken = new Promise<void>((resolve) => (this.#wake = resolve));
-    const due = abortableSleep(timers, Math.max(0, this.#checkAtMs - timers.nowMs()), AbortSignal.any([signal, quiet.signal]));
+    const due = abortableSleep(timers, Math.max(0, this.#nextAuthCheckAtMs - timers.nowMs()), AbortSignal.any([signal, cancelTimer.signal]));
     await Promise.race([woken, due.catch(() => undefined)]);
-    quiet.abort();
+    cancelTimer.abort();
   }
 
   /**
    * Rechecks the token and permissions when that is due, and the permissions when rows from an unchecked namespace have
    * arrived. Returns false if the token is invalid.
    */
-  async #isAllowedOn(): Promise<boolean> {
-    const { isStillGood, timers } = this.#options;
-    const isDue = timers.nowMs() >= this.#checkAtMs;
+  async #recheckAccess(): Promise<boolean> {
+    const { isTokenStillValid, timers } = this.#options;
+    const isDue = timers.nowMs() >= this.#nextAuthCheckAtMs;
     try {
-      if (isDue && !(await isStillGood())) return false;
+      if (isDue && !(await isTokenStillValid())) return false;
       // A check of only the permissions must not postpone the next check of the token.
-      if (isDue) this.#checkAtMs = timers.nowMs() + checkMs;
-      if (isDue || [...this.#topics.values()].some(({ hasUnknown }) => hasUnknown)) await this.#review();
+      if (isDue) this.#nextAuthCheckAtMs = timers.nowMs() + authCheckIntervalMs;
+      if (isDue || [...this.#topics.values()].some(({ hasUnknown }) => hasUnknown)) await this.#refreshScopes();
     } catch (error) {
       // While the API server is unavailable, no new rows arrive either, so the client keeps those that it has.
       if (!isKubeError(error) || !error.retryable) throw error;
-      this.#checkAtMs = timers.nowMs() + checkAgainMs;
+      this.#nextAuthCheckAtMs = timers.nowMs() + authRetryDelayMs;
     }
     return true;
   }
 
-  async #review(): Promise<void> {
+  async #refreshScopes(): Promise<void> {
     const { caller, namespace, rights, rows } = this.#options;
     const scopes = [...this.#topics].map(async ([topic, changes]) => {
       const namespaces = namespace === undefined ? rows.namespaces([topic]) : [namespace];
-      const scope = await rights.scopeOf(caller, rightToSee(topic), namespaces);
+      const scope = await rights.scopeOf(caller, listPermissionOf(topic), namespaces);
       if (namespace === undefined) changes.setScope(scope, namespaces);
       else changes.setScope({ ...scope, isWhole: false }, undefined);
     });

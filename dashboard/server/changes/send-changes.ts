@@ -4,15 +4,15 @@ import type { ServerResponse } from 'node:http';
 import type { Timers } from '#core/base/timers.ts';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 import type { Topic } from '../../messages.ts';
-import { type Rights, rightToSee } from '../callers/rights.ts';
-import type { SignedIn, SignIn } from '../callers/sign-in.ts';
+import { type Authorizer, listPermissionOf } from '../callers/rights.ts';
+import type { AuthenticatedUser, Authenticator } from '../callers/sign-in.ts';
 import { allTopics, type ClusterRows } from './cluster-rows.ts';
 import { EventWriter } from './event-writer.ts';
 import { RowStream } from './row-stream.ts';
 
-export interface SendingChanges {
-  readonly signIn: Pick<SignIn, 'isStillGood'>;
-  readonly rights: Rights;
+export interface ChangeStreamContext {
+  readonly signIn: Pick<Authenticator, 'isTokenStillValid'>;
+  readonly rights: Authorizer;
   readonly rows: ClusterRows;
   readonly timers: Timers;
   /** Aborted when the client disconnects. */
@@ -23,29 +23,29 @@ export interface SendingChanges {
 export async function sendChanges(
   response: ServerResponse,
   query: URLSearchParams,
-  { caller, token }: SignedIn,
-  { signIn, ...parts }: SendingChanges,
+  { caller, token }: AuthenticatedUser,
+  { signIn, ...parts }: ChangeStreamContext,
 ): Promise<void> {
-  const topics = topicsIn(query.get('topics') ?? '');
-  const asked = query.get('namespace') ?? '';
-  const namespace = asked === '' ? undefined : asked;
+  const topics = parseTopics(query.get('topics') ?? '');
+  const requested = query.get('namespace') ?? '';
+  const namespace = requested === '' ? undefined : requested;
   if (namespace !== undefined) {
-    const answers = await Promise.all(topics.map((topic) => parts.rights.has(caller, rightToSee(topic), namespace)));
-    if (!answers.includes(true)) {
+    const decisions = await Promise.all(topics.map((topic) => parts.rights.has(caller, listPermissionOf(topic), namespace)));
+    if (!decisions.includes(true)) {
       throw new ApiFailure('Forbidden', `User "${caller.user}" may list none of these in the namespace "${namespace}"`);
     }
   }
   const writer = new EventWriter(response, parts.signal);
-  const isStillGood = (): Promise<boolean> => signIn.isStillGood(token);
+  const isTokenStillValid = (): Promise<boolean> => signIn.isTokenStillValid(token);
   const send = (event: string): Promise<void> => writer.send(event);
   try {
-    await new RowStream({ ...parts, caller, topics, namespace, isStillGood, send }).run();
+    await new RowStream({ ...parts, caller, topics, namespace, isTokenStillValid, send }).run();
   } finally {
     writer.end();
   }
 }
 
-function topicsIn(text: string): readonly Topic[] {
+function parseTopics(text: string): readonly Topic[] {
   const names = text === '' ? allTopics : [...new Set(text.split(','))];
   const topics = allTopics.filter((topic) => names.includes(topic));
   if (topics.length === names.length) return topics;

@@ -5,7 +5,7 @@ import { apiVersion } from '#core/resources/api-group.ts';
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 
 /** A request from the page to the Kubernetes API. */
-export interface AskedRequest {
+export interface ProxyRequest {
   readonly method: string;
   /** The path below `/k8s`, as `plainPath` returns it. */
   readonly path: string;
@@ -20,46 +20,46 @@ interface Rule {
   readonly parameters: readonly string[];
 }
 
-const name = '[^/]+';
-const inNamespace = `(?:/namespaces/${name})?`;
-const ours = `/apis/${apiVersion}${inNamespace}/(?:workflows|taskqueues|workerpools)`;
-const data = `/apis/${dataApiGroupVersion}${inNamespace}/[a-z]+`;
-const paths = (pattern: string): RegExp => new RegExp(`^${pattern.replaceAll('.dev', '\\.dev')}$`);
+const segment = '[^/]+';
+const inNamespace = `(?:/namespaces/${segment})?`;
+const arpeggioResources = `/apis/${apiVersion}${inNamespace}/(?:workflows|taskqueues|workerpools)`;
+const dataApiResources = `/apis/${dataApiGroupVersion}${inNamespace}/[a-z]+`;
+const pathPattern = (pattern: string): RegExp => new RegExp(`^${pattern.replaceAll('.dev', '\\.dev')}$`);
 
-const selecting = ['limit', 'continue', 'labelSelector', 'fieldSelector'];
-const writing = ['dryRun', 'fieldManager', 'fieldValidation'];
-const log = paths(`/api/v1/namespaces/${name}/pods/${name}/log`);
+const listParameters = ['limit', 'continue', 'labelSelector', 'fieldSelector'];
+const writeParameters = ['dryRun', 'fieldManager', 'fieldValidation'];
+const podLogPath = pathPattern(`/api/v1/namespaces/${segment}/pods/${segment}/log`);
 const logParameters = ['container', 'follow', 'previous', 'sinceSeconds', 'sinceTime', 'tailLines', 'timestamps'];
 
 const rules: readonly Rule[] = [
-  { methods: ['GET'], path: paths(`${ours}(?:/${name}(?:/scale)?)?`), parameters: selecting },
-  { methods: ['GET'], path: paths(`${data}(?:/${name}(?:/[a-z]+)?)?`), parameters: selecting },
+  { methods: ['GET'], path: pathPattern(`${arpeggioResources}(?:/${segment}(?:/scale)?)?`), parameters: listParameters },
+  { methods: ['GET'], path: pathPattern(`${dataApiResources}(?:/${segment}(?:/[a-z]+)?)?`), parameters: listParameters },
   {
     methods: ['GET'],
-    path: paths(`/(?:api/v1|apis/events\\.k8s\\.io/v1)${inNamespace}/events`),
-    parameters: selecting,
+    path: pathPattern(`/(?:api/v1|apis/events\\.k8s\\.io/v1)${inNamespace}/events`),
+    parameters: listParameters,
   },
   {
     methods: ['GET'],
-    path: paths(`/apis/${apiVersion}${inNamespace}/(?:workflowtemplates|cronworkflows)(?:/${name})?`),
-    parameters: selecting,
+    path: pathPattern(`/apis/${apiVersion}${inNamespace}/(?:workflowtemplates|cronworkflows)(?:/${segment})?`),
+    parameters: listParameters,
   },
-  { methods: ['GET'], path: log, parameters: [...logParameters, 'limitBytes'] },
-  { methods: ['PATCH'], path: paths(`${ours}/${name}(?:/scale)?`), parameters: writing },
+  { methods: ['GET'], path: podLogPath, parameters: [...logParameters, 'limitBytes'] },
+  { methods: ['PATCH'], path: pathPattern(`${arpeggioResources}/${segment}(?:/scale)?`), parameters: writeParameters },
   {
     methods: ['PATCH'],
-    path: paths(`/apis/${apiVersion}/namespaces/${name}/cronworkflows/${name}`),
-    parameters: writing,
+    path: pathPattern(`/apis/${apiVersion}/namespaces/${segment}/cronworkflows/${segment}`),
+    parameters: writeParameters,
   },
-  { methods: ['POST'], path: paths(`/apis/${apiVersion}/namespaces/${name}/workflows`), parameters: writing },
-  { methods: ['PATCH', 'DELETE'], path: paths(`${data}(?:/${name})?`), parameters: [...selecting, ...writing] },
+  { methods: ['POST'], path: pathPattern(`/apis/${apiVersion}/namespaces/${segment}/workflows`), parameters: writeParameters },
+  { methods: ['PATCH', 'DELETE'], path: pathPattern(`${dataApiResources}(?:/${segment})?`), parameters: [...listParameters, ...writeParameters] },
 ];
 
 /**
  * Re-encodes each segment of a path canonically. Undefined if a segment could escape the path, such as `..` or one with
  * an encoded slash.
  */
-export function plainPath(path: string): string | undefined {
+export function canonicalPath(path: string): string | undefined {
   try {
     const names = path.slice(1).split('/').map(decodeURIComponent);
     if (names.some((each) => each === '' || each === '.' || each === '..' || /[/\\\x00-\x1f]/.test(each)))
@@ -71,12 +71,12 @@ export function plainPath(path: string): string | undefined {
 }
 
 /** Checks a request's method, path and query parameters against the allowlist. */
-export function judgeRequest({ method, path, query }: AskedRequest): Verdict {
+export function checkAllowlist({ method, path, query }: ProxyRequest): Verdict {
   const rule = rules.find((each) => each.methods.includes(method) && each.path.test(path));
   if (rule === undefined)
     return { isAllowed: false, why: `the dashboard does not pass on ${method} ${path || 'for such a path'}` };
   const unknown = [...query.keys()].find((key) => !rule.parameters.includes(key));
-  if (unknown === undefined) return { isAllowed: true, isLog: rule.path === log };
+  if (unknown === undefined) return { isAllowed: true, isLog: rule.path === podLogPath };
   return { isAllowed: false, why: `the dashboard does not pass on the parameter ${unknown}` };
 }
 
@@ -84,14 +84,14 @@ export function judgeRequest({ method, path, query }: AskedRequest): Verdict {
  * Checks that a patch of an Arpeggio object changes only `spec`. Returns the reason for rejecting it, or undefined if
  * it is allowed.
  */
-export function refusedChange(method: string, path: string, body: string): string | undefined {
+export function patchViolationOf(method: string, path: string, body: string): string | undefined {
   if (method !== 'PATCH' || !path.startsWith(`/apis/${apiVersion}/`)) return undefined;
   const patch = objectOf(jsonIn(body));
   if (patch === undefined) return 'the body is no JSON merge patch';
   const { spec: _spec, apiVersion: _version, kind: _kind, metadata = {}, ...others } = patch;
-  const known = new Set(['uid', 'resourceVersion']);
+  const allowedMetadata = new Set(['uid', 'resourceVersion']);
   const isObject = typeof metadata === 'object' && metadata !== null;
-  const inMetadata = isObject ? Object.keys(metadata).filter((key) => !known.has(key)) : ['*'];
+  const inMetadata = isObject ? Object.keys(metadata).filter((key) => !allowedMetadata.has(key)) : ['*'];
   const [refused] = [...Object.keys(others), ...inMetadata.map((key) => `metadata.${key}`)];
   return refused === undefined ? undefined : `the dashboard changes spec alone, and the patch has ${refused}`;
 }

@@ -2,28 +2,28 @@
 import { defined } from '#core/base/defined.ts';
 import type { WorkerPool, WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import { failedEntries } from '#core/why/beat-trouble.ts';
-import { decisionText } from '#core/why/decision-text.ts';
-import type { PoolSeen } from '#core/why/why.ts';
+import { describeScalingDecision } from '#core/why/decision-text.ts';
+import type { ObservedPool } from '#core/why/why.ts';
 import type { PoolRow } from '../../messages.ts';
-import { identityOf, isTrue, namedAs, sentenceOf } from './row-of.ts';
+import { identityOf, isConditionTrue, rowMetadataOf, rowSentenceOf } from './row-of.ts';
 
 export function poolRow(pool: WorkerPool): PoolRow {
   const { spec, status = {} } = pool;
   const { conditions, readyReplicas: ready, slots } = status;
   return {
-    ...namedAs(pool),
-    isReady: isTrue(conditions, 'Ready'),
+    ...rowMetadataOf(pool),
+    isReady: isConditionTrue(conditions, 'Ready'),
     isPaused: spec.paused === true,
     queues: spec.queues,
-    seen: seenOf(pool),
+    seen: observedPoolOf(pool),
     ...(spec.celery?.beat === undefined ? {} : { hasBeat: true }),
-    ...boundsOf(spec),
+    ...replicaLimitsOf(spec),
     ...defined({ ready, busy: slots?.busy }),
     ...decisionOf(status),
   };
 }
 
-function seenOf({ metadata, spec, status = {} }: WorkerPool): PoolSeen {
+function observedPoolOf({ metadata, spec, status = {} }: WorkerPool): ObservedPool {
   const { queues, paused, autoscaling } = spec;
   const { conditions, replicas, readyReplicas, slots, ahead, keyRulesVersion } = status;
   // Include only the beat entries that failed. The others change with every run, and no list shows them.
@@ -36,12 +36,12 @@ function seenOf({ metadata, spec, status = {} }: WorkerPool): PoolSeen {
   };
 }
 
-function boundsOf({ autoscaling, replicas = 1 }: WorkerPoolSpec): Pick<PoolRow, 'min' | 'max'> {
+function replicaLimitsOf({ autoscaling, replicas = 1 }: WorkerPoolSpec): Pick<PoolRow, 'min' | 'max'> {
   return { min: autoscaling?.minReplicas ?? replicas, max: autoscaling?.maxReplicas ?? replicas };
 }
 
 function decisionOf({ lastDecision }: WorkerPoolStatus): Partial<Pick<PoolRow, 'desired' | 'decision' | 'decidedAt'>> {
   if (lastDecision === undefined) return {};
   const { replicas: desired, at: decidedAt } = lastDecision;
-  return { desired, decidedAt, ...defined({ decision: sentenceOf(decisionText(lastDecision)) }) };
+  return { desired, decidedAt, ...defined({ decision: rowSentenceOf(describeScalingDecision(lastDecision)) }) };
 }

@@ -16,12 +16,12 @@ import { workerRow } from './worker-row.ts';
 import { workflowRow } from './workflow-row.ts';
 
 /** What is cached for an object: its row, as the JSON that is sent to browsers. */
-export interface ShownObject extends KubeObject {
+export interface CachedRow extends KubeObject {
   readonly rowText: string;
 }
 
 /** The rows of one topic. */
-export type RowReflector = Reflector<ShownObject>;
+export type RowReflector = Reflector<CachedRow>;
 
 interface Source {
   readonly resource: Resource;
@@ -30,7 +30,7 @@ interface Source {
 }
 
 /** The source of each topic's rows. A user sees the rows of the resources that they may list. */
-export const sources: Readonly<Record<Topic, Source>> = {
+export const topicSources: Readonly<Record<Topic, Source>> = {
   workflows: {
     // Rows contain no user-supplied numbers, so the faster parser, which does not preserve their digits, is enough.
     resource: { ...resources.workflows, keepsNumberText: false },
@@ -55,9 +55,9 @@ export interface ClusterOptions {
  * Creates the reflector for one topic. It caches only the row of each object, so 10,000 Workflows need only a few
  * megabytes.
  */
-export function followTopic(topic: Topic, { client, watchNamespaces: namespaces, log }: ClusterOptions): RowReflector {
-  const { resource, labelSelector, rowOf } = sources[topic];
-  return new Reflector<ShownObject>({
+export function createTopicReflector(topic: Topic, { client, watchNamespaces: namespaces, log }: ClusterOptions): RowReflector {
+  const { resource, labelSelector, rowOf } = topicSources[topic];
+  return new Reflector<CachedRow>({
     ...{ client, namespaces, log },
     scope: { resource, ...(labelSelector === undefined ? {} : { labelSelector }) },
     refine: (object) => {

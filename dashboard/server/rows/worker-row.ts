@@ -4,28 +4,28 @@ import { defined } from '#core/base/defined.ts';
 import { poolLabel } from '#core/resources/worker-labels.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { WorkerRow } from '../../messages.ts';
-import { isTrue, namedAs, sentenceOf, troubleOf } from './row-of.ts';
+import { isConditionTrue, rowMetadataOf, rowSentenceOf, falseConditionMessage } from './row-of.ts';
 
-interface Said {
+interface ReasonAndMessage {
   readonly reason?: string;
   readonly message?: string;
 }
 
-interface Ended extends Said {
+interface Termination extends ReasonAndMessage {
   readonly exitCode: number;
 }
 
 interface Container {
   readonly name: string;
   readonly restartCount?: number;
-  readonly state?: { readonly waiting?: Said; readonly terminated?: Ended };
-  readonly lastState?: { readonly terminated?: Ended };
+  readonly state?: { readonly waiting?: ReasonAndMessage; readonly terminated?: Termination };
+  readonly lastState?: { readonly terminated?: Termination };
 }
 
 /** The fields of a pod that its row shows. */
 export interface WorkerPod extends KubeObject {
   readonly spec?: { readonly nodeName?: string };
-  readonly status?: Said & {
+  readonly status?: ReasonAndMessage & {
     readonly phase?: string;
     readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
     readonly containerStatuses?: readonly Container[];
@@ -36,12 +36,12 @@ export function workerRow(pod: WorkerPod): WorkerRow {
   const { metadata, spec, status } = pod;
   const container = containerOf(pod);
   return {
-    ...namedAs(pod),
+    ...rowMetadataOf(pod),
     pool: metadata.labels?.[poolLabel] ?? '',
     phase: phaseOf(pod),
-    isReady: isTrue(status?.conditions, 'Ready'),
+    isReady: isConditionTrue(status?.conditions, 'Ready'),
     restarts: container.restartCount ?? 0,
-    ...defined({ node: spec?.nodeName, why: sentenceOf(whyOf(pod, container)) }),
+    ...defined({ node: spec?.nodeName, why: rowSentenceOf(whyOf(pod, container)) }),
   };
 }
 
@@ -57,22 +57,22 @@ function containerOf({ status }: WorkerPod): Container {
 }
 
 function whyOf({ status }: WorkerPod, container: Container): string | undefined {
-  return troubleOf(status?.conditions, ['PodScheduled']) ?? troubleIn(container) ?? said(status ?? {});
+  return falseConditionMessage(status?.conditions, ['PodScheduled']) ?? describeContainerProblem(container) ?? formatReason(status ?? {});
 }
 
-function troubleIn({ state, lastState }: Container): string | undefined {
+function describeContainerProblem({ state, lastState }: Container): string | undefined {
   const waiting = state?.waiting;
   const ended = state?.terminated ?? lastState?.terminated;
   // A container in CrashLoopBackOff reports only that it is waiting. Its last termination is more informative.
-  if (waiting !== undefined && waiting.reason !== 'CrashLoopBackOff') return said(waiting);
-  return ended === undefined ? undefined : endText(ended);
+  if (waiting !== undefined && waiting.reason !== 'CrashLoopBackOff') return formatReason(waiting);
+  return ended === undefined ? undefined : describeTermination(ended);
 }
 
-function endText({ exitCode, reason, message }: Ended): string {
+function describeTermination({ exitCode, reason, message }: Termination): string {
   const code = `its last container ended with exit code ${exitCode}`;
   return [reason === undefined ? code : `${code} (${reason})`, message?.trim()].filter(Boolean).join(': ');
 }
 
-function said({ reason = '', message = '' }: Said): string | undefined {
+function formatReason({ reason = '', message = '' }: ReasonAndMessage): string | undefined {
   return [reason, message].filter((text) => text !== '').join(': ') || undefined;
 }

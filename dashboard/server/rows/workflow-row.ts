@@ -3,11 +3,11 @@
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { queuesHolding } from '#core/why/run-troubles.ts';
-import { isHeldUp } from '#core/why/shown-cause.ts';
+import { queuesBlocking } from '#core/why/run-troubles.ts';
+import { isRunBlocked } from '#core/why/shown-cause.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
-import { namedAs, sentenceOf } from './row-of.ts';
+import { rowMetadataOf, rowSentenceOf } from './row-of.ts';
 
 /** Maximum number of labels in a row. An object can have thousands. */
 const maxLabels = 20;
@@ -17,11 +17,11 @@ export function workflowRow(workflow: Workflow): WorkflowRow {
   const { state = 'Pending', done = 0, total = 0, running = 0, failed = 0 } = status;
   const { startedAt, finishedAt, expectedEnd } = status;
   const step = status.step === '' ? undefined : status.step;
-  const why = state === 'Succeeded' ? undefined : sentenceOf(whyWorkflow(workflow).sentence);
+  const why = state === 'Succeeded' ? undefined : rowSentenceOf(whyWorkflow(workflow).sentence);
   return {
-    ...namedAs(workflow),
+    ...rowMetadataOf(workflow),
     state,
-    ...holdOf(status),
+    ...blockedFieldsOf(status),
     ...{ done, total, running, failed },
     ...defined({ why, step, startedAt, finishedAt, expectedEnd }),
     labels: Object.entries(metadata.labels ?? {})
@@ -30,6 +30,6 @@ export function workflowRow(workflow: Workflow): WorkflowRow {
   };
 }
 
-function holdOf(status: WorkflowStatus): Pick<WorkflowRow, 'isHeldUp' | 'heldIn'> {
-  return isHeldUp(status) ? { isHeldUp: true, ...defined({ heldIn: queuesHolding(status) }) } : {};
+function blockedFieldsOf(status: WorkflowStatus): Pick<WorkflowRow, 'isHeldUp' | 'heldIn'> {
+  return isRunBlocked(status) ? { isHeldUp: true, ...defined({ heldIn: queuesBlocking(status) }) } : {};
 }

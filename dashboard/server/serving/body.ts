@@ -7,7 +7,7 @@ import { ApiFailure } from '#io/kube/api-failure.ts';
 const maxBodyBytes = 2 * 1024 * 1024;
 
 /** Throws `BadRequest` as soon as the body exceeds the limit. */
-export async function bodyOf(request: IncomingMessage): Promise<string> {
+export async function readRequestBody(request: IncomingMessage): Promise<string> {
   const tooLong = (): Error => new ApiFailure('BadRequest', `the body has more than ${maxBodyBytes} bytes`);
   return (await readBody(request, maxBodyBytes, tooLong)).toString();
 }

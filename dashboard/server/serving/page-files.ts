@@ -5,16 +5,16 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-interface PageFile {
+interface StaticFile {
   readonly type: string;
   readonly tag: string;
   readonly body: Buffer;
   readonly zipped: Buffer;
 }
 
-export type PageFiles = ReadonlyMap<string, PageFile>;
+export type StaticFiles = ReadonlyMap<string, StaticFile>;
 
-const types: Readonly<Record<string, string>> = {
+const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -25,10 +25,10 @@ const types: Readonly<Record<string, string>> = {
 };
 
 /** Loads the built files into memory. Files of other types, such as source maps, are omitted. */
-export function readPageFiles(folder: string): PageFiles {
+export function loadStaticFiles(folder: string): StaticFiles {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
   const files = names.flatMap((name) => {
-    const type = types[extname(name)];
+    const type = contentTypes[extname(name)];
     if (type === undefined) return [];
     const body = readFileSync(join(folder, name));
     const tag = `"${createHash('sha256').update(body).digest('base64url').slice(0, 20)}"`;
@@ -38,8 +38,8 @@ export function readPageFiles(folder: string): PageFiles {
 }
 
 /** Sends the static file at this path. Returns false if there is none. */
-export function sendPageFile(
-  files: PageFiles,
+export function sendStaticFile(
+  files: StaticFiles,
   path: string,
   request: IncomingMessage,
   response: ServerResponse,

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Log } from '#core/base/log.ts';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { route, type ServerParts } from './routes.ts';
+import { route, type ServerContext } from './routes.ts';
 import { securityHeaders } from './security-headers.ts';
 import { sendJson } from './send-json.ts';
 
@@ -12,16 +12,16 @@ import { sendJson } from './send-json.ts';
 export async function respond(
   request: IncomingMessage,
   response: ServerResponse,
-  parts: ServerParts,
+  context: ServerContext,
   log: Log,
 ): Promise<void> {
   for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
-  const gone = new AbortController();
-  response.once('close', () => gone.abort(new Error('the page is gone')));
+  const disconnected = new AbortController();
+  response.once('close', () => disconnected.abort(new Error('the page is gone')));
   try {
-    await route(request, response, parts, gone.signal);
+    await route(request, response, context, disconnected.signal);
   } catch (error) {
-    if (gone.signal.aborted) return;
+    if (disconnected.signal.aborted) return;
     const failure = failureOf(error);
     const path = request.url?.split('?')[0];
     if (failure.code >= 500) log.warn({ err: error, method: request.method, path }, 'a request failed');

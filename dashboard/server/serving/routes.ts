@@ -3,21 +3,21 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 import type { Forwarder } from '#io/kube/forwarder.ts';
-import type { Rights } from '../callers/rights.ts';
-import type { SignedIn, SignIn } from '../callers/sign-in.ts';
-import { type SendingChanges, sendChanges } from '../changes/send-changes.ts';
-import { passOn } from '../kube/pass-on.ts';
-import { type PageFiles, sendPageFile } from './page-files.ts';
+import type { Authorizer } from '../callers/rights.ts';
+import type { AuthenticatedUser, Authenticator } from '../callers/sign-in.ts';
+import { type ChangeStreamContext, sendChanges } from '../changes/send-changes.ts';
+import { proxyToKubernetes } from '../kube/pass-on.ts';
+import { type StaticFiles, sendStaticFile } from './page-files.ts';
 import { sendJson } from './send-json.ts';
 import { type SessionSources, sessionOf } from './session.ts';
 import type { StreamLimiter } from './stream-places.ts';
 
 /** The dependencies of all handlers. */
-export interface ServerParts extends Omit<SendingChanges, 'signal'>, SessionSources {
-  readonly files: PageFiles;
-  readonly signIn: SignIn;
-  readonly rights: Rights;
-  readonly rows: SendingChanges['rows'];
+export interface ServerContext extends Omit<ChangeStreamContext, 'signal'>, SessionSources {
+  readonly files: StaticFiles;
+  readonly signIn: Authenticator;
+  readonly rights: Authorizer;
+  readonly rows: ChangeStreamContext['rows'];
   readonly streamLimiter: StreamLimiter;
   readonly forwarder: Pick<Forwarder, 'send'>;
 }
@@ -26,42 +26,42 @@ interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   readonly url: URL;
-  readonly known: SignedIn;
+  readonly known: AuthenticatedUser;
   /** Aborted when the client disconnects. */
   readonly signal: AbortSignal;
 }
 
-type Route = (exchange: Exchange, parts: ServerParts) => Promise<void>;
+type Handler = (exchange: Exchange, context: ServerContext) => Promise<void>;
 
-const routes: Readonly<Record<string, Route>> = {
-  'GET /api/session': async ({ response, known }, parts) => {
-    sendJson(response, 200, await sessionOf(known.caller, parts));
+const routes: Readonly<Record<string, Handler>> = {
+  'GET /api/session': async ({ response, known }, context) => {
+    sendJson(response, 200, await sessionOf(known.caller, context));
   },
-  'GET /api/changes': ({ response, url, known, signal }, parts) =>
-    withStreamPermit(known, parts, () => sendChanges(response, url.searchParams, known, { ...parts, signal })),
+  'GET /api/changes': ({ response, url, known, signal }, context) =>
+    withStreamPermit(known, context, () => sendChanges(response, url.searchParams, known, { ...context, signal })),
 };
 
-const toKubernetes: Route = ({ request, response, url, known: { caller, token }, signal }, parts) =>
-  withStreamPermit({ caller, token }, parts, () =>
-    passOn(request, response, url, { forwarder: parts.forwarder, token, signal }),
+const proxyHandler: Handler = ({ request, response, url, known: { caller, token }, signal }, context) =>
+  withStreamPermit({ caller, token }, context, () =>
+    proxyToKubernetes(request, response, url, { forwarder: context.forwarder, token, signal }),
   );
 
 /** Finds the handler for a request, authenticates the user, and calls the handler. */
 export async function route(
   request: IncomingMessage,
   response: ServerResponse,
-  parts: ServerParts,
+  context: ServerContext,
   signal: AbortSignal,
 ): Promise<void> {
   const { method = '', headers, socket } = request;
   const url = URL.parse(`http://dashboard${request.url ?? '/'}`);
   if (url === null) throw new ApiFailure('BadRequest', 'the address of the request is none');
   const isRead = method === 'GET' || method === 'HEAD';
-  if (isRead && sendPageFile(parts.files, url.pathname, request, response)) return;
-  const found = url.pathname.startsWith('/k8s/') ? toKubernetes : routes[`${method} ${url.pathname}`];
-  if (found === undefined) throw new ApiFailure('NotFound', 'the dashboard has nothing here');
-  const known = await parts.signIn.signIn(authorizationOf(headers), socket.remoteAddress ?? '');
-  await found({ request, response, url, known, signal }, parts);
+  if (isRead && sendStaticFile(context.files, url.pathname, request, response)) return;
+  const handler = url.pathname.startsWith('/k8s/') ? proxyHandler : routes[`${method} ${url.pathname}`];
+  if (handler === undefined) throw new ApiFailure('NotFound', 'the dashboard has nothing here');
+  const known = await context.signIn.authenticate(authorizationOf(headers), socket.remoteAddress ?? '');
+  await handler({ request, response, url, known, signal }, context);
 }
 
 /** OpenShift's oauth-proxy passes the token in a header of its own, and may put the user's name into `Authorization`. */
@@ -75,11 +75,11 @@ function authorizationOf({
 }
 
 /** Runs a handler under the limit on open requests for each user, because streams can stay open for a long time. */
-async function withStreamPermit({ caller }: SignedIn, { streamLimiter: places }: ServerParts, answer: () => Promise<void>): Promise<void> {
-  const leave = places.take(caller.user);
+async function withStreamPermit({ caller }: AuthenticatedUser, { streamLimiter: places }: ServerContext, handle: () => Promise<void>): Promise<void> {
+  const release = places.acquire(caller.user);
   try {
-    await answer();
+    await handle();
   } finally {
-    leave();
+    release();
   }
 }

@@ -8,11 +8,11 @@ import { ApiFailure } from '#io/kube/api-failure.ts';
  */
 export function requireSameOrigin({ origin, host, 'sec-fetch-site': site }: IncomingHttpHeaders): void {
   // Prefer `Sec-Fetch-Site`, which the browser sets, because it stays correct when a proxy rewrites the host.
-  if (site !== undefined && site !== 'same-origin') throw refusal();
-  if (site === undefined && origin !== undefined && hostOf(origin) !== host) throw refusal();
+  if (site !== undefined && site !== 'same-origin') throw crossOriginError();
+  if (site === undefined && origin !== undefined && hostOf(origin) !== host) throw crossOriginError();
 }
 
-function refusal(): ApiFailure {
+function crossOriginError(): ApiFailure {
   return new ApiFailure('Forbidden', 'the dashboard takes changes from its own page only, and this comes from another');
 }
 

@@ -3,28 +3,28 @@
 import { dataApiGroup } from '#core/resources/queue-contents/data-api-group.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import type { Session, Topic } from '../../messages.ts';
-import { type Right, type Rights, rightToSee } from '../callers/rights.ts';
+import { type Permission, type Authorizer, listPermissionOf } from '../callers/rights.ts';
 import type { ClusterRows } from '../changes/cluster-rows.ts';
 
 export interface SessionSources {
   readonly rows: Pick<ClusterRows, 'namespaces'>;
-  readonly rights: Pick<Rights, 'scopeOf'>;
+  readonly rights: Pick<Authorizer, 'scopeOf'>;
   readonly watchNamespaces: readonly string[];
   readonly version: string;
 }
 
 const topics: readonly Topic[] = ['workflows', 'queues', 'pools'];
 
-const changes: Readonly<Record<keyof NonNullable<Session['mayChange']>, Right>> = {
-  workflows: { ...rightToSee('workflows'), verb: 'patch' },
+const changePermissions: Readonly<Record<keyof NonNullable<Session['mayChange']>, Permission>> = {
+  workflows: { ...listPermissionOf('workflows'), verb: 'patch' },
   canvasRuns: { group: dataApiGroup, resource: 'canvasruns', verb: 'patch' },
-  queues: { ...rightToSee('queues'), verb: 'patch' },
-  pools: { ...rightToSee('pools'), verb: 'patch' },
-  poolSizes: { ...rightToSee('pools'), verb: 'patch', subresource: 'scale' },
+  queues: { ...listPermissionOf('queues'), verb: 'patch' },
+  pools: { ...listPermissionOf('pools'), verb: 'patch' },
+  poolSizes: { ...listPermissionOf('pools'), verb: 'patch', subresource: 'scale' },
   waitingTasks: { group: dataApiGroup, resource: 'queuedtasks', verb: 'deletecollection' },
   runningTasks: { group: dataApiGroup, resource: 'runningtasks', verb: 'delete' },
-  schedules: { ...rightToSee('workflows'), resource: 'cronworkflows', verb: 'patch' },
-  newWorkflows: { ...rightToSee('workflows'), verb: 'create' },
+  schedules: { ...listPermissionOf('workflows'), resource: 'cronworkflows', verb: 'patch' },
+  newWorkflows: { ...listPermissionOf('workflows'), verb: 'create' },
   letters: { group: dataApiGroup, resource: 'deadletters', verb: 'patch' },
 };
 
@@ -33,18 +33,18 @@ const changes: Readonly<Record<keyof NonNullable<Session['mayChange']>, Right>> 
  */
 export async function sessionOf(caller: Caller, sources: SessionSources): Promise<Session> {
   const { rows, rights, watchNamespaces, version } = sources;
-  const [, home] = /^system:serviceaccount:([^:]+):/.exec(caller.user) ?? [];
-  const known = [...rows.namespaces(topics), ...watchNamespaces, ...(home === undefined ? [] : [home])];
+  const [, ownNamespace] = /^system:serviceaccount:([^:]+):/.exec(caller.user) ?? [];
+  const known = [...rows.namespaces(topics), ...watchNamespaces, ...(ownNamespace === undefined ? [] : [ownNamespace])];
   const candidates = [...new Set(known)].toSorted();
-  const allowed = async (right: Right, among: readonly string[]): Promise<readonly string[]> => {
-    const { namespaces } = await rights.scopeOf(caller, right, among);
+  const allowed = async (permission: Permission, among: readonly string[]): Promise<readonly string[]> => {
+    const { namespaces } = await rights.scopeOf(caller, permission, among);
     return among.filter((name) => namespaces.has(name));
   };
-  const seen = new Set((await Promise.all(topics.map((topic) => allowed(rightToSee(topic), candidates)))).flat());
+  const visible = new Set((await Promise.all(topics.map((topic) => allowed(listPermissionOf(topic), candidates)))).flat());
   // Actions are offered only in namespaces that the user can see.
-  const namespaces = candidates.filter((name) => seen.has(name));
+  const namespaces = candidates.filter((name) => visible.has(name));
   const mayChange = await Promise.all(
-    Object.entries(changes).map(async ([kind, right]) => [kind, await allowed(right, namespaces)] as const),
+    Object.entries(changePermissions).map(async ([kind, permission]) => [kind, await allowed(permission, namespaces)] as const),
   );
   return {
     user: caller.user,

@@ -9,22 +9,22 @@ const maxTotal = 2_000;
  */
 export class StreamLimiter {
   readonly #byUser = new Map<string, number>();
-  #all = 0;
+  #total = 0;
 
   /** Acquires a permit, and returns the function that releases it. Throws `TooManyRequests` if a limit is reached. */
-  take(user: string): () => void {
-    const mine = this.#byUser.get(user) ?? 0;
-    if (mine >= maxPerUser || this.#all >= maxTotal) {
-      const whose = mine >= maxPerUser ? `${user} has ${mine}` : `there are ${this.#all}`;
+  acquire(user: string): () => void {
+    const userCount = this.#byUser.get(user) ?? 0;
+    if (userCount >= maxPerUser || this.#total >= maxTotal) {
+      const whose = userCount >= maxPerUser ? `${user} has ${userCount}` : `there are ${this.#total}`;
       throw new ApiFailure('TooManyRequests', `${whose} open pages and logs, which is the limit: close some`);
     }
-    this.#byUser.set(user, mine + 1);
-    this.#all += 1;
+    this.#byUser.set(user, userCount + 1);
+    this.#total += 1;
     return () => {
-      const left = (this.#byUser.get(user) ?? 1) - 1;
-      if (left === 0) this.#byUser.delete(user);
-      else this.#byUser.set(user, left);
-      this.#all -= 1;
+      const remaining = (this.#byUser.get(user) ?? 1) - 1;
+      if (remaining === 0) this.#byUser.delete(user);
+      else this.#byUser.set(user, remaining);
+      this.#total -= 1;
     };
   }
 }

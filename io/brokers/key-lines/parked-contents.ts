@@ -7,7 +7,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { countKeysLua, countParkedLua, findCyclesLua, purgeParkedLua } from '../lua-scripts.ts';
 import type { ParkedCount, ParkedMessages } from '../queue-contents.ts';
-import { answered } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
 
 const [countParked, countKeys] = [redisScript(countParkedLua), redisScript(countKeysLua)];
 const [findCycles, purgeParked] = [redisScript(findCyclesLua), redisScript(purgeParkedLua)];
@@ -36,11 +36,11 @@ export class ParkedContents implements ParkedMessages {
   /** Returns only the number of parked messages, which needs no script. */
   size(): Promise<number> {
     const [prefix, queue] = this.#location;
-    return answered(this.#client.hlen(`${new BrokerKeys(prefix).keyQueues(queue)}texts`));
+    return withBrokerErrors(this.#client.hlen(`${new BrokerKeys(prefix).keyQueues(queue)}texts`));
   }
 
   async count(): Promise<ParkedCount | undefined> {
-    const found = (await answered(countParked.run(this.#client, [], this.#location))) as [number, number, number] | null;
+    const found = (await withBrokerErrors(countParked.run(this.#client, [], this.#location))) as [number, number, number] | null;
     return found === null ? undefined : { parked: found[0], merged: found[1], isFull: found[2] === 1 };
   }
 
@@ -48,7 +48,7 @@ export class ParkedContents implements ParkedMessages {
     const [keys, calls] = [new Map<string, KeyCount>(), new Map<string, KeyPage[2][number]>()];
     let [cursors, isWhole]: [readonly string[], boolean] = [[], false];
     for (let made = 0; made < maxCalls && !isWhole; made += 1) {
-      const page = (await answered(countKeys.run(this.#client, [], [...this.#location, ...cursors]))) as KeyPage;
+      const page = (await withBrokerErrors(countKeys.run(this.#client, [], [...this.#location, ...cursors]))) as KeyPage;
       for (const [key, waiting, running] of page[1]) keys.set(key, { key, waiting, running, merged: 0 });
       for (const each of page[2]) calls.set(each[0], each);
       [cursors, isWhole] = [page[0], page[0].every((cursor) => cursor === '-')];
@@ -61,7 +61,7 @@ export class ParkedContents implements ParkedMessages {
   }
 
   async cycles(): Promise<readonly KeyCycle[]> {
-    const found = (await answered(findCycles.run(this.#client, [], this.#location))) as [
+    const found = (await withBrokerErrors(findCycles.run(this.#client, [], this.#location))) as [
       KeyCycle['rule'],
       string,
       string,
@@ -72,6 +72,6 @@ export class ParkedContents implements ParkedMessages {
   /** Removes the messages that are parked now. Those that arrive later stay. */
   async purge(): Promise<void> {
     for (let upTo: readonly number[] = []; upTo[0] !== 0;)
-      upTo = [Number(await answered(purgeParked.run(this.#client, [], [...this.#location, ...upTo])))];
+      upTo = [Number(await withBrokerErrors(purgeParked.run(this.#client, [], [...this.#location, ...upTo])))];
   }
 }

@@ -1,11 +1,11 @@
 // The TypeScript client of the keyed-queue Lua scripts (`perKey` and `unique`). The operator uses it to maintain the
 // per-key queues and to find or withdraw parked messages. Workers use it to poll and end primary calls.
 import type { Redis } from 'ioredis';
-import { listEndings } from '#core/celery/queue-key.ts';
+import { queueKeySuffixes } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { BrokerKeys, MESSAGES_A_CALL } from '../broker-keys.ts';
+import { BrokerKeys, MESSAGE_BATCH_SIZE } from '../broker-keys.ts';
 import { endUniqueLua, linesByIdLua, pollSurvivorLua, revokeUniqueLua, tendLinesLua } from '../lua-scripts.ts';
-import { answered } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
 import type { KeyQueuesReading, RunningPrimaries, PrimaryEnd, PrimaryPoll } from './key-lines.ts';
 
@@ -30,11 +30,11 @@ export class RedisKeyQueues implements RunningPrimaries {
    * Parks one batch of a queue's messages by key, or returns one to the lists if the key rules were removed. `withinMs`
    * is the horizon for `startable`.
    */
-  async tend(queue: string, withinMs: number): Promise<KeyQueuesReading> {
+  async maintain(queue: string, withinMs: number): Promise<KeyQueuesReading> {
     const { client, prefix, lists } = this.#options;
     await lists.learn([queue]);
-    const request = JSON.stringify({ prefix, queue, withinMs, endings: listEndings(lists.separators([queue])) });
-    return JSON.parse(String(await answered(tend.run(client, [], [request])))) as KeyQueuesReading;
+    const request = JSON.stringify({ prefix, queue, withinMs, endings: queueKeySuffixes(lists.separators([queue])) });
+    return JSON.parse(String(await withBrokerErrors(tend.run(client, [], [request])))) as KeyQueuesReading;
   }
 
   /** Returns the ids that have a parked message. */
@@ -55,35 +55,35 @@ export class RedisKeyQueues implements RunningPrimaries {
   /** Passes the outcome of a primary call to its duplicates. It is idempotent, so it may be repeated after an error. */
   async endPrimary({ header, id, outcome, isUnshared = false, isMember = false }: PrimaryEnd): Promise<void> {
     const { client, prefix } = this.#options;
-    const say = (...how: readonly string[]): Promise<unknown> =>
-      answered(endUnique.run(client, [], [prefix, header, id, ...how]));
-    if (outcome === undefined) await say(isMember ? 'Cancelled' : 'Gone');
-    else if ((await say('Ended')) === 'Wanted') await say(isUnshared ? 'Unshared' : 'Outcome', outcome());
+    const report = (...how: readonly string[]): Promise<unknown> =>
+      withBrokerErrors(endUnique.run(client, [], [prefix, header, id, ...how]));
+    if (outcome === undefined) await report(isMember ? 'Cancelled' : 'Gone');
+    else if ((await report('Ended')) === 'Wanted') await report(isUnshared ? 'Unshared' : 'Outcome', outcome());
   }
 
   async pollPrimary({ header, id }: Pick<PrimaryEnd, 'header' | 'id'>, isActive: boolean): Promise<PrimaryPoll> {
     const { client, prefix } = this.#options;
-    const answer = await answered(poll.run(client, [], [prefix, header, id, isActive ? 'Active' : 'Idle']));
-    return JSON.parse(String(answer)) as PrimaryPoll;
+    const reply = await withBrokerErrors(poll.run(client, [], [prefix, header, id, isActive ? 'Active' : 'Idle']));
+    return JSON.parse(String(reply)) as PrimaryPoll;
   }
 
   async revokeUnique(id: string): Promise<readonly string[]> {
     const { client, prefix } = this.#options;
-    return (await answered(revoke.run(client, [], [prefix, id]))) as readonly string[];
+    return (await withBrokerErrors(revoke.run(client, [], [prefix, id]))) as readonly string[];
   }
 
-  async #byId(queue: string, todo: 'Find' | 'Discard' | number, ids: readonly string[]): Promise<readonly string[]> {
+  async #byId(queue: string, action: 'Find' | 'Discard' | number, ids: readonly string[]): Promise<readonly string[]> {
     const { client, prefix } = this.#options;
     const found: string[] = [];
     // Most queues have no per-key queues, and need no script call.
-    if (ids.length === 0 || (await answered(client.sismember(new BrokerKeys(prefix).keyedQueues, queue))) === 0)
+    if (ids.length === 0 || (await withBrokerErrors(client.sismember(new BrokerKeys(prefix).keyedQueues, queue))) === 0)
       return found;
     for (let at = 0; at < ids.length;) {
-      const args = [prefix, queue, todo, ...ids.slice(at, at + MESSAGES_A_CALL)];
-      const some = (await answered(byId.run(client, [], args))) as readonly string[];
-      found.push(...some);
+      const args = [prefix, queue, action, ...ids.slice(at, at + MESSAGE_BATCH_SIZE)];
+      const batch = (await withBrokerErrors(byId.run(client, [], args))) as readonly string[];
+      found.push(...batch);
       // Any number of messages may share one id, so a full batch of removals is repeated with the same ids.
-      if (todo !== 'Discard' || some.length < MESSAGES_A_CALL) at += MESSAGES_A_CALL;
+      if (action !== 'Discard' || batch.length < MESSAGE_BATCH_SIZE) at += MESSAGE_BATCH_SIZE;
     }
     return found;
   }

@@ -6,17 +6,17 @@ import { queueKey, queueKeys } from '#core/celery/queue-key.ts';
 import { markLost, type Loss } from '#core/celery/redelivery.ts';
 import { suspicionIn } from '#core/celery/suspicion.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
-import type { Broker, ControlAnswer, DeadLetter, Delivery, Publication, WorkerEnd } from '../broker.ts';
-import { takeCensus, type Census } from '../census.ts';
+import type { Broker, ControlHandler, DeadLetter, Delivery, Publication, WorkerEnd } from '../broker.ts';
+import { findTaskHolders, type TaskHolders } from '../census.ts';
 import { parseTag } from '../delivery-tag.ts';
-import { lossOf, wasBegun } from '../lost-messages.ts';
+import { lossOf, hadStarted } from '../lost-messages.ts';
 import { messageId, messagePriority } from '../message-text.ts';
 import { MemoryDeaths } from './memory-deaths.ts';
 import { MemoryTraffic } from './memory-traffic.ts';
 
-interface ObeyingWorker {
+interface ControlSubscriber {
   readonly nodename: string;
-  readonly answer: ControlAnswer;
+  readonly answer: ControlHandler;
 }
 
 /** As in Redis, the next message to claim is the last of its list. */
@@ -25,10 +25,10 @@ export class MemoryBroker implements Broker {
   readonly deaths = new MemoryDeaths();
   readonly traffic: MemoryTraffic;
   readonly #lists = new Map<string, string[]>();
-  readonly #held = new Map<string, Delivery>();
-  readonly #counters = new Map<string, number>();
+  readonly #inFlight = new Map<string, Delivery>();
+  readonly #incarnationCounters = new Map<string, number>();
   readonly #wakeListeners = new Set<() => void>();
-  readonly #obeying = new Set<ObeyingWorker>();
+  readonly #controlSubscribers = new Set<ControlSubscriber>();
   /** Until when each pod is cordoned. */
   readonly #cordonedUntilMs = new Map<string, number>();
   readonly #revoked = new Set<string>();
@@ -42,7 +42,7 @@ export class MemoryBroker implements Broker {
 
   publish(publications: readonly Publication[]): Promise<void> {
     for (const { queue, priority, text } of publications) this.list(queueKey(queue, priority)).unshift(text);
-    this.#ring();
+    this.#wakeWorkers();
     return Promise.resolve();
   }
 
@@ -56,13 +56,13 @@ export class MemoryBroker implements Broker {
 
   /** The tags of all claimed messages, as the key `unacked` has them in Redis. */
   heldTags(): Promise<readonly string[]> {
-    return Promise.resolve([...this.#held.keys()]);
+    return Promise.resolve([...this.#inFlight.keys()]);
   }
 
   find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const texts = [
       ...queueKeys(queue).flatMap((key) => this.list(key)),
-      ...[...this.#held.values()].map(({ text }) => text),
+      ...[...this.#inFlight.values()].map(({ text }) => text),
     ];
     return Promise.resolve(new Set(texts.flatMap((text) => messageId(text) ?? []).filter((id) => ids.has(id))));
   }
@@ -70,13 +70,13 @@ export class MemoryBroker implements Broker {
   withdraw(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const withdrawn = new Set<string>();
     for (const key of queueKeys(queue)) {
-      const left = this.list(key).filter((text) => {
+      const remaining = this.list(key).filter((text) => {
         const id = messageId(text);
         if (id === undefined || !ids.has(id)) return true;
         withdrawn.add(id);
         return false;
       });
-      this.#lists.set(key, left);
+      this.#lists.set(key, remaining);
     }
     return Promise.resolve(withdrawn);
   }
@@ -84,13 +84,13 @@ export class MemoryBroker implements Broker {
   revoke(ids: ReadonlySet<string>, terminate = true): Promise<void> {
     for (const id of ids) this.#revoked.add(id);
     const request = revokeRequest([...ids], terminate);
-    for (const { answer } of this.#obeying) answer(request);
+    for (const { answer } of this.#controlSubscribers) answer(request);
     return Promise.resolve();
   }
 
-  ask(ids: ReadonlySet<string>): Promise<Census> {
-    return takeCensus(ids, (methods, about) => {
-      const workers = [...this.#obeying];
+  ask(ids: ReadonlySet<string>): Promise<TaskHolders> {
+    return findTaskHolders(ids, (methods, about) => {
+      const workers = [...this.#controlSubscribers];
       const replies = methods.map((method) => {
         const request = inspectRequest(method, about, { routingKey: 'memory', ticket: method });
         return [method, workers.map(({ nodename, answer }) => ({ nodename, answer: answer(request) }))] as const;
@@ -99,49 +99,49 @@ export class MemoryBroker implements Broker {
     });
   }
 
-  restoreGone(podUid: string, end: WorkerEnd = 'Died'): Promise<number> {
-    return this.#handBack(podUid, end, this.#counters.get(podUid) ?? 0);
+  requeueFromDeadWorkers(podUid: string, end: WorkerEnd = 'Died'): Promise<number> {
+    return this.#requeueFromPod(podUid, end, this.#incarnationCounters.get(podUid) ?? 0);
   }
 
-  takeBack(podUid: string): Promise<number> {
-    return this.#handBack(podUid, 'Stopped', (this.#counters.get(podUid) ?? 0) + 1);
+  requeueFromUnresponsive(podUid: string): Promise<number> {
+    return this.#requeueFromPod(podUid, 'Stopped', (this.#incarnationCounters.get(podUid) ?? 0) + 1);
   }
 
-  #handBack(podUid: string, end: WorkerEnd, living: number): Promise<number> {
-    const gone = [...this.#held.values()].filter(({ tag }) => {
+  #requeueFromPod(podUid: string, end: WorkerEnd, firstLiveIncarnation: number): Promise<number> {
+    const lost = [...this.#inFlight.values()].filter(({ tag }) => {
       const parts = parseTag(tag);
-      return parts?.podUid === podUid && parts.n < living;
+      return parts?.podUid === podUid && parts.n < firstLiveIncarnation;
     });
-    const begun = new Set(gone.filter(({ text }) => wasBegun(text, this.#nowMs())));
-    const loss = lossOf(end, `${podUid}.${living - 1}`, begun.size);
-    for (const each of gone.reverse()) this.#restore(each, begun.has(each) ? loss : undefined);
+    const begun = new Set(lost.filter(({ text }) => hadStarted(text, this.#nowMs())));
+    const loss = lossOf(end, `${podUid}.${firstLiveIncarnation - 1}`, begun.size);
+    for (const each of lost.reverse()) this.#restore(each, begun.has(each) ? loss : undefined);
     const { death } = loss.suspicion ?? {};
     if (death !== undefined) {
       for (const { text } of begun) this.deaths.close(suspicionIn(text)?.death ?? '');
       this.deaths.open(death, begun.size);
     }
-    this.#ring();
-    return Promise.resolve(gone.length);
+    this.#wakeWorkers();
+    return Promise.resolve(lost.length);
   }
 
   /** Requeues a message. Without a loss it is unchanged. */
   #restore({ tag, queue, text }: Delivery, loss: Loss | undefined): void {
     const marked = loss === undefined ? text : markLost(text, loss);
-    this.#held.delete(tag);
+    this.#inFlight.delete(tag);
     if (marked === undefined)
       this.dead.push({ queue, reason: 'NotJson', message: 'the message is no JSON object', text });
     else this.list(queueKey(queue, messagePriority(marked))).push(marked);
   }
 
   /** The claimed messages whose tags start with `tagPrefix`. */
-  heldUnder(head: string): readonly Delivery[] {
-    return [...this.#held.values()].filter(({ tag }) => tag.startsWith(head));
+  heldWithTagPrefix(tagPrefix: string): readonly Delivery[] {
+    return [...this.#inFlight.values()].filter(({ tag }) => tag.startsWith(tagPrefix));
   }
 
   async retire(podUid: string, end?: WorkerEnd, upTo?: number): Promise<number> {
     if (upTo === undefined) this.begin(podUid);
-    else this.#counters.set(podUid, Math.max(upTo + 1, this.#counters.get(podUid) ?? 0));
-    return this.restoreGone(podUid, end);
+    else this.#incarnationCounters.set(podUid, Math.max(upTo + 1, this.#incarnationCounters.get(podUid) ?? 0));
+    return this.requeueFromDeadWorkers(podUid, end);
   }
 
   rest(podUids: readonly string[], forMs: number): Promise<void> {
@@ -151,13 +151,13 @@ export class MemoryBroker implements Broker {
 
   resume(podUids: readonly string[]): Promise<void> {
     for (const uid of podUids) this.#cordonedUntilMs.delete(uid);
-    this.#ring();
+    this.#wakeWorkers();
     return Promise.resolve();
   }
 
   setRules(rules: ReadonlyMap<string, TrafficRules | undefined>): Promise<void> {
     this.traffic.setRules(rules);
-    this.#ring();
+    this.#wakeWorkers();
     return Promise.resolve();
   }
 
@@ -165,7 +165,7 @@ export class MemoryBroker implements Broker {
    * Whether this busy worker must stop claiming, so that it can run the suspects of a death. One worker at a time does.
    */
   mustFreeSlots(incarnation: string, death: string): boolean {
-    return this.deaths.lets(incarnation, death, this.#nowMs());
+    return this.deaths.mustFreeSlots(incarnation, death, this.#nowMs());
   }
 
   /** The remaining time of a pod's cordon. 0 if it may claim messages. */
@@ -175,14 +175,14 @@ export class MemoryBroker implements Broker {
 
   /** Counts a new worker process of the pod and returns its number. */
   begin(podUid: string): number {
-    const n = (this.#counters.get(podUid) ?? 0) + 1;
-    this.#counters.set(podUid, n);
+    const n = (this.#incarnationCounters.get(podUid) ?? 0) + 1;
+    this.#incarnationCounters.set(podUid, n);
     return n;
   }
 
   /** The number of claimed messages that count toward a queue's `maxInFlight`. */
   countHeld(queue: string): number {
-    return [...this.#held.values()].filter((each) => each.queue === queue).length;
+    return [...this.#inFlight.values()].filter((each) => each.queue === queue).length;
   }
 
   /** Returns the next message of a list without removing it. */
@@ -203,36 +203,36 @@ export class MemoryBroker implements Broker {
   protected hold(delivery: Delivery): Delivery {
     const isWithdrawn = this.#revoked.size > 0 && this.#revoked.has(messageId(delivery.text) ?? '');
     const taken = isWithdrawn ? { ...delivery, isWithdrawn } : delivery;
-    this.#held.set(taken.tag, taken);
+    this.#inFlight.set(taken.tag, taken);
     return taken;
   }
 
   protected isHeld(tag: string): boolean {
-    return this.#held.has(tag);
+    return this.#inFlight.has(tag);
   }
 
   release(tag: string): void {
-    this.#held.delete(tag);
+    this.#inFlight.delete(tag);
     // A worker that frees slots for a suspect may now have enough, and a queue at its limit has a free permit.
-    if (this.deaths.areOpen || this.traffic.hasRules) this.#ring();
+    if (this.deaths.areOpen || this.traffic.hasRules) this.#wakeWorkers();
   }
 
-  handBack({ tag, queue, text }: Delivery): void {
-    if (!this.#held.delete(tag)) return;
+  requeue({ tag, queue, text }: Delivery): void {
+    if (!this.#inFlight.delete(tag)) return;
     this.list(queueKey(queue, messagePriority(text))).push(text);
-    this.#ring();
+    this.#wakeWorkers();
   }
 
   /** Calls `call` at every publication. Returns a function that unsubscribes. */
-  onRing(call: () => void): () => void {
+  onWake(call: () => void): () => void {
     this.#wakeListeners.add(call);
     return () => this.#wakeListeners.delete(call);
   }
 
   /** Passes remote control requests to a worker. Returns a function that unsubscribes. */
-  onControl(worker: ObeyingWorker): () => void {
-    this.#obeying.add(worker);
-    return () => this.#obeying.delete(worker);
+  onControl(worker: ControlSubscriber): () => void {
+    this.#controlSubscribers.add(worker);
+    return () => this.#controlSubscribers.delete(worker);
   }
 
   protected list(name: string): string[] {
@@ -241,7 +241,7 @@ export class MemoryBroker implements Broker {
     return list;
   }
 
-  #ring(): void {
+  #wakeWorkers(): void {
     for (const call of this.#wakeListeners) queueMicrotask(call);
   }
 }

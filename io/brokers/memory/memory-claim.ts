@@ -2,7 +2,7 @@
 // mirrors the Redis script `redis/held-messages/take.lua`.
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { Delivery } from '../broker.ts';
-import { tagHead } from '../delivery-tag.ts';
+import { workerTagPrefix } from '../delivery-tag.ts';
 import type { MemoryBroker } from './memory-broker.ts';
 
 /** A worker's request for messages. */
@@ -62,7 +62,7 @@ function takeFrom(broker: MemoryBroker, { queue, list }: PriorityList, claim: Cl
   const fits = (text: string): boolean =>
     atWork + deliveries.length < (broker.deaths.suspicionOf(text)?.atOnce ?? Infinity);
   while (deliveries.length < most && atWork + deliveries.length < claim.room && broker.traffic.mayStart(queue)) {
-    const tag = `${tagHead(incarnation)}${queue}:${firstTag + deliveries.length}`;
+    const tag = `${workerTagPrefix(incarnation)}${queue}:${firstTag + deliveries.length}`;
     const taken = broker.take(list, { tag, queue }, fits);
     if (taken === undefined) return;
     broker.traffic.recordStart(queue);

@@ -1,9 +1,9 @@
 // The `Consumer` through which a worker claims and acknowledges messages of the in-memory broker, in local runs and
 // tests.
-import { isCleared } from '#core/celery/suspicion.ts';
+import { isSuspicionCleared } from '#core/celery/suspicion.ts';
 import type { ResultStore } from '../../results/result-store.ts';
 import { processTimers } from '../../process-timers.ts';
-import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
+import type { Consumer, ControlHandler, Delivery, Settlement } from '../broker.ts';
 import type { MemoryBroker } from './memory-broker.ts';
 import { claimMessages } from './memory-claim.ts';
 
@@ -22,19 +22,19 @@ export class MemoryConsumer implements Consumer {
   #claimed = 0;
   #firstQueueIndex = 0;
   /** Whether the latest claim found only messages that this worker may not run, and nothing has changed since. */
-  #isPassedOver = false;
-  readonly #unlisten: () => void;
+  #isBlocked = false;
+  readonly #unsubscribeWake: () => void;
   /** The worker death of which each claimed suspect is suspected, by tag. */
   readonly #suspects = new Map<string, string>();
   #isClosed = false;
   #wake: (() => void) | undefined;
-  #disobey: (() => void) | undefined;
+  #unsubscribeControl: (() => void) | undefined;
 
   constructor(options: MemoryConsumerOptions) {
     this.#options = options;
     this.#queues = options.queues;
     this.incarnation = `${options.podUid}.${options.broker.begin(options.podUid)}`;
-    this.#unlisten = options.broker.onRing(() => (this.#isPassedOver = false));
+    this.#unsubscribeWake = options.broker.onWake(() => (this.#isBlocked = false));
   }
 
   claim(most: number, atWork = 0): Promise<readonly Delivery[]> {
@@ -48,7 +48,7 @@ export class MemoryConsumer implements Consumer {
     const deliveries = claimMessages(broker, { incarnation, queues: inOrder, most, atWork, firstTag: this.#claimed });
     this.#claimed += deliveries.length;
     for (const { tag, suspicion } of deliveries) if (suspicion !== undefined) this.#suspects.set(tag, suspicion.death);
-    this.#isPassedOver = deliveries.length === 0 && queues.some((queue) => broker.count(queue) > 0);
+    this.#isBlocked = deliveries.length === 0 && queues.some((queue) => broker.count(queue) > 0);
     if (deliveries.length > 0) this.#firstQueueIndex = (this.#firstQueueIndex + 1) % queues.length;
     return Promise.resolve(deliveries);
   }
@@ -66,7 +66,7 @@ export class MemoryConsumer implements Consumer {
       broker.release(tag);
       const death = this.#suspects.get(tag);
       this.#suspects.delete(tag);
-      if (death !== undefined && isCleared(publications)) broker.deaths.clear(death);
+      if (death !== undefined && isSuspicionCleared(publications)) broker.deaths.clear(death);
     }
   }
 
@@ -75,8 +75,8 @@ export class MemoryConsumer implements Consumer {
     return Promise.resolve();
   }
 
-  handBack(deliveries: readonly Delivery[]): Promise<void> {
-    for (const delivery of deliveries.toReversed()) this.#options.broker.handBack(delivery);
+  requeue(deliveries: readonly Delivery[]): Promise<void> {
+    for (const delivery of deliveries.toReversed()) this.#options.broker.requeue(delivery);
     return Promise.resolve();
   }
 
@@ -87,25 +87,25 @@ export class MemoryConsumer implements Consumer {
 
   async awaitWork(signal: AbortSignal): Promise<void> {
     const { broker } = this.#options;
-    const hasWork = !this.isResting && !this.#isPassedOver && this.#queues.some((queue) => broker.count(queue) > 0);
+    const hasWork = !this.isResting && !this.#isBlocked && this.#queues.some((queue) => broker.count(queue) > 0);
     if (signal.aborted || this.#isClosed || hasWork) return;
     const { promise, resolve } = Promise.withResolvers<undefined>();
     this.#wake = () => resolve(undefined);
-    const silence = broker.onRing(this.#wake);
+    const unsubscribe = broker.onWake(this.#wake);
     signal.addEventListener('abort', this.#wake, { once: true });
     await promise;
-    silence();
+    unsubscribe();
     signal.removeEventListener('abort', this.#wake);
   }
 
-  obey(nodename: string, answer: ControlAnswer): Promise<void> {
-    this.#disobey = this.#options.broker.onControl({ nodename, answer });
+  serveRemoteControl(nodename: string, answer: ControlHandler): Promise<void> {
+    this.#unsubscribeControl = this.#options.broker.onControl({ nodename, answer });
     return Promise.resolve();
   }
 
   close(): void {
-    this.#disobey?.();
-    this.#unlisten();
+    this.#unsubscribeControl?.();
+    this.#unsubscribeWake();
     this.#isClosed = true;
     this.#wake?.();
   }

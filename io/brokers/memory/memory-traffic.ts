@@ -1,8 +1,8 @@
 // Enforces the traffic rules of queues (pause, `maxInFlight`, rate limit and weight) for the in-memory broker, as
 // `queue-rules.lua` does in Redis.
 import { defined } from '#core/base/defined.ts';
-import { nextAfter, startsWithin, storedText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
-import { inWeightedOrder } from '#core/traffic/weighted-order.ts';
+import { nextStartAfter, startsWithin, storedRulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
+import { weightedShuffle } from '#core/traffic/weighted-order.ts';
 import type { StoredRules } from '../broker-depths.ts';
 
 /** Stores the rules of each queue, and when its rate limit allows the next start. */
@@ -39,7 +39,7 @@ export class MemoryTraffic {
     return new Map(
       [...this.#rules].map(([queue, each]) => [
         queue,
-        { text: storedText(each) ?? '', nextInMs: nextInMs(queue), ...defined({ keptFailures: each.keptFailures }) },
+        { text: storedRulesText(each) ?? '', nextInMs: nextInMs(queue), ...defined({ keptFailures: each.keptFailures }) },
       ]),
     );
   }
@@ -49,7 +49,7 @@ export class MemoryTraffic {
    */
   inOrder(queues: readonly string[], draw: () => number): readonly string[] {
     const weightOf = (queue: string): number => this.#rules.get(queue)?.weight ?? 1;
-    return queues.some((queue) => weightOf(queue) !== 1) ? inWeightedOrder(queues, weightOf, draw) : queues;
+    return queues.some((queue) => weightOf(queue) !== 1) ? weightedShuffle(queues, weightOf, draw) : queues;
   }
 
   keepsFailures(queue: string): boolean {
@@ -67,6 +67,6 @@ export class MemoryTraffic {
     const { everyMs = 0 } = this.#rules.get(queue) ?? {};
     if (everyMs === 0) return;
     const nextAtMs = this.#nextAtMs.get(queue) ?? 0;
-    this.#nextAtMs.set(queue, nextAfter(everyMs, { nextAtMs }, this.#nowMs(), 1));
+    this.#nextAtMs.set(queue, nextStartAfter(everyMs, { nextAtMs }, this.#nowMs(), 1));
   }
 }

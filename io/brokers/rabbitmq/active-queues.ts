@@ -8,7 +8,7 @@ import { withBoundedWrites } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { BrokerUnavailable } from '../broker.ts';
-import { answered } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
 import { isLocked } from './amqp-failure.ts';
 import type { AmqpTransport, QueueWish } from './amqp-transport.ts';
 
@@ -28,7 +28,7 @@ const LOCK_GRACE_MS = 5_000;
  */
 const LOCK_EXPIRY_MS = 86_400_000;
 /** How long a worker that cannot reach RabbitMQ leaves its locks to other workers. */
-const STAND_DOWN_MS = 5_000;
+const FAILURE_BACKOFF_MS = 5_000;
 
 /**
  * KEYS: the lock. ARGV: the worker, the key prefix of leases, and 1 to acquire or 0 to release. Returns 1 if the worker
@@ -50,7 +50,7 @@ return 1
 `),
 );
 
-export interface ActiveQueuesOptions {
+export interface SingleActiveLocksOptions {
   readonly transport: Pick<AmqpTransport, 'singleActiveQueues' | 'updateSingleActive'>;
   readonly client: Redis;
   readonly prefix: string;
@@ -62,23 +62,23 @@ export interface ActiveQueuesOptions {
   readonly onChange: (queues: readonly string[]) => void;
 }
 
-export class ActiveQueues {
-  readonly #options: ActiveQueuesOptions;
+export class SingleActiveLocks {
+  readonly #options: SingleActiveLocksOptions;
   readonly #keys: BrokerKeys;
-  readonly #held = new Set<string>();
+  readonly #heldLocks = new Set<string>();
   /** The queues whose locks the latest poll has requested. Undefined if the queues have changed since. */
   #polled: readonly string[] | undefined;
   #queues: readonly string[];
   #active: readonly string[];
   /** The queues from which the claim in progress may return messages. */
   #claimingFrom: readonly string[] = [];
-  #standsDownUntilMs = 0;
+  #backoffUntilMs = 0;
   #polling: Promise<void> = Promise.resolve();
   #cancelPoll: () => void = () => undefined;
   #isDraining = false;
   #isClosed = false;
 
-  constructor(options: ActiveQueuesOptions) {
+  constructor(options: SingleActiveLocksOptions) {
     this.#options = options;
     this.#keys = new BrokerKeys(options.prefix);
     [this.#queues, this.#active] = [options.queues, options.queues];
@@ -110,7 +110,7 @@ export class ActiveQueues {
    * another worker's connection may still work.
    */
   onConsumeFailure(error: unknown): void {
-    if (!isQueueError(error)) this.#standsDownUntilMs = processTimers.nowMs() + STAND_DOWN_MS;
+    if (!isQueueError(error)) this.#backoffUntilMs = processTimers.nowMs() + FAILURE_BACKOFF_MS;
   }
 
   /** From now on the worker acquires no lock, and releases each one as soon as its queue is not in use. */
@@ -134,7 +134,7 @@ export class ActiveQueues {
   #schedulePoll(): void {
     this.#cancelPoll();
     if (this.#isClosed) return;
-    const afterMs = this.#exclusive.length + this.#held.size > 0 ? LOCK_POLL_MS : ARGUMENTS_POLL_MS;
+    const afterMs = this.#exclusive.length + this.#heldLocks.size > 0 ? LOCK_POLL_MS : ARGUMENTS_POLL_MS;
     this.#cancelPoll = processTimers.after(afterMs, () => void this.poll().catch(() => undefined));
   }
 
@@ -143,7 +143,7 @@ export class ActiveQueues {
     if (!this.#isClosed) await this.#readArguments(queues);
     const exclusive = this.#exclusive;
     const wanted = await this.#findWanted(exclusive);
-    for (const queue of new Set([...exclusive, ...this.#held])) await this.#setLock(queue, wanted.includes(queue));
+    for (const queue of new Set([...exclusive, ...this.#heldLocks])) await this.#setLock(queue, wanted.includes(queue));
     if (queues === this.#queues) this.#polled = exclusive;
     const active = this.#permitted();
     if (this.#isClosed || active.join('\n') === this.#active.join('\n')) return;
@@ -157,23 +157,23 @@ export class ActiveQueues {
    */
   async #findWanted(exclusive: readonly string[]): Promise<readonly string[]> {
     const { transport, hasMessageOf } = this.#options;
-    if (this.#isClosed || processTimers.nowMs() < this.#standsDownUntilMs) return [];
+    if (this.#isClosed || processTimers.nowMs() < this.#backoffUntilMs) return [];
     const mayAcquire = exclusive.length > 0 && !this.#isDraining && !(await this.#isCordoned());
     const isInUse = (queue: string): boolean => this.#claimingFrom.includes(queue) || hasMessageOf(queue);
-    const inUse = [...this.#held].filter((queue) => transport.singleActiveQueues.has(queue) && isInUse(queue));
+    const inUse = [...this.#heldLocks].filter((queue) => transport.singleActiveQueues.has(queue) && isInUse(queue));
     return mayAcquire ? [...exclusive, ...inUse] : inUse;
   }
 
   /** Queries Redis, because a worker without a free slot makes no claim from which it would learn of a cordon. */
   async #isCordoned(): Promise<boolean> {
     const { client, podUid } = this.#options;
-    return (await answered(client.exists(this.#keys.cordon(podUid)))) === 1;
+    return (await withBrokerErrors(client.exists(this.#keys.cordon(podUid)))) === 1;
   }
 
   /** Reads the queue arguments that the operator has stored for each TaskQueue. */
   async #readArguments(queues: readonly string[]): Promise<void> {
     const { client, transport } = this.#options;
-    const texts = queues.length === 0 ? [] : await answered(client.hmget(this.#keys.queueDeclarations, ...queues));
+    const texts = queues.length === 0 ? [] : await withBrokerErrors(client.hmget(this.#keys.queueDeclarations, ...queues));
     for (const [at, queue] of queues.entries())
       transport.updateSingleActive({ ...(JSON.parse(texts[at] ?? '{}') as Omit<QueueWish, 'queue'>), queue });
   }
@@ -181,13 +181,13 @@ export class ActiveQueues {
   async #setLock(queue: string, isWanted: boolean): Promise<void> {
     const { client, incarnation } = this.#options;
     const args = [incarnation, this.#keys.lease(''), Number(isWanted)];
-    if ((await answered(setLock.run(client, [this.#keys.activeWorker(queue)], args))) === 1) this.#held.add(queue);
-    else this.#held.delete(queue);
+    if ((await withBrokerErrors(setLock.run(client, [this.#keys.activeWorker(queue)], args))) === 1) this.#heldLocks.add(queue);
+    else this.#heldLocks.delete(queue);
   }
 
   #permitted(): readonly string[] {
     const exclusive = this.#exclusive;
-    return this.#queues.filter((queue) => this.#held.has(queue) || !exclusive.includes(queue));
+    return this.#queues.filter((queue) => this.#heldLocks.has(queue) || !exclusive.includes(queue));
   }
 }
 

@@ -1,6 +1,6 @@
 // Classifies errors from RabbitMQ and amqplib, and turns them into messages that tell the user what to fix.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
-import { connectFailures, firstErrorText, type FailureRow, type ServerFailure } from '../../server-failure.ts';
+import { connectionFailureRules, firstErrorText, type FailureRule, type ServerFailure } from '../../server-failure.ts';
 import { BrokerUnavailable } from '../broker.ts';
 
 export type AmqpFailure = ServerFailure;
@@ -14,69 +14,69 @@ export class ConnectionBlocked extends Error {
  * The first rule that matches the error's code, name and message gives the text for users. It gets the message of the
  * server or the system, without the text that amqplib adds.
  */
-const rows: readonly FailureRow<AmqpAddress>[] = [
+const failureRules: readonly FailureRule<AmqpAddress>[] = [
   {
-    fits: /Login was refused/,
+    pattern: /Login was refused/,
     reason: 'AuthenticationFailed',
-    says: (address) => `${at(address)} refuses the user name or the password: correct them in the connection Secret`,
+    formatMessage: (address) => `${describeServer(address)} refuses the user name or the password: correct them in the connection Secret`,
   },
   {
     // Instead of opening the virtual host, the server closes the connection without a reason.
-    fits: /Expected ConnectionOpenOk/,
+    pattern: /Expected ConnectionOpenOk/,
     reason: 'NotPermitted',
-    says: (address) =>
-      `${at(address)} has no virtual host ${address.vhost}, or it is closed to this account: add it there (rabbitmqctl add_vhost, set_permissions), or name another one behind the port in the URL`,
+    formatMessage: (address) =>
+      `${describeServer(address)} has no virtual host ${address.vhost}, or it is closed to this account: add it there (rabbitmqctl add_vhost, set_permissions), or name another one behind the port in the URL`,
   },
   {
-    fits: /ConnectionBlocked.*disk/,
+    pattern: /ConnectionBlocked.*disk/,
     reason: 'WritesRefused',
-    says: (address) =>
-      `${at(address)} takes no messages, for its disk is almost full: make room there, or lower disk_free_limit`,
+    formatMessage: (address) =>
+      `${describeServer(address)} takes no messages, for its disk is almost full: make room there, or lower disk_free_limit`,
   },
   {
-    fits: /ConnectionBlocked/,
+    pattern: /ConnectionBlocked/,
     reason: 'WritesRefused',
-    says: (address, said) =>
-      `${at(address)} takes no messages until its workers have made room (it says: ${said}): raise vm_memory_high_watermark there, or add workers`,
+    formatMessage: (address, said) =>
+      `${describeServer(address)} takes no messages until its workers have made room (it says: ${said}): raise vm_memory_high_watermark there, or add workers`,
   },
   {
-    fits: /home node '.*' of durable queue '.*' .*is down/,
+    pattern: /home node '.*' of durable queue '.*' .*is down/,
     reason: 'Unreachable',
-    says: (address, said) =>
-      `its node ${/'(.*?)'/.exec(said)?.[1]} is down, as ${at(address)} says: start that node again. In a cluster, queueType: quorum makes queues that outlast a node`,
+    formatMessage: (address, said) =>
+      `its node ${/'(.*?)'/.exec(said)?.[1]} is down, as ${describeServer(address)} says: start that node again. In a cluster, queueType: quorum makes queues that outlast a node`,
   },
   {
-    fits: /^403 /,
+    pattern: /^403 /,
     reason: 'NotPermitted',
-    says: (address, said) => `${at(address)} does not let this account do what is needed: ${said}`,
+    formatMessage: (address, said) => `${describeServer(address)} does not let this account do what is needed: ${said}`,
   },
-  ...connectFailures(at),
+  ...connectionFailureRules(describeServer),
   {
-    fits: /EPROTO|wrong version number|ERR_SSL/,
+    pattern: /EPROTO|wrong version number|ERR_SSL/,
     reason: 'Unreachable',
-    says: (address) => `${at(address)} does not speak TLS: write amqp:// or another port`,
+    formatMessage: (address) => `${describeServer(address)} does not speak TLS: write amqp:// or another port`,
   },
   {
-    fits: /Frame size|Invalid frame|Unknown frame type|Server frameMax|during handshake/,
+    pattern: /Frame size|Invalid frame|Unknown frame type|Server frameMax|during handshake/,
     reason: 'UnsupportedServer',
-    says: (address) => `${at(address)} does not speak AMQP 0-9-1: is another program listening there?`,
+    formatMessage: (address) => `${describeServer(address)} does not speak AMQP 0-9-1: is another program listening there?`,
   },
   {
-    fits: /ECONNRESET|EPIPE|closed abruptly|Unexpected close/,
+    pattern: /ECONNRESET|EPIPE|closed abruptly|Unexpected close/,
     reason: 'Unreachable',
-    says: (address) =>
-      `${at(address)} has closed the connection${address.tls ? '' : '; where it speaks TLS, write amqps://'}`,
+    formatMessage: (address) =>
+      `${describeServer(address)} has closed the connection${address.tls ? '' : '; where it speaks TLS, write amqps://'}`,
   },
   {
-    fits: /ETIMEDOUT|timeout|EHOSTUNREACH|ENETUNREACH/i,
+    pattern: /ETIMEDOUT|timeout|EHOSTUNREACH|ENETUNREACH/i,
     reason: 'Unreachable',
-    says: (address) =>
-      `${at(address)} does not answer${address.tls ? ', or does not speak TLS (then write amqp://)' : ''}: restart it if it hangs (its log may say why), or check host, port and network policies`,
+    formatMessage: (address) =>
+      `${describeServer(address)} does not answer${address.tls ? ', or does not speak TLS (then write amqp://)' : ''}: restart it if it hangs (its log may say why), or check host, port and network policies`,
   },
   {
-    fits: /CONNECTION.FORCED/,
+    pattern: /CONNECTION.FORCED/,
     reason: 'Unreachable',
-    says: (address, said) => `${at(address)} has ended the connection (it says: ${said})`,
+    formatMessage: (address, said) => `${describeServer(address)} has ended the connection (it says: ${said})`,
   },
 ];
 
@@ -84,9 +84,9 @@ const rows: readonly FailureRow<AmqpAddress>[] = [
 export function describeAmqpFailure(address: AmqpAddress, error: unknown): AmqpFailure {
   const message = firstErrorText(error);
   const said = /with message "(?:[A-Z_]+ - )?(.*)"$/s.exec(message)?.[1] ?? message;
-  const row = rows.find(({ fits }) => fits.test(`${signsOf(error)} ${message}`));
-  if (row !== undefined) return { reason: row.reason, message: row.says(address, said) };
-  return { reason: 'Unreachable', message: `${at(address)} cannot be used: ${said}` };
+  const row = failureRules.find(({ pattern: fits }) => fits.test(`${codeAndNameOf(error)} ${message}`));
+  if (row !== undefined) return { reason: row.reason, message: row.formatMessage(address, said) };
+  return { reason: 'Unreachable', message: `${describeServer(address)} cannot be used: ${said}` };
 }
 
 /** Wraps an error in `BrokerUnavailable`, which all methods of a broker throw. */
@@ -101,7 +101,7 @@ export function unavailable(address: AmqpAddress, error: unknown): BrokerUnavail
 }
 
 /** The code and the name of an error. AMQP's codes are numbers. */
-function signsOf(error: unknown): string {
+function codeAndNameOf(error: unknown): string {
   const { code, name } = (error ?? {}) as { readonly code?: string | number; readonly name?: string };
   return `${code ?? ''} ${name ?? ''}`;
 }
@@ -126,6 +126,6 @@ export function isSingleActiveRefusal(error: unknown): boolean {
   return isLocked(error) && firstErrorText(error).includes('single active consumer');
 }
 
-function at({ host, port }: AmqpAddress): string {
+function describeServer({ host, port }: AmqpAddress): string {
   return `the RabbitMQ at ${host}:${port}`;
 }

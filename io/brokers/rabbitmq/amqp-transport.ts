@@ -3,24 +3,24 @@
 import type { ChannelModel, ConfirmChannel } from 'amqplib';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { processTimers } from '../../process-timers.ts';
-import type { Guard } from '../../redis/guarded-connector.ts';
-import { isAccountRefused, type ReadAgain } from '../../refused-account.ts';
+import type { AddressGuard } from '../../redis/guarded-connector.ts';
+import { isCredentialError, type ReloadCredentials } from '../../refused-account.ts';
 import type { ServerFailure } from '../../server-failure.ts';
 import { dial } from './dial.ts';
-import { failureFinder } from './failure-finder.ts';
-import { LiveChannel } from './live-channel.ts';
-import { LiveConnection } from './live-connection.ts';
+import { createHealthCheck } from './failure-finder.ts';
+import { ReopeningChannel } from './live-channel.ts';
+import { ReconnectingConnection } from './live-connection.ts';
 import type { QueueDeclaration } from '../operator-broker.ts';
 import { compareQueue, prepareQueue } from './prepare-queue.ts';
-import { Publisher, type AmqpPublication, type Fate } from './publisher.ts';
+import { Publisher, type AmqpPublication, type PublishOutcome } from './publisher.ts';
 import { purgeQueue } from './purge-queue.ts';
 import { QueueCounter, type QueueCounts } from './queue-counter.ts';
-import { QueueTap, type QueueTapOptions } from './queue-tap.ts';
+import { QueueReader, type QueueReaderOptions } from './queue-tap.ts';
 import { QueuesFeed, type AmqpFeed } from './queues-feed.ts';
 import { SingleActiveQueues } from './single-active-queues.ts';
 
 export type { AmqpDelivery, AmqpFeed } from './queues-feed.ts';
-export type { AmqpPublication, Fate } from './publisher.ts';
+export type { AmqpPublication, PublishOutcome as Fate } from './publisher.ts';
 export type { QueueDeclaration as QueueWish } from '../operator-broker.ts';
 
 /**
@@ -53,7 +53,7 @@ export interface AmqpTransport {
    * Publishes messages, and returns the outcome for each. Rejects only if nothing was sent: there is no connection, or
    * the server blocks publishers.
    */
-  publish(messages: readonly AmqpPublication[]): Promise<readonly Fate[]>;
+  publish(messages: readonly AmqpPublication[]): Promise<readonly PublishOutcome[]>;
   /** The number of waiting messages, by queue. A queue that does not exist is missing from the map. */
   waiting(queues: readonly string[]): Promise<ReadonlyMap<string, number>>;
   /** Like `waiting`, and also with the number of consumers. */
@@ -63,7 +63,7 @@ export interface AmqpTransport {
   /** Opens a reader for several queues. `onClosed` is called whenever one of its channels closes. */
   feed(queues: readonly string[], onClosed?: () => void): AmqpFeed;
   /** Opens a reader for single messages of one queue. The caller must close it. */
-  tap(queue: string, onClosed?: () => void): QueueTap;
+  tap(queue: string, onClosed?: () => void): QueueReader;
   /**
    * Maintains a channel for remote control and events, until it is closed. While the server blocks publishers, it sends
    * no replies on this channel. `setup` runs for each new channel: now, and after each disconnect. If it throws, the
@@ -85,9 +85,9 @@ export interface AmqpOptions {
   /** The connection's name, which RabbitMQ shows to administrators. */
   readonly name: string;
   /** How the addresses of a guarded host are resolved and checked. */
-  readonly guard?: Guard;
+  readonly guard?: AddressGuard;
   /** Rereads the connection settings when the server refuses the account, or its certificate is not trusted. */
-  readonly readAgain?: ReadAgain<AmqpAddress> | undefined;
+  readonly readAgain?: ReloadCredentials<AmqpAddress> | undefined;
   /**
    * Called for every failed attempt to connect, every disconnect, and every refused message. The text contains no
    * password.
@@ -102,17 +102,17 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
   // A server that is low on memory or disk stops replying on a connection that publishes, so everything else uses a
   // second one.
   const [publishing, working] = ['publishes', 'works'].map(
-    (task) => new LiveConnection({ dial: () => dialWithLatest(options, task), address, onError }),
-  ) as [LiveConnection, LiveConnection];
+    (purpose) => new ReconnectingConnection({ dial: () => dialWithLatest(options, purpose), address, onError }),
+  ) as [ReconnectingConnection, ReconnectingConnection];
   const publisher = new Publisher({ connection: publishing, onError, confirmWithinMs: options.confirmWithinMs });
   const counter = new QueueCounter(working);
 
-  const resend = async (message: AmqpPublication): Promise<Fate> =>
+  const resend = async (message: AmqpPublication): Promise<PublishOutcome> =>
     (await publisher.publish([message]))[0] ?? 'Unknown';
   const singleActive = new SingleActiveQueues((queue) => refusesGet({ connection: working, resend, queue }));
   const singleActiveQueues = singleActive.names;
   const updateSingleActive = (declaration: QueueDeclaration): void => void singleActive.update(declaration, processTimers.nowMs());
-  const ofTaps = { connection: working, resend, singleActiveQueues };
+  const tapOptions = { connection: working, resend, singleActiveQueues };
 
   return {
     singleActiveQueues,
@@ -120,7 +120,7 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     get blockedBecause() {
       return publishing.blockedBecause;
     },
-    findFailure: failureFinder(address, counter, publishing),
+    findFailure: createHealthCheck(address, counter, publishing),
     prepare: (declaration) => {
       updateSingleActive(declaration);
       return prepareQueue(working, declaration);
@@ -133,9 +133,9 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     },
     count: (queues) => counter.count(queues),
     purge: (queue) => purgeQueue(working, queue),
-    feed: (queues, onClosed) => new QueuesFeed({ ...ofTaps, queues, onClosed }),
-    tap: (queue, onClosed) => new QueueTap({ ...ofTaps, queue, onClosed }),
-    channel: (setup) => LiveChannel.kept(publishing, setup),
+    feed: (queues, onClosed) => new QueuesFeed({ ...tapOptions, queues, onClosed }),
+    tap: (queue, onClosed) => new QueueReader({ ...tapOptions, queue, onClosed }),
+    channel: (setup) => ReopeningChannel.keepOpen(publishing, setup),
     close: async () => {
       await publisher.close();
       await Promise.all([publishing.close(), working.close()]);
@@ -147,9 +147,9 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
  * Whether the queue refuses `basic.get`. Uses a separate channel, because a refusal closes the channel. A message that
  * it receives is requeued.
  */
-async function refusesGet(options: Omit<QueueTapOptions, 'singleActiveQueues'>): Promise<boolean> {
+async function refusesGet(options: Omit<QueueReaderOptions, 'singleActiveQueues'>): Promise<boolean> {
   const refusing = new Set<string>();
-  const tap = new QueueTap({ ...options, singleActiveQueues: refusing });
+  const tap = new QueueReader({ ...options, singleActiveQueues: refusing });
   try {
     for (const delivery of (await tap.take(1)).deliveries) tap.release(delivery, 'Back');
     return refusing.has(options.queue);
@@ -158,12 +158,12 @@ async function refusesGet(options: Omit<QueueTapOptions, 'singleActiveQueues'>):
   }
 }
 
-async function dialWithLatest(options: AmqpOptions, task: string): Promise<ChannelModel> {
+async function dialWithLatest(options: AmqpOptions, purpose: string): Promise<ChannelModel> {
   try {
-    return await dial(options, task);
+    return await dial(options, purpose);
   } catch (error) {
-    const latest = isAccountRefused(error) ? options.readAgain?.() : undefined;
+    const latest = isCredentialError(error) ? options.readAgain?.() : undefined;
     if (latest === undefined) throw error;
-    return dial({ ...options, ...latest }, task);
+    return dial({ ...options, ...latest }, purpose);
   }
 }

@@ -28,7 +28,7 @@ export class CeleryExchanges {
   /**
    * Makes sure that the exchange exists. Throws once if it does not, and the caller must then retry on a new channel.
    */
-  async use(channel: Channel, name: CeleryExchange): Promise<void> {
+  async ensure(channel: Channel, name: CeleryExchange): Promise<void> {
     const { type, durable } = exchanges[name];
     if (this.#missing.has(name)) {
       this.#missing.delete(name);

@@ -2,7 +2,7 @@
 // before the server replies.
 import { processTimers, abortableSleep } from '../../process-timers.ts';
 
-const CLOSE_WITHIN_MS = 3_000;
+const CLOSE_TIMEOUT_MS = 3_000;
 
 /** A connection or a channel. */
 interface Closable {
@@ -13,11 +13,11 @@ interface Closable {
 /** Returns whether it has closed. If not, the server is unresponsive, for example because it is out of memory. */
 export async function closeAmqp(open: Closable): Promise<boolean> {
   const end = new AbortController();
-  const gone = new Promise<void>((resolve) => open.once('close', resolve));
+  const closeEvent = new Promise<void>((resolve) => open.once('close', resolve));
   // `close` rejects if it was already closed.
   const closed = open.close().catch(() => undefined);
-  const late = abortableSleep(processTimers, CLOSE_WITHIN_MS, end.signal);
-  const isClosed = await Promise.race([gone.then(() => true), closed.then(() => true), late.then(() => false)]);
+  const timeout = abortableSleep(processTimers, CLOSE_TIMEOUT_MS, end.signal);
+  const isClosed = await Promise.race([closeEvent.then(() => true), closed.then(() => true), timeout.then(() => false)]);
   end.abort();
   return isClosed;
 }

@@ -22,7 +22,7 @@ export class MessageTooLong extends Error {
 }
 
 /** Makes a connection parse the properties of messages here instead of in amqplib. */
-export function readHeadersOf(model: ChannelModel): void {
+export function installHeaderParser(model: ChannelModel): void {
   const receiver = model.connection as unknown as Receiver;
   const receive = receiver.recvFrame.bind(receiver);
   // amqplib calls this method again after it has read more bytes.

@@ -4,11 +4,11 @@ import { isIP, type LookupFunction } from 'node:net';
 import { connect, type ChannelModel, type Options } from 'amqplib';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
-import { AddressNotAllowed, guardedLookup, type Guard } from '../../redis/guarded-connector.ts';
-import { trusting } from '../../trusted-authorities.ts';
-import { readHeadersOf } from './content-header.ts';
+import { AddressNotAllowed, guardedLookup, type AddressGuard } from '../../redis/guarded-connector.ts';
+import { trustedCaOptions } from '../../trusted-authorities.ts';
+import { installHeaderParser } from './content-header.ts';
 
-const CONNECT_WITHIN_MS = 5_000;
+const CONNECT_TIMEOUT_MS = 5_000;
 /** After three intervals without traffic, either side closes the connection. */
 const HEARTBEAT_SECONDS = 10;
 /** RabbitMQ's own limit for a frame is 128 KiB. A larger message has several frames. */
@@ -18,23 +18,23 @@ export interface DialOptions {
   readonly address: AmqpAddress;
   readonly ca?: string | undefined;
   readonly name: string;
-  readonly guard?: Guard;
+  readonly guard?: AddressGuard;
 }
 
 /** Opens one connection. `purpose` is appended to the connection's name. */
-export async function dial(options: DialOptions, task: string): Promise<ChannelModel> {
+export async function dial(options: DialOptions, purpose: string): Promise<ChannelModel> {
   const { address, ca, name } = options;
   const model = await connect(serverOf(address), {
     // With Nagle's algorithm, an acknowledgement followed by a publication takes 40 ms.
     noDelay: true,
     keepAlive: true,
     keepAliveDelay: 10_000,
-    timeout: CONNECT_WITHIN_MS,
-    clientProperties: { connection_name: `${name} ${task}` },
-    ...trusting(ca),
+    timeout: CONNECT_TIMEOUT_MS,
+    clientProperties: { connection_name: `${name} ${purpose}` },
+    ...trustedCaOptions(ca),
     ...(address.isGuarded ? guarded(address, options.guard) : {}),
   });
-  readHeadersOf(model);
+  installHeaderParser(model);
   return model;
 }
 
@@ -54,7 +54,7 @@ function serverOf(address: AmqpAddress): Options.Connect {
 }
 
 /** Restricts DNS lookups to allowed addresses. An IP address is not looked up, so it is checked here. */
-function guarded({ host }: AmqpAddress, guard: Guard = {}): { readonly lookup: LookupFunction } {
+function guarded({ host }: AmqpAddress, guard: AddressGuard = {}): { readonly lookup: LookupFunction } {
   const { isRefused = isSpecialAddress } = guard;
   if (isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} leads to ${host}`);
   return { lookup: guardedLookup(guard) };

@@ -4,33 +4,33 @@ import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { processTimers, abortableSleep } from '../../process-timers.ts';
 import type { ServerFailure } from '../../server-failure.ts';
 import { ConnectionBlocked, describeAmqpFailure } from './amqp-failure.ts';
-import type { LiveConnection } from './live-connection.ts';
+import type { ReconnectingConnection } from './live-connection.ts';
 import type { QueueCounter } from './queue-counter.ts';
 
 /** A queue that nobody declares. Checking for it needs no permissions. */
-const PROBE = 'arpeggio-probe';
+const PROBE_QUEUE = 'arpeggio-probe';
 
 /** After this time the server counts as unreachable. Opening a connection takes no longer. */
-const ANSWER_WITHIN_MS = 6_000;
+const PROBE_TIMEOUT_MS = 6_000;
 
 /**
  * Creates `AmqpTransport.findFailure`. Only the publishing connection is notified when the server blocks publishers.
  */
-export function failureFinder(
+export function createHealthCheck(
   address: AmqpAddress,
   counter: QueueCounter,
-  publishing: LiveConnection,
+  publishing: ReconnectingConnection,
 ): () => Promise<ServerFailure | undefined> {
   // Try twice: after a disconnect, only the next connection shows whether anything is wrong, and what.
-  const ask = (): Promise<unknown> => counter.count([PROBE]).catch(() => counter.count([PROBE]));
-  let asked: Promise<unknown> | undefined;
+  const probe = (): Promise<unknown> => counter.count([PROBE_QUEUE]).catch(() => counter.count([PROBE_QUEUE]));
+  let pending: Promise<unknown> | undefined;
   return async () => {
     // Concurrent checks share the probe that is in progress.
-    asked ??= ask().finally(() => (asked = undefined));
+    pending ??= probe().finally(() => (pending = undefined));
     const end = new AbortController();
-    const late = abortableSleep(processTimers, ANSWER_WITHIN_MS, end.signal).then(() => Promise.reject(new Error('timeout')));
+    const timeout = abortableSleep(processTimers, PROBE_TIMEOUT_MS, end.signal).then(() => Promise.reject(new Error('timeout')));
     try {
-      await Promise.race([asked, late]);
+      await Promise.race([pending, timeout]);
     } catch (error) {
       return describeAmqpFailure(address, (error as Error).cause ?? error);
     } finally {

@@ -3,7 +3,7 @@
 // tasks that were cancelled.
 import type { Redis } from 'ioredis';
 import type { BrokerKeys } from '../broker-keys.ts';
-import { answered } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 import { RabbitControl } from './rabbit-control.ts';
 
@@ -11,7 +11,7 @@ import { RabbitControl } from './rabbit-control.ts';
 const MAX_REVOKED_IDS = 50_000;
 
 /** Replies to each `hello` until it is closed. */
-export function greetWorkers({
+export function respondToMingle({
   transport,
   client,
   keys,
@@ -21,14 +21,14 @@ export function greetWorkers({
   readonly keys: BrokerKeys;
 }): { close(): Promise<void> } {
   const control = new RabbitControl({ transport, isUnnamed: true });
-  const greet = async (): Promise<unknown> => {
-    const revoked = await answered(client.zrevrange(keys.marked, 0, MAX_REVOKED_IDS - 1));
+  const helloReply = async (): Promise<unknown> => {
+    const revoked = await withBrokerErrors(client.zrevrange(keys.marked, 0, MAX_REVOKED_IDS - 1));
     return { revoked, clock: 0 };
   };
   // If the account may not subscribe, nothing can be done: workers then learn from the marks in Redis, or run the
   // tasks.
   control
-    .listen('operator@arpeggio', ({ method }) => (method === 'hello' ? greet() : undefined))
+    .listen('operator@arpeggio', ({ method }) => (method === 'hello' ? helloReply() : undefined))
     .catch(() => undefined);
   return control;
 }

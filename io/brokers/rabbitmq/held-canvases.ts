@@ -1,24 +1,24 @@
 // Holds the canvas messages that the operator has fetched from one RabbitMQ queue and not yet removed. RabbitMQ cannot
 // show a message without delivering it, so they stay unacknowledged. They are requeued only by closing their channel,
 // and never republished.
-import type { HandedOut, SearchOrder } from '../canvas-broker.ts';
+import type { PrefetchedMessages, CanvasSearchOptions } from '../canvas-broker.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
 
-const PAGE = 16;
-const LONG_TEXT = 256 * 1024;
+const PAGE_SIZE = 16;
+const LARGE_MESSAGE_BYTES = 256 * 1024;
 /** RabbitMQ closes a channel that holds a message for longer than `consumer_timeout`, by default half an hour. */
-const HOLD_MS = 25 * 60_000;
+const MAX_HOLD_MS = 25 * 60_000;
 /** A quorum queue drops a message that is redelivered too often. A TaskQueue warns of a delivery limit below 10. */
 const MAX_REDELIVERIES = 3;
 
-export interface HeldPage {
+export interface PrefetchedPage {
   readonly deliveries: readonly AmqpDelivery[];
   readonly isAnew: boolean;
-  readonly isWorn: boolean;
+  readonly isNearDeliveryLimit: boolean;
 }
 
 /** The unacknowledged canvas messages of one queue. */
-export class HeldCanvases {
+export class PrefetchedCanvases {
   readonly #transport: Pick<AmqpTransport, 'feed'>;
   readonly #queue: string;
   readonly #nowMs: () => number;
@@ -27,18 +27,18 @@ export class HeldCanvases {
   readonly #held = new Map<AmqpDelivery, number>();
   #unsearched = new Set<AmqpDelivery>();
   #bytes = 0;
-  #isAnew = false;
-  #holdsWorn = false;
+  #hasRestarted = false;
+  #holdsNearLimit = false;
   /**
    * Whether searches must fetch nothing until a message has been removed, because another redelivery could drop one.
    */
-  #isWorn = false;
+  #isSearchPaused = false;
 
   constructor(transport: Pick<AmqpTransport, 'feed'>, queue: string, nowMs = (): number => performance.now()) {
     [this.#transport, this.#queue, this.#nowMs] = [transport, queue, nowMs];
   }
 
-  get handedOut(): HandedOut {
+  get handedOut(): PrefetchedMessages {
     return { count: this.#held.size, bytes: this.#bytes };
   }
 
@@ -49,52 +49,52 @@ export class HeldCanvases {
     return [...this.#held.keys()].sort((one, other) => (other.priority ?? 0) - (one.priority ?? 0)).slice(0, maxMessages);
   }
 
-  async search({ fromStart, readsOn }: SearchOrder): Promise<HeldPage> {
+  async search({ fromStart, fetchesMore }: CanvasSearchOptions): Promise<PrefetchedPage> {
     await this.#dropStale();
-    if (fromStart) [this.#unsearched, this.#isAnew] = [new Set(this.#held.keys()), true];
-    if (readsOn && this.#unsearched.size === 0 && !this.#isWorn) await this.#take(this.#pageSize());
-    await this.#spareWorn();
+    if (fromStart) [this.#unsearched, this.#hasRestarted] = [new Set(this.#held.keys()), true];
+    if (fetchesMore && this.#unsearched.size === 0 && !this.#isSearchPaused) await this.#take(this.#pageSize());
+    await this.#pauseIfNearLimit();
     const deliveries: AmqpDelivery[] = [];
-    for (const each of this.#unsearched) if (deliveries.push(each) === PAGE) break;
+    for (const each of this.#unsearched) if (deliveries.push(each) === PAGE_SIZE) break;
     for (const each of deliveries) this.#unsearched.delete(each);
-    const isAnew = this.#isAnew;
-    this.#isAnew = false;
-    return { deliveries, isAnew, isWorn: this.#isWorn };
+    const isAnew = this.#hasRestarted;
+    this.#hasRestarted = false;
+    return { deliveries, isAnew, isNearDeliveryLimit: this.#isSearchPaused };
   }
 
   remove(delivery: AmqpDelivery): void {
     if (!this.#held.delete(delivery)) return;
     this.#unsearched.delete(delivery);
-    this.#bytes -= weightOf(delivery);
-    this.#isWorn = false;
-    this.#holdsWorn &&= this.#held.size > 0;
+    this.#bytes -= estimatedBytesOf(delivery);
+    this.#isSearchPaused = false;
+    this.#holdsNearLimit &&= this.#held.size > 0;
     this.#feed?.release([delivery], 'Done');
   }
 
   /** Closes the channel, so that RabbitMQ requeues all held messages. */
-  async letGo(): Promise<void> {
+  async requeueAll(): Promise<void> {
     const feed = this.#feed;
     this.#held.clear();
     this.#unsearched.clear();
-    [this.#feed, this.#bytes, this.#isAnew, this.#holdsWorn] = [undefined, 0, true, false];
+    [this.#feed, this.#bytes, this.#hasRestarted, this.#holdsNearLimit] = [undefined, 0, true, false];
     await feed?.close();
   }
 
   /** The size of the messages so far is the best estimate for the next ones. */
   #pageSize(): number {
-    return this.#held.size === 0 || this.#bytes / this.#held.size > LONG_TEXT ? 1 : PAGE;
+    return this.#held.size === 0 || this.#bytes / this.#held.size > LARGE_MESSAGE_BYTES ? 1 : PAGE_SIZE;
   }
 
-  async #spareWorn(): Promise<void> {
-    if (!this.#holdsWorn) return;
-    await this.letGo();
-    this.#isWorn = true;
+  async #pauseIfNearLimit(): Promise<void> {
+    if (!this.#holdsNearLimit) return;
+    await this.requeueAll();
+    this.#isSearchPaused = true;
   }
 
   async #dropStale(): Promise<void> {
     const [first] = this.#held;
     if (first === undefined) return;
-    if (this.#feed?.has(first[0]) !== true || this.#nowMs() - first[1] > HOLD_MS) await this.letGo();
+    if (this.#feed?.has(first[0]) !== true || this.#nowMs() - first[1] > MAX_HOLD_MS) await this.requeueAll();
   }
 
   async #take(count: number): Promise<void> {
@@ -104,13 +104,13 @@ export class HeldCanvases {
     for (const delivery of feed === this.#feed ? deliveries : []) {
       this.#held.set(delivery, this.#nowMs());
       this.#unsearched.add(delivery);
-      this.#holdsWorn ||= (delivery.returns ?? 0) >= MAX_REDELIVERIES;
-      this.#bytes += weightOf(delivery);
+      this.#holdsNearLimit ||= (delivery.returns ?? 0) >= MAX_REDELIVERIES;
+      this.#bytes += estimatedBytesOf(delivery);
     }
   }
 }
 
 /** The memory for the text, the bytes that it was decoded from, and their objects. */
-function weightOf({ text }: AmqpDelivery): number {
+function estimatedBytesOf({ text }: AmqpDelivery): number {
   return 2 * text.length + 2_000;
 }

@@ -8,7 +8,7 @@ import type { AmqpTransport } from './amqp-transport.ts';
 
 /** How often the entry of a live worker is refreshed in Redis, and how long that of an unseen worker is retained. */
 const REFRESH_INTERVAL_MS = 3_600_000;
-const REMEMBERED_MS = 7 * 86_400_000;
+const RETENTION_MS = 7 * 86_400_000;
 
 export interface KnownWorkersOptions {
   readonly transport: Pick<AmqpTransport, 'waiting'>;
@@ -45,7 +45,7 @@ export class KnownWorkers {
     const { client, keys } = this.#options;
     const write = client.multi().zadd(keys.nodes, nowMs, nodename);
     write
-      .zremrangebyscore(keys.nodes, 0, nowMs - REMEMBERED_MS)
+      .zremrangebyscore(keys.nodes, 0, nowMs - RETENTION_MS)
       .exec()
       .catch(() => this.#writtenAtMs.set(nodename, 0));
   }
@@ -55,11 +55,11 @@ export class KnownWorkers {
     const { transport, client, keys } = this.#options;
     const queue = `${nodename}.${controlExchange}`;
     // The queue is exclusive to the worker's connection, so RabbitMQ refuses the check if the queue exists.
-    const isThere = await transport.waiting([queue]).then(
+    const exists = await transport.waiting([queue]).then(
       (found) => found.has(queue),
       () => true,
     );
-    if (isThere) return true;
+    if (exists) return true;
     this.#writtenAtMs.delete(nodename);
     client.zrem(keys.nodes, nodename).catch(() => undefined);
     return false;

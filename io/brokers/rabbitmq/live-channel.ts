@@ -4,7 +4,7 @@ import type { ConfirmChannel } from 'amqplib';
 import { backoffMs } from '#core/base/backoff.ts';
 import { processTimers, abortableSleep } from '../../process-timers.ts';
 import { closeAmqp } from './close-amqp.ts';
-import type { LiveConnection } from './live-connection.ts';
+import type { ReconnectingConnection } from './live-connection.ts';
 
 const BACKOFF = { baseMs: 50, capMs: 2_000 };
 
@@ -12,21 +12,21 @@ const BACKOFF = { baseMs: 50, capMs: 2_000 };
 export type ChannelSetup = (channel: ConfirmChannel) => Promise<unknown>;
 
 /** Opens its channel on first use, and runs `setup` on each new one. */
-export class LiveChannel {
-  readonly #connection: LiveConnection;
+export class ReopeningChannel {
+  readonly #connection: ReconnectingConnection;
   readonly #setup: ChannelSetup;
   #current: Promise<ConfirmChannel> | undefined;
 
-  constructor(connection: LiveConnection, setup: ChannelSetup = () => Promise.resolve()) {
+  constructor(connection: ReconnectingConnection, setup: ChannelSetup = () => Promise.resolve()) {
     this.#connection = connection;
     this.#setup = setup;
   }
 
   /** Reopens a channel whenever it closes, until the caller closes it. */
-  static kept(connection: LiveConnection, setup: ChannelSetup): { close(): Promise<void> } {
+  static keepOpen(connection: ReconnectingConnection, setup: ChannelSetup): { close(): Promise<void> } {
     const end = new AbortController();
-    const live = new LiveChannel(connection, setup);
-    void live.#keep(end.signal);
+    const live = new ReopeningChannel(connection, setup);
+    void live.#reopenUntil(end.signal);
     return {
       close: () => {
         end.abort();
@@ -66,7 +66,7 @@ export class LiveChannel {
     }
   }
 
-  async #keep(end: AbortSignal): Promise<void> {
+  async #reopenUntil(end: AbortSignal): Promise<void> {
     for (let failures = 1; !end.aborted && !this.#connection.isClosed; failures += 1) {
       try {
         const channel = await this.get();

@@ -9,21 +9,21 @@ import { closeAmqp } from './close-amqp.ts';
 
 const BACKOFF = { baseMs: 100, capMs: 2_000 };
 
-export interface LiveConnectionOptions {
+export interface ReconnectingConnectionOptions {
   readonly dial: () => Promise<ChannelModel>;
   readonly address: AmqpAddress;
   readonly onError: (message: string) => void;
 }
 
-export class LiveConnection {
-  readonly #options: LiveConnectionOptions;
+export class ReconnectingConnection {
+  readonly #options: ReconnectingConnectionOptions;
   readonly #end = new AbortController();
   #attempt = attempt();
   #model: ChannelModel | undefined;
   #blockedBecause: string | undefined;
   #run: Promise<void> | undefined;
 
-  constructor(options: LiveConnectionOptions) {
+  constructor(options: ReconnectingConnectionOptions) {
     this.#options = options;
   }
 
@@ -47,7 +47,7 @@ export class LiveConnection {
   }
 
   /** Drops an unresponsive connection, so that a new one is opened. A blocked connection is left alone. */
-  giveUp(): void {
+  forceReconnect(): void {
     if (this.#model !== undefined && this.#blockedBecause === undefined) destroy(this.#model);
   }
 

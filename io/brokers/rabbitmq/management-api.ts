@@ -8,12 +8,12 @@ import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { ManagementAddress } from '#core/connection/management-address.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
 import { readBody } from '../../http-body.ts';
-import { AddressNotAllowed, guardedLookup, type Guard } from '../../redis/guarded-connector.ts';
-import { trusting } from '../../trusted-authorities.ts';
+import { AddressNotAllowed, guardedLookup, type AddressGuard } from '../../redis/guarded-connector.ts';
+import { trustedCaOptions } from '../../trusted-authorities.ts';
 import { describeConnectFailure } from '../../server-failure.ts';
 import type { QueueSettings } from './queue-settings.ts';
 
-const ANSWER_WITHIN_MS = 5_000;
+const REQUEST_TIMEOUT_MS = 5_000;
 const columns =
   'name,arguments,policy,operator_policy,effective_policy_definition,messages_ready,messages_unacknowledged';
 
@@ -26,7 +26,7 @@ export interface ManagementOptions {
   readonly address: ManagementAddress;
   readonly broker: AmqpAddress;
   readonly ca?: string | undefined;
-  readonly guard?: Guard;
+  readonly guard?: AddressGuard;
 }
 
 type Row = Readonly<Record<string, unknown>>;
@@ -42,16 +42,16 @@ export async function readQueueSettings(
   const rows = (await read(options, `${all}?disable_stats=true&enable_queue_totals=true&columns=${columns}`)) as Row[];
   const wanted = new Set(queues);
   const found = new Map<string, QueueSettings>();
-  const asked = new Map<string, Row>();
+  const rowsByPolicy = new Map<string, Row>();
   for (const row of rows) {
     const name = String(row['name']);
     if (!wanted.has(name)) continue;
     // RabbitMQ 3 returns the settings of a policy only with the statistics, which cost more. So they are fetched once
     // for each policy.
     const policies = JSON.stringify([row['policy'], row['operator_policy']]);
-    if (typeof row['policy'] === 'string' && row['effective_policy_definition'] === undefined && !asked.has(policies))
-      asked.set(policies, (await read(options, `${all}/${encodeURIComponent(name)}`)) as Row);
-    found.set(name, settingsOf({ ...row, ...pick(asked.get(policies) ?? {}, 'effective_policy_definition') }));
+    if (typeof row['policy'] === 'string' && row['effective_policy_definition'] === undefined && !rowsByPolicy.has(policies))
+      rowsByPolicy.set(policies, (await read(options, `${all}/${encodeURIComponent(name)}`)) as Row);
+    found.set(name, settingsOf({ ...row, ...pick(rowsByPolicy.get(policies) ?? {}, 'effective_policy_definition') }));
   }
   return found;
 }
@@ -81,7 +81,7 @@ async function read(options: ManagementOptions, path: string): Promise<unknown> 
     throw new ManagementUnavailable(refusalOf(address, response.statusCode ?? 0));
   } catch (error) {
     if (error instanceof ManagementUnavailable) throw error;
-    throw new ManagementUnavailable(describeConnectFailure(address, error, at), { cause: error });
+    throw new ManagementUnavailable(describeConnectFailure(address, error, describeServer), { cause: error });
   }
 }
 
@@ -92,11 +92,11 @@ function send({ address, broker, ca, guard = {} }: ManagementOptions, path: stri
   if (address.isGuarded && isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} leads to ${host}`);
   const settings: RequestOptions = {
     ...{ host, port, path: `${address.path}${path}`, auth: `${username}:${password}`, agent: false },
-    signal: AbortSignal.timeout(ANSWER_WITHIN_MS),
+    signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
     ...(address.isGuarded ? { lookup: guardedLookup(guard) } : {}),
   };
   return new Promise((resolve, reject) => {
-    const request = tls ? requestHttps({ ...settings, ...trusting(ca) }, resolve) : requestHttp(settings, resolve);
+    const request = tls ? requestHttps({ ...settings, ...trustedCaOptions(ca) }, resolve) : requestHttp(settings, resolve);
     request.once('error', reject);
     request.end();
   });
@@ -104,10 +104,10 @@ function send({ address, broker, ca, guard = {} }: ManagementOptions, path: stri
 
 function refusalOf(address: ManagementAddress, status: number): string {
   if (status === 401 || status === 403)
-    return `${at(address)} refuses the account: give it the tag management (rabbitmqctl set_user_tags), or name another one in the URL`;
-  return `${at(address)} answers with the status ${status}: is the URL right, and the plugin rabbitmq_management on?`;
+    return `${describeServer(address)} refuses the account: give it the tag management (rabbitmqctl set_user_tags), or name another one in the URL`;
+  return `${describeServer(address)} answers with the status ${status}: is the URL right, and the plugin rabbitmq_management on?`;
 }
 
-function at({ host, port }: ManagementAddress): string {
+function describeServer({ host, port }: ManagementAddress): string {
   return `the management API at ${host}:${port}`;
 }

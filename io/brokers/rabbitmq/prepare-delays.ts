@@ -2,8 +2,8 @@
 // `eta` on RabbitMQ quorum queues.
 import type { Channel } from 'amqplib';
 import { isForbidden, isMissing } from './amqp-failure.ts';
-import { LiveChannel } from './live-channel.ts';
-import type { LiveConnection } from './live-connection.ts';
+import { ReopeningChannel } from './live-channel.ts';
+import type { ReconnectingConnection } from './live-connection.ts';
 import { tableOf } from './write-table.ts';
 
 /** The exchange that delivers a message when it is due. */
@@ -17,8 +17,8 @@ const levelName = (level: number): string => `celery_delayed_${level}`;
  * declared them, and without them its message is lost. Their arguments must be Celery's, because its workers declare
  * them again. Resolves to false if the account may not declare them.
  */
-export async function prepareDelays(connection: LiveConnection): Promise<boolean> {
-  const live = new LiveChannel(connection);
+export async function prepareDelays(connection: ReconnectingConnection): Promise<boolean> {
+  const live = new ReopeningChannel(connection);
   try {
     // The delivery exchange is declared last, so if it exists, all others exist.
     if (!(await exists(live))) await makeLevels(await live.get());
@@ -54,8 +54,8 @@ async function bindDelivery(channel: Channel): Promise<void> {
  * Binds a queue to the delivery exchange, if the account may do so. Clients send delayed messages with the queue's name
  * in the routing key.
  */
-export async function bindToDelays(connection: LiveConnection, queue: string): Promise<void> {
-  const live = new LiveChannel(connection);
+export async function bindToDelays(connection: ReconnectingConnection, queue: string): Promise<void> {
+  const live = new ReopeningChannel(connection);
   try {
     await (await live.get()).bindQueue(queue, delivery, `#.${queue}`);
   } catch (error) {
@@ -75,7 +75,7 @@ function argumentsOf(level: number): Record<string, unknown> {
   });
 }
 
-async function exists(live: LiveChannel): Promise<boolean> {
+async function exists(live: ReopeningChannel): Promise<boolean> {
   try {
     await (await live.get()).checkExchange(delivery);
     return true;

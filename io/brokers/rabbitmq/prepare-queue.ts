@@ -3,8 +3,8 @@
 import { errorText } from '#core/base/error-text.ts';
 import type { QueueDeclaration } from '../operator-broker.ts';
 import { isMissing, unavailable } from './amqp-failure.ts';
-import { LiveChannel } from './live-channel.ts';
-import type { LiveConnection } from './live-connection.ts';
+import { ReopeningChannel } from './live-channel.ts';
+import type { ReconnectingConnection } from './live-connection.ts';
 import { bindToDelays, prepareDelays } from './prepare-delays.ts';
 import { tableOf } from './write-table.ts';
 
@@ -14,14 +14,14 @@ const MAX_TASK_MS = 7 * 24 * 60 * 60 * 1000;
  * Declares a missing queue. Each Celery program declares its queues again, and exits if the server finds different
  * arguments. So a queue gets the arguments that Celery would set for this declaration.
  */
-export async function prepareQueue(connection: LiveConnection, declaration: QueueDeclaration): Promise<void> {
-  const channel = new LiveChannel(connection);
+export async function prepareQueue(connection: ReconnectingConnection, declaration: QueueDeclaration): Promise<void> {
+  const channel = new ReopeningChannel(connection);
   try {
     // Check passively first: that needs no permissions, and an existing queue may have any arguments.
-    const isThere = await exists(channel, declaration.queue);
-    if (isThere && declaration.type !== 'quorum') return;
+    const queueExists = await exists(channel, declaration.queue);
+    if (queueExists && declaration.type !== 'quorum') return;
     const isDelayed = declaration.type === 'quorum' && (await prepareDelays(connection));
-    if (!isThere) await declare(channel, declaration);
+    if (!queueExists) await declare(channel, declaration);
     // An earlier attempt may have declared the queue and then lost its connection.
     if (isDelayed) await bindToDelays(connection, declaration.queue);
   } catch (error) {
@@ -38,8 +38,8 @@ export function hasSingleActiveConsumer(declaration: Pick<QueueDeclaration, 'arg
 const inequivalent = /inequivalent arg '([^']*)' for queue .*: received (.*) but current is (.*?)"?$/s;
 
 /** Declares the queue as a Celery program would. RabbitMQ names the first argument that differs. */
-export async function compareQueue(connection: LiveConnection, declaration: QueueDeclaration): Promise<string | undefined> {
-  const channel = new LiveChannel(connection);
+export async function compareQueue(connection: ReconnectingConnection, declaration: QueueDeclaration): Promise<string | undefined> {
+  const channel = new ReopeningChannel(connection);
   try {
     await declare(channel, declaration);
     return undefined;
@@ -62,7 +62,7 @@ export async function compareQueue(connection: LiveConnection, declaration: Queu
  * minutes. The server does not compare this argument. From 4.3.2 on it refuses it for classic queues, which have no
  * such timeout there. Only the server knows the default type of a queue, so the argument is tried first.
  */
-async function declare(channel: LiveChannel, declaration: QueueDeclaration): Promise<void> {
+async function declare(channel: ReopeningChannel, declaration: QueueDeclaration): Promise<void> {
   const declareWith = async (more: object): Promise<unknown> =>
     (await channel.get()).assertQueue(declaration.queue, {
       durable: true,
@@ -85,7 +85,7 @@ function argumentsFor({ type, maxPriority, arguments: further }: QueueDeclaratio
   };
 }
 
-async function exists(channel: LiveChannel, queue: string): Promise<boolean> {
+async function exists(channel: ReopeningChannel, queue: string): Promise<boolean> {
   try {
     await (await channel.get()).checkQueue(queue);
     return true;

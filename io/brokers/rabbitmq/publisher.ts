@@ -6,11 +6,11 @@ import { errorText } from '#core/base/error-text.ts';
 import { amqpFromText, type AmqpMessage } from '#core/celery/amqp-message.ts';
 import { processTimers } from '../../process-timers.ts';
 import { ConnectionBlocked, unavailable } from './amqp-failure.ts';
-import { LiveChannel } from './live-channel.ts';
-import type { LiveConnection } from './live-connection.ts';
+import { ReopeningChannel } from './live-channel.ts';
+import type { ReconnectingConnection } from './live-connection.ts';
 import { tableOf } from './write-table.ts';
 
-const CONFIRM_WITHIN_MS = 15_000;
+const CONFIRM_TIMEOUT_MS = 15_000;
 
 /** A message to be sent to a queue. */
 export interface AmqpPublication {
@@ -27,10 +27,10 @@ export interface AmqpPublication {
  * carry the message. `Missing`: there is no such queue. `Unknown`: it may have arrived, so sending it again may create
  * a copy.
  */
-export type Fate = 'Taken' | 'Refused' | 'Missing' | 'Unknown';
+export type PublishOutcome = 'Taken' | 'Refused' | 'Missing' | 'Unknown';
 
 export interface PublisherOptions {
-  readonly connection: LiveConnection;
+  readonly connection: ReconnectingConnection;
   readonly onError: (message: string) => void;
   /** Default: 15 s. */
   readonly confirmWithinMs?: number | undefined;
@@ -39,39 +39,39 @@ export interface PublisherOptions {
 /** A message that the server has not confirmed. */
 interface Sent {
   readonly key: string;
-  readonly end: (fate: Fate) => void;
+  readonly end: (outcome: PublishOutcome) => void;
   isReturned: boolean;
 }
 
 export class Publisher {
   readonly #options: PublisherOptions;
-  readonly #channel: LiveChannel;
+  readonly #channel: ReopeningChannel;
   /** The oldest first. */
-  readonly #open = new Set<Sent>();
-  #lastAnswerAtMs = 0;
+  readonly #unconfirmed = new Set<Sent>();
+  #lastConfirmAtMs = 0;
 
   constructor(options: PublisherOptions) {
     this.#options = options;
-    this.#channel = new LiveChannel(options.connection, (channel) => {
+    this.#channel = new ReopeningChannel(options.connection, (channel) => {
       // The server returns a message whose queue does not exist, and then confirms it anyway.
       channel.on('return', (message: Message) => this.#markReturned(message));
       return Promise.resolve();
     });
   }
 
-  async publish(messages: readonly AmqpPublication[]): Promise<readonly Fate[]> {
+  async publish(messages: readonly AmqpPublication[]): Promise<readonly PublishOutcome[]> {
     if (messages.length === 0) return [];
     const channel = await this.#ready();
     const sentAtMs = processTimers.nowMs();
     const sent: Sent[] = [];
-    const fates = messages.map((message) => this.#send(channel, message, sent));
-    const cancel = processTimers.after(this.#options.confirmWithinMs ?? CONFIRM_WITHIN_MS, () => {
+    const outcomes = messages.map((message) => this.#send(channel, message, sent));
+    const cancel = processTimers.after(this.#options.confirmWithinMs ?? CONFIRM_TIMEOUT_MS, () => {
       for (const { end } of sent) end('Unknown');
       // Reconnect, or later messages would wait behind these, and arrive together with their own copies.
-      if (this.#lastAnswerAtMs < sentAtMs) this.#options.connection.giveUp();
+      if (this.#lastConfirmAtMs < sentAtMs) this.#options.connection.forceReconnect();
     });
     try {
-      return await Promise.all(fates);
+      return await Promise.all(outcomes);
     } finally {
       cancel();
     }
@@ -93,7 +93,7 @@ export class Publisher {
   }
 
   /** Adds the message to `all` if it was sent. */
-  #send(channel: ConfirmChannel, { queue, priority, text }: AmqpPublication, all: Sent[]): Promise<Fate> {
+  #send(channel: ConfirmChannel, { queue, priority, text }: AmqpPublication, all: Sent[]): Promise<PublishOutcome> {
     const message = amqpFromText(text);
     if (message === undefined) return Promise.resolve(this.#refuse(queue, 'it is not a task message'));
     return new Promise((resolve) => {
@@ -101,7 +101,7 @@ export class Publisher {
       try {
         const [body, options] = contentOf(message, priority);
         channel.sendToQueue(queue, body, options, (error: Error | null) => this.#settle(sent, error));
-        this.#open.add(sent);
+        this.#unconfirmed.add(sent);
         all.push(sent);
       } catch (error) {
         const isTooLong = error instanceof RangeError || error instanceof TypeError;
@@ -111,21 +111,21 @@ export class Publisher {
   }
 
   #settle(sent: Sent, error: Error | null): void {
-    this.#open.delete(sent);
-    const isAnswer = error === null || error.message === 'message nacked';
-    if (isAnswer) this.#lastAnswerAtMs = processTimers.nowMs();
+    this.#unconfirmed.delete(sent);
+    const isServerReply = error === null || error.message === 'message nacked';
+    if (isServerReply) this.#lastConfirmAtMs = processTimers.nowMs();
     if (error === null) sent.end(sent.isReturned ? 'Missing' : 'Taken');
-    else sent.end(isAnswer ? 'Refused' : 'Unknown');
+    else sent.end(isServerReply ? 'Refused' : 'Unknown');
   }
 
-  #refuse(queue: string, why: string): Fate {
+  #refuse(queue: string, why: string): PublishOutcome {
     this.#options.onError(`a message for the queue ${queue} cannot be sent to RabbitMQ: ${why}`);
     return 'Refused';
   }
 
   #markReturned({ fields, properties }: Message): void {
     const key = keyOf(fields.routingKey, properties.correlationId as string | undefined);
-    for (const sent of this.#open) {
+    for (const sent of this.#unconfirmed) {
       if (sent.key !== key || sent.isReturned) continue;
       sent.isReturned = true;
       return;

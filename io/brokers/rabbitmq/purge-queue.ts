@@ -1,10 +1,10 @@
 import { unavailable, isMissing } from './amqp-failure.ts';
-import { LiveChannel } from './live-channel.ts';
-import type { LiveConnection } from './live-connection.ts';
+import { ReopeningChannel } from './live-channel.ts';
+import type { ReconnectingConnection } from './live-connection.ts';
 
 /** Deletes all waiting messages of a RabbitMQ queue. Resolves to their number, or 0 if there is no such queue. */
-export async function purgeQueue(connection: LiveConnection, queue: string): Promise<number> {
-  const channel = new LiveChannel(connection);
+export async function purgeQueue(connection: ReconnectingConnection, queue: string): Promise<number> {
+  const channel = new ReopeningChannel(connection);
   try {
     return (await (await channel.get()).purgeQueue(queue)).messageCount;
   } catch (error) {

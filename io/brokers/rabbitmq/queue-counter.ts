@@ -1,8 +1,8 @@
 // Counts the waiting messages and the consumers of RabbitMQ queues with passive declarations, which need no
 // permissions.
 import { isMissing, unavailable } from './amqp-failure.ts';
-import { LiveChannel } from './live-channel.ts';
-import type { LiveConnection } from './live-connection.ts';
+import { ReopeningChannel } from './live-channel.ts';
+import type { ReconnectingConnection } from './live-connection.ts';
 
 export interface QueueCounts {
   /** The number of messages that are ready for delivery. */
@@ -13,16 +13,16 @@ export interface QueueCounts {
 
 /** Counts are exact, except that RabbitMQ reports 0 for a quorum queue that is too busy to reply within 250 ms. */
 export class QueueCounter {
-  readonly #connection: LiveConnection;
+  readonly #connection: ReconnectingConnection;
 
-  constructor(connection: LiveConnection) {
+  constructor(connection: ReconnectingConnection) {
     this.#connection = connection;
   }
 
   async count(queues: readonly string[]): Promise<ReadonlyMap<string, QueueCounts>> {
     const counts = new Map<string, QueueCounts>();
     // Each call has its own channel, because a request that the server refuses fails all others on its channel.
-    const channel = new LiveChannel(this.#connection);
+    const channel = new ReopeningChannel(this.#connection);
     try {
       for (const queue of new Set(queues)) {
         const count = await countIn(channel, queue);
@@ -37,7 +37,7 @@ export class QueueCounter {
   }
 }
 
-async function countIn(channel: LiveChannel, queue: string): Promise<QueueCounts | undefined> {
+async function countIn(channel: ReopeningChannel, queue: string): Promise<QueueCounts | undefined> {
   try {
     const { messageCount, consumerCount } = await (await channel.get()).checkQueue(queue);
     return { waiting: messageCount, listeners: consumerCount };

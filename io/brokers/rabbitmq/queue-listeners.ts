@@ -2,20 +2,20 @@
 // so that the worker gets no more messages than it has free slots. If it has slots for their whole prefetch they
 // linger, which saves a cancel, a get and a consume for each step of a chain of quick tasks.
 import { processTimers } from '../../process-timers.ts';
-import type { QueueTap } from './queue-tap.ts';
+import type { QueueReader } from './queue-tap.ts';
 
 /**
  * The prefetch of a lingering consumer. While it holds fewer messages, its queue is empty, or it would have received
  * more.
  */
-const STAYING_PREFETCH = 2;
+const LINGER_PREFETCH = 2;
 /** How long consumers linger after the worker has stopped waiting for messages. */
-const STAY_MS = 50;
+const LINGER_MS = 50;
 
-export class QueueListeners {
-  #taps: readonly QueueTap[] = [];
+export class IdleConsumers {
+  #taps: readonly QueueReader[] = [];
   #end: AbortController | undefined;
-  #mayStay = false;
+  #mayLinger = false;
   #wake: (() => void) | undefined;
   #cancelStop: (() => void) | undefined;
 
@@ -25,11 +25,11 @@ export class QueueListeners {
   }
 
   /** Resolves when a message has arrived, or when the signal aborts. */
-  async wait(taps: readonly QueueTap[], freeSlots: number, signal: AbortSignal): Promise<void> {
+  async wait(taps: readonly QueueReader[], freeSlots: number, signal: AbortSignal): Promise<void> {
     this.#cancelStop?.();
     this.fitTo(freeSlots);
     if (signal.aborted) this.stop();
-    else if (!taps.some((tap) => tap.hasWoken)) {
+    else if (!taps.some((tap) => tap.hasPushed)) {
       const { promise, resolve } = Promise.withResolvers<undefined>();
       const abort = (): void => this.stop();
       this.#wake = () => resolve(undefined);
@@ -38,12 +38,12 @@ export class QueueListeners {
       await promise;
       signal.removeEventListener('abort', abort);
     }
-    if (this.areListening) this.#cancelStop = processTimers.after(STAY_MS, () => this.stop());
+    if (this.areListening) this.#cancelStop = processTimers.after(LINGER_MS, () => this.stop());
   }
 
   /** Cancels the consumers unless the worker has free slots for their whole prefetch. */
   fitTo(freeSlots: number): void {
-    if (freeSlots < this.#taps.length * STAYING_PREFETCH) this.stop();
+    if (freeSlots < this.#taps.length * LINGER_PREFETCH) this.stop();
   }
 
   stop(): void {
@@ -53,12 +53,12 @@ export class QueueListeners {
     this.#wake?.();
   }
 
-  #begin(taps: readonly QueueTap[], freeSlots: number): void {
+  #begin(taps: readonly QueueReader[], freeSlots: number): void {
     const end = new AbortController();
-    [this.#taps, this.#end, this.#mayStay] = [taps, end, freeSlots > taps.length * STAYING_PREFETCH];
+    [this.#taps, this.#end, this.#mayLinger] = [taps, end, freeSlots > taps.length * LINGER_PREFETCH];
     for (const tap of taps) {
-      tap.listen(end.signal, this.#mayStay ? STAYING_PREFETCH : 1, () => {
-        if (!this.#mayStay || tap.unreleased >= STAYING_PREFETCH) this.stop();
+      tap.listen(end.signal, this.#mayLinger ? LINGER_PREFETCH : 1, () => {
+        if (!this.#mayLinger || tap.unreleased >= LINGER_PREFETCH) this.stop();
         else this.#wake?.();
       });
     }

@@ -23,7 +23,7 @@ export function factsOf(settings: QueueSettings): QueueFacts {
 }
 
 function lossOf(settings: QueueSettings): QueueLoss | undefined {
-  const loss = losses.find(({ setting }) => find(settings, setting) !== undefined && !isHarmless(settings, setting));
+  const loss = lossySettings.find(({ setting }) => find(settings, setting) !== undefined && !isHarmless(settings, setting));
   if (loss === undefined) return undefined;
   const { value, policy } = find(settings, loss.setting) ?? { value: 0 };
   const where = policy === undefined ? `the queue's argument x-${loss.setting}` : `${loss.setting} of ${policy}`;
@@ -31,17 +31,17 @@ function lossOf(settings: QueueSettings): QueueLoss | undefined {
   return { reason: loss.reason, says };
 }
 
-interface Loss {
+interface LossySetting {
   readonly setting: string;
   readonly reason: MessagesKeptReason;
   readonly says: (value: unknown) => string;
   readonly wayOut: (settings: QueueSettings, policy: string | undefined) => string;
 }
 
-const anew =
+const recreateQueueAdvice =
   'delete the queue when it is empty, and the operator makes it without that, unless spec.queueArguments has it';
-const remove = (_settings: QueueSettings, policy: string | undefined): string =>
-  policy === undefined ? anew : 'remove it there';
+const removeSettingAdvice = (_settings: QueueSettings, policy: string | undefined): string =>
+  policy === undefined ? recreateQueueAdvice : 'remove it there';
 
 /**
  * A message is redelivered after each death of its worker until it becomes a dead letter, and after each lost
@@ -49,47 +49,47 @@ const remove = (_settings: QueueSettings, policy: string | undefined): string =>
  */
 const safeDeliveryLimit = 10;
 
-const losses: readonly Loss[] = [
+const lossySettings: readonly LossySetting[] = [
   {
     setting: 'max-length',
     reason: 'OldestDropped',
     says: (value) => `drops its oldest messages when more than ${String(value)} wait`,
-    wayOut: keepOldest,
+    wayOut: rejectPublishAdvice,
   },
   {
     setting: 'max-length-bytes',
     reason: 'OldestDropped',
     says: (value) => `drops its oldest messages when they have more than ${String(value)} bytes`,
-    wayOut: keepOldest,
+    wayOut: rejectPublishAdvice,
   },
   {
     setting: 'message-ttl',
     reason: 'MessagesExpire',
     says: (value) => `drops messages that wait for more than ${String(value)} ms`,
-    wayOut: remove,
+    wayOut: removeSettingAdvice,
   },
   {
     setting: 'expires',
     reason: 'QueueExpires',
     says: (value) => `is deleted with its messages when no worker asks for them for ${String(value)} ms`,
-    wayOut: remove,
+    wayOut: removeSettingAdvice,
   },
   {
     setting: 'delivery-limit',
     reason: 'LowDeliveryLimit',
     says: (value) => `drops messages that come back more than ${String(value)} times from lost workers or connections`,
-    wayOut: (_settings, policy) => (policy === undefined ? anew : `raise it there to ${safeDeliveryLimit} or more`),
+    wayOut: (_settings, policy) => (policy === undefined ? recreateQueueAdvice : `raise it there to ${safeDeliveryLimit} or more`),
   },
 ];
 
-function keepOldest(settings: QueueSettings): string {
-  if (settings.arguments['x-overflow'] !== undefined) return anew;
+function rejectPublishAdvice(settings: QueueSettings): string {
+  if (settings.arguments['x-overflow'] !== undefined) return recreateQueueAdvice;
   const where = settings.policy === undefined ? 'a policy for the queue' : `the policy ${settings.policy}`;
   return `set overflow to reject-publish in ${where}`;
 }
 
 /** A setting is an argument of the queue, or comes from a policy. */
-function find({ arguments: args, policySettings, policy }: QueueSettings, setting: string): Found | undefined {
+function find({ arguments: args, policySettings, policy }: QueueSettings, setting: string): FoundSetting | undefined {
   if (args[`x-${setting}`] !== undefined) return { value: args[`x-${setting}`] };
   const value = policySettings[setting];
   return value === undefined
@@ -97,7 +97,7 @@ function find({ arguments: args, policySettings, policy }: QueueSettings, settin
     : { value, policy: policy === undefined ? 'an operator policy' : `policy ${policy}` };
 }
 
-interface Found {
+interface FoundSetting {
   readonly value: unknown;
   readonly policy?: string;
 }

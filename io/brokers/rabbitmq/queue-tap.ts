@@ -3,20 +3,20 @@
 // that was delivered on it.
 import type { Channel, ConsumeMessage, GetMessage } from 'amqplib';
 import { ChurnMap } from '#core/base/churn-map.ts';
-import { markedAsSentAnew, sentAnewHeader, textFromAmqp } from '#core/celery/amqp-message.ts';
+import { markAsRepublished, republishedHeader, textFromAmqp } from '#core/celery/amqp-message.ts';
 import { processTimers, abortableSleep } from '../../process-timers.ts';
 import { isMissing, isSingleActiveRefusal } from './amqp-failure.ts';
-import { LiveChannel } from './live-channel.ts';
-import type { LiveConnection } from './live-connection.ts';
-import type { AmqpPublication, Fate } from './publisher.ts';
+import { ReopeningChannel } from './live-channel.ts';
+import type { ReconnectingConnection } from './live-connection.ts';
+import type { AmqpPublication, PublishOutcome } from './publisher.ts';
 
-const TRY_AGAIN_MS = 1_000;
+const RETRY_DELAY_MS = 1_000;
 /** Each `basic.get` costs a round trip. From this number of messages on, a consumer fetches them together. */
-const MANY = 4;
+const MIN_COUNT_FOR_CONSUMER = 4;
 /** How long a consumer waits for messages that the queue had, since other workers may have claimed them. */
-const ARRIVE_WITHIN_MS = 10;
+const ARRIVAL_TIMEOUT_MS = 10;
 /** The same timeout when the consumer is the only one, and the queue has reported that it has the messages. */
-const ARRIVE_ALONE_WITHIN_MS = 250;
+const SOLE_CONSUMER_ARRIVAL_TIMEOUT_MS = 250;
 /**
  * A quorum queue deletes a message that is redelivered too often. A policy may set any limit, and workers cannot query
  * it.
@@ -43,43 +43,43 @@ interface Origin {
 }
 
 /** What one call fetched from a queue. */
-export interface Taken {
+export interface FetchResult {
   readonly deliveries: readonly AmqpDelivery[];
   /** The number of messages that remained in the queue. Other workers may have claimed them since. */
   readonly waiting: number;
 }
 
-const nothing: Taken = { deliveries: [], waiting: 0 };
+const emptyResult: FetchResult = { deliveries: [], waiting: 0 };
 
-export interface QueueTapOptions {
-  readonly connection: LiveConnection;
+export interface QueueReaderOptions {
+  readonly connection: ReconnectingConnection;
   readonly queue: string;
-  readonly resend: (message: AmqpPublication) => Promise<Fate>;
+  readonly resend: (message: AmqpPublication) => Promise<PublishOutcome>;
   /** See `AmqpTransport`. A reader adds its queue when a refusal by the server shows that it is one. */
   readonly singleActiveQueues: Set<string>;
   readonly onClosed?: (() => void) | undefined;
 }
 
 /** Reads one queue on its own channel. */
-export class QueueTap {
-  readonly #options: QueueTapOptions;
-  readonly #channel: LiveChannel;
+export class QueueReader {
+  readonly #options: QueueReaderOptions;
+  readonly #channel: ReopeningChannel;
   /**
    * The origin of each unreleased delivery. Each new channel numbers its deliveries from 1 again, so a delivery tag is
    * valid only with its channel.
    */
   readonly #origins = new ChurnMap<AmqpDelivery, Origin>();
   /** Messages that RabbitMQ has pushed to a consumer, until `take` returns them. */
-  #woken: AmqpDelivery[] = [];
+  #pushed: AmqpDelivery[] = [];
   #listening: Promise<void> = Promise.resolve();
   /** The messages that were pushed to the latest consumer of `listen`, until they are released. */
   #unreleased: AmqpDelivery[] = [];
   readonly #resending = new Set<Promise<void>>();
   readonly #prefetches = new WeakMap<Channel, number>();
 
-  constructor(options: QueueTapOptions) {
+  constructor(options: QueueReaderOptions) {
     this.#options = options;
-    this.#channel = new LiveChannel(options.connection, (channel) => {
+    this.#channel = new ReopeningChannel(options.connection, (channel) => {
       channel.once('close', () => this.#forget(channel));
       return Promise.resolve();
     });
@@ -90,8 +90,8 @@ export class QueueTap {
   }
 
   /** Whether a pushed message waits for `take`. */
-  get hasWoken(): boolean {
-    return this.#woken.length > 0;
+  get hasPushed(): boolean {
+    return this.#pushed.length > 0;
   }
 
   /** Resolves when the consumer that `listen` started has ended, and gets no more messages. */
@@ -108,14 +108,14 @@ export class QueueTap {
    * Returns the pushed messages. If there are none, fetches at least one if the queue has any, and up to `maxMessages`
    * if `waiting` says that it has that many.
    */
-  async take(maxMessages: number, waiting = 1): Promise<Taken> {
+  async take(maxMessages: number, waiting = 1): Promise<FetchResult> {
     // A consumer that is being cancelled may still get a message, which is older than the next one in the queue.
-    if (!this.hasWoken) await this.#listening;
-    if (this.hasWoken) return { deliveries: this.#woken.splice(0, maxMessages), waiting };
-    if (this.#options.singleActiveQueues.has(this.queue)) return this.#takeIfActive(maxMessages).catch(nothingIfMissing);
+    if (!this.hasPushed) await this.#listening;
+    if (this.hasPushed) return { deliveries: this.#pushed.splice(0, maxMessages), waiting };
+    if (this.#options.singleActiveQueues.has(this.queue)) return this.#takeIfActive(maxMessages).catch(emptyIfMissing);
     const count = Math.min(maxMessages, waiting);
-    if (count < MANY) return this.#get();
-    const deliveries = await this.#takeMany(count, ARRIVE_WITHIN_MS);
+    if (count < MIN_COUNT_FOR_CONSUMER) return this.#get();
+    const deliveries = await this.#takeMany(count, ARRIVAL_TIMEOUT_MS);
     return { deliveries, waiting: deliveries.length < count ? 0 : waiting - count };
   }
 
@@ -128,12 +128,12 @@ export class QueueTap {
   /**
    * Requeues the pushed messages that `take` has not returned, and those that arrive while the consumer is cancelled.
    */
-  returnWoken(): void {
-    const giveBack = (): void => {
-      for (const delivery of this.#woken.splice(0)) this.release(delivery, 'Back');
+  requeuePushed(): void {
+    const requeue = (): void => {
+      for (const delivery of this.#pushed.splice(0)) this.release(delivery, 'Back');
     };
-    giveBack();
-    void this.#listening.then(giveBack);
+    requeue();
+    void this.#listening.then(requeue);
   }
 
   has(delivery: AmqpDelivery): boolean {
@@ -159,37 +159,37 @@ export class QueueTap {
     if (origin === undefined) return;
     this.#origins.delete(delivery);
     this.#unreleased = this.#unreleased.filter((each) => each !== delivery);
-    if (how === 'Done') answer(origin, 'ack');
-    else if (returnsOf(origin.message) < MAX_REDELIVERIES) answer(origin, 'nack');
+    if (how === 'Done') ackOrNack(origin, 'ack');
+    else if (deliveryCountOf(origin.message) < MAX_REDELIVERIES) ackOrNack(origin, 'nack');
     else this.#resend(delivery, origin);
   }
 
   async close(): Promise<void> {
     await this.#listening;
-    this.returnWoken();
+    this.requeuePushed();
     await Promise.all(this.#resending);
     await this.#channel.close();
   }
 
-  async #get(): Promise<Taken> {
+  async #get(): Promise<FetchResult> {
     try {
       const channel = await this.#channel.get();
       const message = await channel.get(this.queue);
-      if (message === false) return nothing;
+      if (message === false) return emptyResult;
       return { deliveries: [this.#received(channel, message)], waiting: message.fields.messageCount };
     } catch (error) {
-      if (!isSingleActiveRefusal(error)) return nothingIfMissing(error);
+      if (!isSingleActiveRefusal(error)) return emptyIfMissing(error);
       this.#options.singleActiveQueues.add(this.queue);
-      return nothing;
+      return emptyResult;
     }
   }
 
   /** For `x-single-active-consumer`: a quorum queue refuses `basic.get`, and a classic one lets it bypass the active consumer. */
-  async #takeIfActive(maxMessages: number): Promise<Taken> {
+  async #takeIfActive(maxMessages: number): Promise<FetchResult> {
     const { messageCount, consumerCount } = await (await this.#channel.get()).checkQueue(this.queue);
     const expected = consumerCount > 0 ? 0 : Math.min(maxMessages, messageCount);
     // Consume even if nothing is expected, because only a consumer reveals that the account may not read the queue.
-    const deliveries = await this.#takeMany(Math.max(1, expected), expected > 0 ? ARRIVE_ALONE_WITHIN_MS : 0);
+    const deliveries = await this.#takeMany(Math.max(1, expected), expected > 0 ? SOLE_CONSUMER_ARRIVAL_TIMEOUT_MS : 0);
     return { deliveries, waiting: expected > 0 && deliveries.length === expected ? messageCount - expected : 0 };
   }
 
@@ -199,8 +199,8 @@ export class QueueTap {
     await this.#prefetch(channel, count);
     const full = Promise.withResolvers<undefined>();
     const { consumerTag } = await channel.consume(this.queue, (message) => {
-      if (message !== null) this.#woken.push(this.#received(channel, message));
-      if (message === null || this.#woken.length >= count) full.resolve(undefined);
+      if (message !== null) this.#pushed.push(this.#received(channel, message));
+      if (message === null || this.#pushed.length >= count) full.resolve(undefined);
     });
     const stopWaiting = processTimers.after(withinMs, () => full.resolve(undefined));
     await full.promise;
@@ -210,8 +210,8 @@ export class QueueTap {
       () => undefined,
     );
     // Messages that have already arrived need not wait for the consumer's cancellation.
-    if (this.#woken.length < count) await this.#listening;
-    return this.#woken.splice(0, count);
+    if (this.#pushed.length < count) await this.#listening;
+    return this.#pushed.splice(0, count);
   }
 
   async #listen(signal: AbortSignal, prefetch: number, onMessage: () => void): Promise<void> {
@@ -221,7 +221,7 @@ export class QueueTap {
       } catch {
         // The queue is missing, or the connection has broken, which reports that itself.
       }
-      await abortableSleep(processTimers, TRY_AGAIN_MS, signal).catch(() => undefined);
+      await abortableSleep(processTimers, RETRY_DELAY_MS, signal).catch(() => undefined);
     }
   }
 
@@ -240,7 +240,7 @@ export class QueueTap {
         return;
       }
       const delivery = this.#received(channel, message);
-      this.#woken.push(delivery);
+      this.#pushed.push(delivery);
       this.#unreleased.push(delivery);
       onMessage();
     });
@@ -262,8 +262,8 @@ export class QueueTap {
     const delivery: AmqpDelivery = {
       queue: this.queue,
       text: textFromAmqp({ ...properties, body, headers }, { exchange, routingKey }),
-      isRedelivered: redelivered || sentAnewHeader in headers,
-      returns: returnsOf(message),
+      isRedelivered: redelivered || republishedHeader in headers,
+      returns: deliveryCountOf(message),
       priority: (message.properties.priority as number | undefined) ?? 0,
     };
     this.#origins.set(delivery, { channel, message });
@@ -274,9 +274,9 @@ export class QueueTap {
   #resend({ queue, text }: AmqpDelivery, origin: Origin): void {
     const priority = (origin.message.properties.priority as number | undefined) ?? 0;
     const sending = this.#options
-      .resend({ queue, priority, text: markedAsSentAnew(text) })
-      .catch((): Fate => 'Unknown')
-      .then((fate) => answer(origin, fate === 'Taken' ? 'ack' : 'nack'))
+      .resend({ queue, priority, text: markAsRepublished(text) })
+      .catch((): PublishOutcome => 'Unknown')
+      .then((outcome) => ackOrNack(origin, outcome === 'Taken' ? 'ack' : 'nack'))
       .finally(() => this.#resending.delete(sending));
     this.#resending.add(sending);
   }
@@ -284,17 +284,17 @@ export class QueueTap {
   #forget(channel: Channel): void {
     const lost = [...this.#origins].filter(([, origin]) => origin.channel === channel);
     for (const [delivery] of lost) this.#origins.delete(delivery);
-    this.#woken = this.#woken.filter((delivery) => this.#origins.has(delivery));
+    this.#pushed = this.#pushed.filter((delivery) => this.#origins.has(delivery));
     this.#options.onClosed?.();
   }
 }
 
-function nothingIfMissing(error: unknown): Taken {
-  if (isMissing(error)) return nothing;
+function emptyIfMissing(error: unknown): FetchResult {
+  if (isMissing(error)) return emptyResult;
   throw error;
 }
 
-function answer({ channel, message }: Origin, how: 'ack' | 'nack'): void {
+function ackOrNack({ channel, message }: Origin, how: 'ack' | 'nack'): void {
   try {
     channel[how](message);
   } catch {
@@ -303,7 +303,7 @@ function answer({ channel, message }: Origin, how: 'ack' | 'nack'): void {
 }
 
 /** How often a quorum queue has redelivered a message. Other queues do not count. */
-function returnsOf({ properties }: Received): number {
+function deliveryCountOf({ properties }: Received): number {
   const count = (properties.headers as Record<string, unknown> | undefined)?.['x-delivery-count'];
   return typeof count === 'number' ? count : 0;
 }

@@ -1,15 +1,15 @@
 // Fetches messages for one worker from several RabbitMQ queues, round-robin or by weight. It fetches only as many as
 // the worker has free slots, and uses consumers to wake the worker while it is idle.
-import { inWeightedOrder } from '#core/traffic/weighted-order.ts';
+import { weightedShuffle } from '#core/traffic/weighted-order.ts';
 import { processTimers } from '../../process-timers.ts';
 import { unavailable } from './amqp-failure.ts';
-import { QueueListeners } from './queue-listeners.ts';
-import { QueueTap, type AmqpDelivery, type QueueTapOptions } from './queue-tap.ts';
+import { IdleConsumers } from './queue-listeners.ts';
+import { QueueReader, type AmqpDelivery, type QueueReaderOptions } from './queue-tap.ts';
 
 export type { AmqpDelivery } from './queue-tap.ts';
 
 /** Messages that woke the worker are requeued if it does not claim them within this time. */
-const TAKE_WITHIN_MS = 2_000;
+const UNCLAIMED_TIMEOUT_MS = 2_000;
 
 /** The source of one worker's messages. */
 export interface AmqpFeed {
@@ -21,7 +21,7 @@ export interface AmqpFeed {
    */
   take(
     maxMessages: number,
-    left?: ReadonlyMap<string, number>,
+    remaining?: ReadonlyMap<string, number>,
     weights?: ReadonlyMap<string, number>,
   ): Promise<readonly AmqpDelivery[]>;
   /** True if the queues had nothing more at the latest `take`, and `awaitWork` will be notified of the next message. */
@@ -46,21 +46,21 @@ export interface AmqpFeed {
   close(): Promise<void>;
 }
 
-export interface QueuesFeedOptions extends Omit<QueueTapOptions, 'queue'> {
+export interface QueuesFeedOptions extends Omit<QueueReaderOptions, 'queue'> {
   readonly queues: readonly string[];
 }
 
 export class QueuesFeed implements AmqpFeed {
-  readonly #options: Omit<QueueTapOptions, 'queue'>;
+  readonly #options: Omit<QueueReaderOptions, 'queue'>;
   /** The readers of all queues that this feed has ever fetched from, by queue. */
-  readonly #all = new Map<string, QueueTap>();
-  #taps: readonly QueueTap[] = [];
-  readonly #listeners = new QueueListeners();
+  readonly #allReaders = new Map<string, QueueReader>();
+  #readers: readonly QueueReader[] = [];
+  readonly #idleConsumers = new IdleConsumers();
   /** How many more messages the latest `take` could have returned. 0 if a queue has rules. */
   #freeSlots = 0;
   #nextIndex = 0;
   #weights: ReadonlyMap<string, number> = new Map();
-  #forgetWoken: () => void = () => undefined;
+  #cancelRequeue: () => void = () => undefined;
 
   constructor({ queues, ...options }: QueuesFeedOptions) {
     this.#options = options;
@@ -68,80 +68,80 @@ export class QueuesFeed implements AmqpFeed {
   }
 
   get isDrained(): boolean {
-    return this.#listeners.areListening;
+    return this.#idleConsumers.areListening;
   }
 
   takeFrom(queues: readonly string[]): void {
-    this.#listeners.stop();
-    this.#taps = [...new Set(queues)].map((queue) => {
-      const tap = this.#all.get(queue) ?? new QueueTap({ ...this.#options, queue });
-      this.#all.set(queue, tap);
-      return tap;
+    this.#idleConsumers.stop();
+    this.#readers = [...new Set(queues)].map((queue) => {
+      const reader = this.#allReaders.get(queue) ?? new QueueReader({ ...this.#options, queue });
+      this.#allReaders.set(queue, reader);
+      return reader;
     });
     this.#nextIndex = 0;
   }
 
   async take(
     maxMessages: number,
-    left: ReadonlyMap<string, number> = new Map(),
+    remaining: ReadonlyMap<string, number> = new Map(),
     weights: ReadonlyMap<string, number> = new Map(),
   ): Promise<readonly AmqpDelivery[]> {
     this.#weights = weights;
-    this.#forgetWoken();
+    this.#cancelRequeue();
     // A queue is polled only after its consumer has been cancelled.
-    if (left.size > 0 || !this.#taps.some((tap) => tap.hasWoken)) this.#listeners.stop();
-    const taken = await this.#takeRoundRobin(maxMessages, new Map(left));
-    this.#freeSlots = left.size > 0 ? 0 : maxMessages - taken.length;
-    this.#listeners.fitTo(this.#freeSlots);
+    if (remaining.size > 0 || !this.#readers.some((reader) => reader.hasPushed)) this.#idleConsumers.stop();
+    const taken = await this.#takeRoundRobin(maxMessages, new Map(remaining));
+    this.#freeSlots = remaining.size > 0 ? 0 : maxMessages - taken.length;
+    this.#idleConsumers.fitTo(this.#freeSlots);
     // A worker with free slots soon claims the other pushed messages. If it claimed nothing, they are from a queue that
     // it may not serve.
-    if (taken.length > 0 && taken.length < maxMessages) this.#returnWokenSoon();
-    else this.#returnWoken();
+    if (taken.length > 0 && taken.length < maxMessages) this.#requeuePushedSoon();
+    else this.#requeuePushed();
     return taken;
   }
 
   async awaitWork(signal: AbortSignal, except: ReadonlySet<string> = new Set()): Promise<void> {
-    this.#forgetWoken();
-    const isWoken = this.#taps.some((tap) => tap.hasWoken);
-    const open = this.#taps.filter((tap) => isWoken || !except.has(tap.queue));
-    await this.#listeners.wait(open, except.size > 0 ? 0 : this.#freeSlots, signal);
-    this.#returnWokenSoon();
+    this.#cancelRequeue();
+    const isWoken = this.#readers.some((reader) => reader.hasPushed);
+    const open = this.#readers.filter((reader) => isWoken || !except.has(reader.queue));
+    await this.#idleConsumers.wait(open, except.size > 0 ? 0 : this.#freeSlots, signal);
+    this.#requeuePushedSoon();
   }
 
   release(deliveries: readonly AmqpDelivery[], how: 'Done' | 'Back'): void {
-    for (const delivery of deliveries) this.#all.get(delivery.queue)?.release(delivery, how);
+    for (const delivery of deliveries) this.#allReaders.get(delivery.queue)?.release(delivery, how);
   }
 
   has(delivery: AmqpDelivery): boolean {
-    return this.#all.get(delivery.queue)?.has(delivery) ?? false;
+    return this.#allReaders.get(delivery.queue)?.has(delivery) ?? false;
   }
 
   async stillHas(delivery: AmqpDelivery): Promise<boolean> {
-    return (await this.#all.get(delivery.queue)?.stillHas(delivery)) ?? false;
+    return (await this.#allReaders.get(delivery.queue)?.stillHas(delivery)) ?? false;
   }
 
   async close(): Promise<void> {
-    this.#forgetWoken();
-    this.#listeners.stop();
-    await Promise.all([...this.#all.values()].map((tap) => tap.close()));
+    this.#cancelRequeue();
+    this.#idleConsumers.stop();
+    await Promise.all([...this.#allReaders.values()].map((reader) => reader.close()));
   }
 
   /** `remaining` says how many may still be fetched from each queue. */
-  async #takeRoundRobin(maxMessages: number, left: Map<string, number>): Promise<readonly AmqpDelivery[]> {
+  async #takeRoundRobin(maxMessages: number, remaining: Map<string, number>): Promise<readonly AmqpDelivery[]> {
     const taken: AmqpDelivery[] = [];
-    const waiting = new Map<QueueTap, number>();
-    const isOpen = (tap: QueueTap): boolean => left.get(tap.queue) !== 0 && waiting.get(tap) !== 0;
-    const isWoken = this.#taps.some((tap) => tap.hasWoken && isOpen(tap));
+    const waiting = new Map<QueueReader, number>();
+    const isOpen = (reader: QueueReader): boolean => remaining.get(reader.queue) !== 0 && waiting.get(reader) !== 0;
+    const isWoken = this.#readers.some((reader) => reader.hasPushed && isOpen(reader));
     try {
       while (taken.length < maxMessages) {
-        const tap = this.#next((each) => isOpen(each) && (each.hasWoken || !isWoken));
-        if (tap === undefined) break;
-        const allowed = left.get(tap.queue) ?? Infinity;
-        const count = Math.min(Math.ceil((maxMessages - taken.length) / this.#taps.length), allowed);
-        const got = await tap.take(count, waiting.get(tap));
+        const reader = this.#next((each) => isOpen(each) && (each.hasPushed || !isWoken));
+        if (reader === undefined) break;
+        const allowed = remaining.get(reader.queue) ?? Infinity;
+        const count = Math.min(Math.ceil((maxMessages - taken.length) / this.#readers.length), allowed);
+        const got = await reader.take(count, waiting.get(reader));
         taken.push(...got.deliveries);
-        waiting.set(tap, got.waiting);
-        left.set(tap.queue, allowed - got.deliveries.length);
+        waiting.set(reader, got.waiting);
+        remaining.set(reader.queue, allowed - got.deliveries.length);
       }
     } catch (error) {
       if (taken.length === 0) throw unavailable(this.#options.connection.address, error);
@@ -149,29 +149,29 @@ export class QueuesFeed implements AmqpFeed {
     return taken;
   }
 
-  #next(isOpen: (tap: QueueTap) => boolean): QueueTap | undefined {
+  #next(isOpen: (reader: QueueReader) => boolean): QueueReader | undefined {
     const next = this.#inPollOrder().find(isOpen);
-    if (next !== undefined) this.#nextIndex = (this.#taps.indexOf(next) + 1) % this.#taps.length;
+    if (next !== undefined) this.#nextIndex = (this.#readers.indexOf(next) + 1) % this.#readers.length;
     return next;
   }
 
-  #inPollOrder(): readonly QueueTap[] {
+  #inPollOrder(): readonly QueueReader[] {
     const weights = this.#weights;
     if (weights.size > 0)
-      return inWeightedOrder(
-        this.#taps,
+      return weightedShuffle(
+        this.#readers,
         ({ queue }) => weights.get(queue) ?? 1,
         () => processTimers.chance(),
       );
-    return [...this.#taps.slice(this.#nextIndex), ...this.#taps.slice(0, this.#nextIndex)];
+    return [...this.#readers.slice(this.#nextIndex), ...this.#readers.slice(0, this.#nextIndex)];
   }
 
-  #returnWokenSoon(): void {
-    this.#forgetWoken = processTimers.after(TAKE_WITHIN_MS, () => this.#returnWoken());
+  #requeuePushedSoon(): void {
+    this.#cancelRequeue = processTimers.after(UNCLAIMED_TIMEOUT_MS, () => this.#requeuePushed());
   }
 
-  #returnWoken(): void {
-    this.#listeners.stop();
-    for (const tap of this.#all.values()) tap.returnWoken();
+  #requeuePushed(): void {
+    this.#idleConsumers.stop();
+    for (const reader of this.#allReaders.values()) reader.requeuePushed();
   }
 }

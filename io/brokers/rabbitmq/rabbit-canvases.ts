@@ -4,31 +4,31 @@ import type { Redis } from 'ioredis';
 import { revokedIds, terminates } from '#core/celery/control-message.ts';
 import { writeWithReserve } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { BrokerKeys, DEAD_LETTERS, MARKED_SECONDS } from '../broker-keys.ts';
+import { BrokerKeys, MAX_DEAD_LETTERS, MARKED_SECONDS } from '../broker-keys.ts';
 import {
   CANVAS_BATCH_SIZE,
   type CanvasBroker,
-  type HandedOut,
+  type PrefetchedMessages,
   type RevokeListener,
-  type SearchOrder,
+  type CanvasSearchOptions,
   type SearchPage,
   type WaitingMessage,
 } from '../canvas-broker.ts';
-import { DeclaredTasks, type DeclaredAnswer, type PoolApps } from '../declared-tasks.ts';
+import { DeclaredTasks, type DeclaredTasksReply, type PoolApps } from '../declared-tasks.ts';
 import { messageId } from '../message-text.ts';
-import { answered } from '../redis/answered.ts';
-import { markScript } from '../redis/scripts.ts';
-import { revokedBefore } from '../revoked-before.ts';
-import type { AsksWorkers } from '../worker-replies.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
+import { markWithdrawnScript } from '../redis/scripts.ts';
+import { queryEarlierRevokes } from '../revoked-before.ts';
+import type { WorkerInspector } from '../worker-replies.ts';
 import type { AmqpDelivery, AmqpTransport } from './amqp-transport.ts';
-import { HeldCanvases } from './held-canvases.ts';
+import { PrefetchedCanvases } from './held-canvases.ts';
 import { RabbitControl } from './rabbit-control.ts';
 
-const markAll = redisScript(markScript);
+const markAll = redisScript(markWithdrawnScript);
 
 export interface RabbitCanvasesOptions {
   readonly transport: AmqpTransport;
-  readonly questions: AsksWorkers;
+  readonly questions: WorkerInspector;
   /** The Redis that has the in-flight records. */
   readonly client: Redis;
   /** The key prefix in that Redis. */
@@ -41,7 +41,7 @@ export class RabbitCanvases implements CanvasBroker {
   readonly #control: RabbitControl;
   readonly #declared: DeclaredTasks;
   readonly #closed = new AbortController();
-  readonly #queues = new Map<string, HeldCanvases>();
+  readonly #queues = new Map<string, PrefetchedCanvases>();
 
   constructor(options: RabbitCanvasesOptions) {
     const { transport, questions, client, prefix } = options;
@@ -52,30 +52,30 @@ export class RabbitCanvases implements CanvasBroker {
   }
 
   async oldest(queue: string, maxMessages: number): Promise<readonly WaitingMessage[]> {
-    const held = this.#heldOf(queue);
+    const held = this.#prefetchedOf(queue);
     const deliveries = await held.oldest(Math.min(maxMessages, CANVAS_BATCH_SIZE));
-    return Promise.all(deliveries.map((delivery) => this.#judged(this.#waiting(held, delivery))));
+    return Promise.all(deliveries.map((delivery) => this.#withRevokedFlag(this.#toWaitingMessage(held, delivery))));
   }
 
-  async search(queue: string, order: SearchOrder): Promise<SearchPage> {
-    const held = this.#heldOf(queue);
-    const { deliveries, ...page } = await held.search(order);
-    const open = (delivery: AmqpDelivery) => () => this.#judged(this.#waiting(held, delivery));
+  async search(queue: string, options: CanvasSearchOptions): Promise<SearchPage> {
+    const held = this.#prefetchedOf(queue);
+    const { deliveries, ...page } = await held.search(options);
+    const open = (delivery: AmqpDelivery) => () => this.#withRevokedFlag(this.#toWaitingMessage(held, delivery));
     return { ...page, messages: deliveries.map((delivery) => ({ text: delivery.text, open: open(delivery) })) };
   }
 
-  handedOut(queue: string): HandedOut {
+  handedOut(queue: string): PrefetchedMessages {
     return this.#queues.get(queue)?.handedOut ?? { count: 0, bytes: 0 };
   }
 
-  letGo(queue: string): void {
-    void this.#queues.get(queue)?.letGo();
+  endSearch(queue: string): void {
+    void this.#queues.get(queue)?.requeueAll();
     this.#queues.delete(queue);
   }
 
   /** A waiting message cannot be removed from RabbitMQ, so the ids are only marked as withdrawn. */
   async withdraw(_queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
-    await answered(markAll.run(this.#options.client, [this.#keys.marked], [MARKED_SECONDS, ...ids]));
+    await withBrokerErrors(markAll.run(this.#options.client, [this.#keys.marked], [MARKED_SECONDS, ...ids]));
     return new Set();
   }
 
@@ -87,31 +87,31 @@ export class RabbitCanvases implements CanvasBroker {
   }
 
   revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void> {
-    return revokedBefore(this.#options.questions, revoked, this.#closed.signal);
+    return queryEarlierRevokes(this.#options.questions, revoked, this.#closed.signal);
   }
 
-  declaredTasks(maxAgeMs: number, apps: PoolApps): Promise<DeclaredAnswer> {
+  declaredTasks(maxAgeMs: number, apps: PoolApps): Promise<DeclaredTasksReply> {
     return this.#declared.read(maxAgeMs, apps);
   }
 
   close(): void {
     this.#closed.abort();
     void this.#control.close();
-    for (const queue of this.#queues.keys()) this.letGo(queue);
+    for (const queue of this.#queues.keys()) this.endSearch(queue);
   }
 
-  #heldOf(queue: string): HeldCanvases {
-    const held = this.#queues.get(queue) ?? new HeldCanvases(this.#options.transport, queue);
+  #prefetchedOf(queue: string): PrefetchedCanvases {
+    const held = this.#queues.get(queue) ?? new PrefetchedCanvases(this.#options.transport, queue);
     this.#queues.set(queue, held);
     return held;
   }
 
-  async #judged(message: WaitingMessage): Promise<WaitingMessage> {
-    const mark = await answered(this.#options.client.zscore(this.#keys.marked, messageId(message.text) ?? ''));
+  async #withRevokedFlag(message: WaitingMessage): Promise<WaitingMessage> {
+    const mark = await withBrokerErrors(this.#options.client.zscore(this.#keys.marked, messageId(message.text) ?? ''));
     return mark === null ? message : { ...message, isRevoked: true };
   }
 
-  #waiting(held: HeldCanvases, delivery: AmqpDelivery): WaitingMessage {
+  #toWaitingMessage(held: PrefetchedCanvases, delivery: AmqpDelivery): WaitingMessage {
     const { queue, text } = delivery;
     const remove = (): Promise<void> => {
       held.remove(delivery);
@@ -120,13 +120,13 @@ export class RabbitCanvases implements CanvasBroker {
     return {
       text,
       remove,
-      bury: async (why) => {
+      deadLetter: async (why) => {
         const letter = JSON.stringify({ ...why, at: new Date().toISOString(), text });
-        const dead = this.#keys.dead(queue);
-        await answered(
+        const dead = this.#keys.deadLetters(queue);
+        await withBrokerErrors(
           writeWithReserve(this.#options.client, [
             ['LPUSH', dead, letter],
-            ['LTRIM', dead, 0, DEAD_LETTERS - 1],
+            ['LTRIM', dead, 0, MAX_DEAD_LETTERS - 1],
           ]),
         );
         await remove();

@@ -2,17 +2,17 @@
 // before the task starts, which drops redelivered copies. Requeued and parked messages are in Redis, and are claimed
 // first.
 import { processTimers } from '../../process-timers.ts';
-import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
+import type { Consumer, ControlHandler, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { tagHead } from '../delivery-tag.ts';
+import { workerTagPrefix } from '../delivery-tag.ts';
 import type { RunningPrimaries, PrimaryEnd } from '../key-lines/key-lines.ts';
 import { openRedisConsumer, type RedisConsumer, type RedisConsumerOptions } from '../redis/redis-consumer.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
-import { ActiveQueues } from './active-queues.ts';
+import { SingleActiveLocks } from './active-queues.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
 import { mayBeCopy, overSeconds } from './held-messages/message-books.ts';
-import { isOnlyRelease, isOver } from './held-messages/settlement-kinds.ts';
-import { TakenMessages, type Taken } from './held-messages/taken-messages.ts';
+import { isAckOnly, dropsLaterCopies } from './held-messages/settlement-kinds.ts';
+import { ClaimedMessages, type ClaimedMessage } from './held-messages/taken-messages.ts';
 import { WaitingCopies } from './held-messages/waiting-copies.ts';
 import { WorkerParking } from './parking/worker-parking.ts';
 import { RabbitControl } from './rabbit-control.ts';
@@ -30,12 +30,12 @@ const ACK_CHECK_INTERVAL_MS = 30_000;
  * claim, which saves each step of a chain a round trip. The script that records it checks the rules and the cordon
  * itself.
  */
-const TRUST_QUIET_MS = 50;
+const SKIP_REDIS_CLAIM_MS = 50;
 /**
  * Tags of messages from RabbitMQ start here. Messages that were requeued through Redis are older, so they get the lower
  * numbers.
  */
-const FIRST_NUMBER = 1e12;
+const FIRST_TAG_NUMBER = 1e12;
 
 export interface RabbitConsumerOptions extends Omit<RedisConsumerOptions, 'courier'> {
   readonly transport: AmqpTransport;
@@ -55,7 +55,7 @@ export interface RabbitConsumer extends Consumer {
 
 /** Opens a consumer that combines RabbitMQ with a Redis consumer for requeued and parked messages. */
 export async function openRabbitConsumer(options: RabbitConsumerOptions): Promise<RabbitConsumer> {
-  const taken = new TakenMessages({ ...options, keys: new BrokerKeys(options.prefix) });
+  const taken = new ClaimedMessages({ ...options, keys: new BrokerKeys(options.prefix) });
   const courier = openWorkerPublisher(options, taken);
   const returned = await openRedisConsumer({ ...options, courier });
   return new ConsumerOnRabbit(options, returned, taken, courier);
@@ -64,32 +64,32 @@ export async function openRabbitConsumer(options: RabbitConsumerOptions): Promis
 class ConsumerOnRabbit implements RabbitConsumer {
   readonly incarnation: string;
   readonly schedule: WorkerSchedule;
-  readonly #returned: RedisConsumer;
+  readonly #redisConsumer: RedisConsumer;
   readonly #declaredQueues: DeclaredQueues;
   readonly #feed: AmqpFeed;
   readonly #control: RabbitControl;
-  readonly #taken: TakenMessages;
+  readonly #claimed: ClaimedMessages;
   readonly #publisher: RabbitWorkerPublisher;
   readonly #parking: WorkerParking;
-  readonly #active: ActiveQueues;
-  readonly #waiting = new WaitingCopies<Taken>((message) => this.#leave([message]));
+  readonly #locks: SingleActiveLocks;
+  readonly #waitingCopies = new WaitingCopies<ClaimedMessage>((message) => this.#requeueToRabbit([message]));
   readonly #acknowledgeAfterMs: number;
   /** Messages that were claimed from Redis, until it is known which of them are copies. */
   #unchecked: readonly Delivery[] = [];
   /** Messages from RabbitMQ that Redis has not recorded yet. */
-  #unconfirmed: readonly Taken[] = [];
-  #number = FIRST_NUMBER;
-  #quietUntilMs = 0;
+  #unconfirmed: readonly ClaimedMessage[] = [];
+  #nextTagNumber = FIRST_TAG_NUMBER;
+  #skipRedisUntilMs = 0;
   #isWokenByMessage = false;
   #cancelAckCheck: () => void = () => undefined;
 
-  constructor(options: RabbitConsumerOptions, returned: RedisConsumer, taken: TakenMessages, publisher: RabbitWorkerPublisher) {
+  constructor(options: RabbitConsumerOptions, returned: RedisConsumer, taken: ClaimedMessages, publisher: RabbitWorkerPublisher) {
     this.incarnation = returned.incarnation;
-    this.#returned = returned;
-    this.#taken = taken;
+    this.#redisConsumer = returned;
+    this.#claimed = taken;
     this.#publisher = publisher;
     this.schedule = afterStoring(returned.schedule, (tags) =>
-      this.#taken.release(tags.flatMap((tag) => this.#taken.find(tag))),
+      this.#claimed.release(tags.flatMap((tag) => this.#claimed.find(tag))),
     );
     this.#declaredQueues = new DeclaredQueues(options);
     this.#feed = taken.feed;
@@ -100,32 +100,32 @@ class ConsumerOnRabbit implements RabbitConsumer {
       returned.takeFrom(queues);
     };
     const hasMessageOf = (queue: string): boolean => [...taken.byTag.values()].some((each) => each.queue === queue);
-    this.#active = new ActiveQueues({ ...options, incarnation: returned.incarnation, hasMessageOf, onChange });
+    this.#locks = new SingleActiveLocks({ ...options, incarnation: returned.incarnation, hasMessageOf, onChange });
     this.#control = new RabbitControl(options);
     this.#acknowledgeAfterMs = options.acknowledgeAfterMs ?? ACKNOWLEDGE_AFTER_MS;
     this.#acknowledgeOld();
   }
 
   get isResting(): boolean {
-    return this.#returned.isResting;
+    return this.#redisConsumer.isResting;
   }
 
   get isDrained(): boolean {
-    return this.#returned.isDrained === true && !this.isResting && this.#feed.isDrained;
+    return this.#redisConsumer.isDrained === true && !this.isResting && this.#feed.isDrained;
   }
 
-  async claim(maxMessages: number, atWork = 0): Promise<readonly Delivery[]> {
+  async claim(maxMessages: number, runningTasks = 0): Promise<readonly Delivery[]> {
     const late = await this.#confirm(true);
-    return late.length > 0 ? late : this.#active.withLocks(() => this.#claim(maxMessages, atWork));
+    return late.length > 0 ? late : this.#locks.withLocks(() => this.#claim(maxMessages, runningTasks));
   }
 
-  async #claim(maxMessages: number, atWork: number): Promise<readonly Delivery[]> {
-    if (this.#unchecked.length === 0) this.#unchecked = await this.#claimReturned(maxMessages, atWork);
+  async #claim(maxMessages: number, runningTasks: number): Promise<readonly Delivery[]> {
+    if (this.#unchecked.length === 0) this.#unchecked = await this.#claimFromRedis(maxMessages, runningTasks);
     const returned = await this.#withoutCopies(this.#unchecked);
     this.#unchecked = [];
-    if (this.#returned.isResting || this.#returned.isFreeingSlots) return returned;
+    if (this.#redisConsumer.isResting || this.#redisConsumer.isFreeingSlots) return returned;
     const maxConcurrency = Math.min(...returned.map(({ suspicion }) => suspicion?.atOnce ?? Infinity));
-    const freeSlots = Math.min(maxMessages, maxConcurrency - atWork) - returned.length;
+    const freeSlots = Math.min(maxMessages, maxConcurrency - runningTasks) - returned.length;
     if (freeSlots <= 0) return returned;
     try {
       return [...returned, ...(await this.#takeFromRabbit(freeSlots))];
@@ -136,69 +136,69 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   async settle(batch: readonly Settlement[]): Promise<void> {
-    const putBack = batch.flatMap(({ tag, publications }) => this.#taken.putBack(tag, publications));
-    await this.#taken.recordEnded(putBack, overSeconds.notOver);
+    const requeued = batch.flatMap(({ tag, publications }) => this.#claimed.findRequeued(tag, publications));
+    await this.#claimed.recordEnded(requeued, overSeconds.notOver);
     // If the settlement only acknowledges, the end is recorded first, because a copy may be claimed as soon as the
     // message has no holder.
-    await this.#taken.recordEndsWithoutProof(batch.filter(isOnlyRelease));
-    await this.#returned.settle(batch);
-    await this.#taken.recordEndsWithoutProof(batch.filter((each) => !isOnlyRelease(each)));
-    const over = batch.filter(isOver).flatMap(({ tag }) => this.#taken.find(tag));
-    this.#taken.release(
-      batch.flatMap(({ tag }) => this.#taken.find(tag)),
-      new Set(over.filter((each) => !putBack.includes(each))),
+    await this.#claimed.recordEndsWithoutProof(batch.filter(isAckOnly));
+    await this.#redisConsumer.settle(batch);
+    await this.#claimed.recordEndsWithoutProof(batch.filter((each) => !isAckOnly(each)));
+    const over = batch.filter(dropsLaterCopies).flatMap(({ tag }) => this.#claimed.find(tag));
+    this.#claimed.release(
+      batch.flatMap(({ tag }) => this.#claimed.find(tag)),
+      new Set(over.filter((each) => !requeued.includes(each))),
     );
   }
 
   publishAhead({ tag, publications, isRetry = false }: Settlement): void {
     // A retry must wait for its stored state, and a requeued message for the record that it is not a copy.
-    if (publications.length === 0 || isRetry || this.#taken.putBack(tag, publications).length > 0) return;
+    if (publications.length === 0 || isRetry || this.#claimed.findRequeued(tag, publications).length > 0) return;
     this.#publisher.sendAhead(publications);
   }
 
-  async handBack(deliveries: readonly Delivery[]): Promise<void> {
+  async requeue(deliveries: readonly Delivery[]): Promise<void> {
     // Requeue through Redis, because RabbitMQ may already have delivered a message to another worker, which dropped it
     // as a copy.
-    await this.#returned.handBack(deliveries);
-    this.#taken.release(deliveries.flatMap(({ tag }) => this.#taken.find(tag)));
+    await this.#redisConsumer.requeue(deliveries);
+    this.#claimed.release(deliveries.flatMap(({ tag }) => this.#claimed.find(tag)));
   }
 
   get survivors(): RunningPrimaries | undefined {
-    return this.#returned.survivors;
+    return this.#redisConsumer.survivors;
   }
 
   endPrimary(end: PrimaryEnd): Promise<void> {
-    return this.#returned.endPrimary(end);
+    return this.#redisConsumer.endPrimary(end);
   }
 
   takeFrom(queues: readonly string[]): void {
     // A task that is sent to a queue that does not exist is lost. Celery also declares the queue at this point.
     for (const queue of queues) this.#declaredQueues.prepare({ queue }).catch(() => undefined);
-    this.#active.takeFrom(queues);
+    this.#locks.takeFrom(queues);
   }
 
   drain(): void {
-    this.#active.drain();
+    this.#locks.drain();
   }
 
   async awaitWork(signal: AbortSignal): Promise<void> {
-    if (this.#returned.isResting || this.#returned.isFreeingSlots) return this.#returned.awaitWork(signal);
+    if (this.#redisConsumer.isResting || this.#redisConsumer.isFreeingSlots) return this.#redisConsumer.awaitWork(signal);
     const end = new AbortController();
     const either = AbortSignal.any([signal, end.signal]);
-    const shut = [...this.#returned.left].filter(([, { count }]) => count === 0).map(([queue]) => queue);
+    const shut = [...this.#redisConsumer.left].filter(([, { count }]) => count === 0).map(([queue]) => queue);
     const wakes = async (source: Promise<void>, isMessage: boolean): Promise<void> => {
       await source;
       if (!either.aborted) this.#isWokenByMessage = isMessage;
       end.abort('woken');
     };
     await Promise.all([
-      wakes(this.#returned.awaitWork(either), false),
+      wakes(this.#redisConsumer.awaitWork(either), false),
       wakes(this.#feed.awaitWork(either, new Set(shut)), true),
-      this.#waiting.isEmpty ? undefined : wakes(this.#waiting.untilDue(either), false),
+      this.#waitingCopies.isEmpty ? undefined : wakes(this.#waitingCopies.untilDue(either), false),
     ]);
   }
 
-  obey(nodename: string, answer: ControlAnswer): Promise<void> {
+  serveRemoteControl(nodename: string, answer: ControlHandler): Promise<void> {
     return this.#control.listen(nodename, answer);
   }
 
@@ -207,29 +207,29 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   findLost(tags: readonly string[]): Promise<readonly string[]> {
-    return this.#taken.findLost(tags);
+    return this.#claimed.findLost(tags);
   }
 
   async end(): Promise<void> {
     this.#cancelAckCheck();
-    this.#returned.close();
-    this.#waiting.clear();
-    for (const { tag } of this.#unconfirmed) this.#taken.byTag.delete(tag);
+    this.#redisConsumer.close();
+    this.#waitingCopies.clear();
+    for (const { tag } of this.#unconfirmed) this.#claimed.byTag.delete(tag);
     // Messages that were requeued through Redis must not be redelivered by RabbitMQ as well.
-    await this.findLost([...this.#taken.byTag.keys()]).catch(() => undefined);
-    await Promise.all([this.#taken.close(), this.#parking.close(), this.#control.close()]);
-    await this.#active.close();
+    await this.findLost([...this.#claimed.byTag.keys()]).catch(() => undefined);
+    await Promise.all([this.#claimed.close(), this.#parking.close(), this.#control.close()]);
+    await this.#locks.close();
   }
 
-  async #claimReturned(maxMessages: number, atWork: number): Promise<readonly Delivery[]> {
-    const isQuiet = this.#isWokenByMessage && processTimers.nowMs() < this.#quietUntilMs;
+  async #claimFromRedis(maxMessages: number, runningTasks: number): Promise<readonly Delivery[]> {
+    const isQuiet = this.#isWokenByMessage && processTimers.nowMs() < this.#skipRedisUntilMs;
     this.#isWokenByMessage = false;
     if (isQuiet) return [];
-    this.#quietUntilMs = 0;
-    const returned = await this.#returned.claim(maxMessages, atWork);
-    if (!this.isResting) this.#parking.follow(this.#returned.parking);
-    if (returned.length === 0 && this.#returned.isDrained === true && !this.isResting)
-      this.#quietUntilMs = processTimers.nowMs() + TRUST_QUIET_MS;
+    this.#skipRedisUntilMs = 0;
+    const returned = await this.#redisConsumer.claim(maxMessages, runningTasks);
+    if (!this.isResting) this.#parking.update(this.#redisConsumer.parking);
+    if (returned.length === 0 && this.#redisConsumer.isDrained === true && !this.isResting)
+      this.#skipRedisUntilMs = processTimers.nowMs() + SKIP_REDIS_CLAIM_MS;
     return returned;
   }
 
@@ -240,34 +240,34 @@ class ConsumerOnRabbit implements RabbitConsumer {
   async #confirm(isLate = false): Promise<readonly Delivery[]> {
     const messages = this.#unconfirmed;
     // In the meantime RabbitMQ may have redelivered them to another worker, which has finished them.
-    const entered = await this.#taken.recorder.enter(
+    const recorded = await this.#claimed.recorder.record(
       isLate ? messages.map((each) => ({ ...each, isAgain: true })) : messages,
     );
     this.#unconfirmed = [];
-    this.#leave(messages.filter((_each, at) => ['Shut', 'Park'].includes(entered[at]?.verdict ?? '')));
+    this.#requeueToRabbit(messages.filter((_each, at) => ['Shut', 'Park'].includes(recorded[at]?.verdict ?? '')));
     return messages.flatMap((message, at) => {
       const { tag, queue } = message;
-      const { verdict, text } = entered[at] ?? { verdict: 'Run', text: message.text };
-      if (verdict === 'Copy' || verdict === 'Ended') this.#taken.answer([message], 'Done');
-      if (verdict === 'Held') this.#waiting.add(message);
-      if (verdict !== 'Run' && verdict !== 'Withdrawn') this.#taken.byTag.delete(tag);
-      if (!this.#taken.byTag.has(tag)) return [];
-      if (text !== message.text) this.#taken.byTag.set(tag, { ...message, text });
+      const { verdict, text } = recorded[at] ?? { verdict: 'Run', text: message.text };
+      if (verdict === 'Copy' || verdict === 'Ended') this.#claimed.ackOrRequeue([message], 'Done');
+      if (verdict === 'Held') this.#waitingCopies.add(message);
+      if (verdict !== 'Run' && verdict !== 'Withdrawn') this.#claimed.byTag.delete(tag);
+      if (!this.#claimed.byTag.has(tag)) return [];
+      if (text !== message.text) this.#claimed.byTag.set(tag, { ...message, text });
       return [{ tag, queue, text, ...(verdict === 'Withdrawn' ? { isWithdrawn: true } : {}) }];
     });
   }
 
   async #takeFromRabbit(freeSlots: number): Promise<readonly Delivery[]> {
-    if (!this.#waiting.isEmpty) {
+    if (!this.#waitingCopies.isEmpty) {
       // RabbitMQ has requeued those whose channel has closed.
-      const due = this.#waiting.takeDue(freeSlots).filter((each) => this.#taken.isAtRabbit(each));
-      this.#unconfirmed = due.map((each) => this.#taken.add(each));
+      const due = this.#waitingCopies.takeDue(freeSlots).filter((each) => this.#claimed.isAtRabbit(each));
+      this.#unconfirmed = due.map((each) => this.#claimed.add(each));
       const awaited = await this.#confirm();
       if (awaited.length > 0) return awaited;
     }
-    const left = [...this.#returned.left].map(([queue, { count }]) => [queue, count] as const);
-    const deliveries = await this.#feed.take(freeSlots, new Map(left), this.#returned.weights).catch((error: unknown) => {
-      this.#active.onConsumeFailure(error);
+    const left = [...this.#redisConsumer.left].map(([queue, { count }]) => [queue, count] as const);
+    const deliveries = await this.#feed.take(freeSlots, new Map(left), this.#redisConsumer.weights).catch((error: unknown) => {
+      this.#locks.onConsumeFailure(error);
       throw error;
     });
     this.#unconfirmed = deliveries.map((delivery) => this.#tagged(delivery));
@@ -279,38 +279,38 @@ class ConsumerOnRabbit implements RabbitConsumer {
     if (returned.length === 0) return returned;
     const again = returned.map(({ tag, queue, text, isLined = false }) => {
       const isAgain = !isLined || mayBeCopy({ text });
-      return this.#taken.add({ tag, queue, text, isAgain, isLined: !isAgain, isParked: isLined });
+      return this.#claimed.add({ tag, queue, text, isAgain, isLined: !isAgain, isParked: isLined });
     });
-    const entered = await this.#taken.recorder.enter(again);
-    const mayRun = (at: number): boolean => entered[at]?.verdict === 'Run' || entered[at]?.verdict === 'Withdrawn';
+    const recorded = await this.#claimed.recorder.record(again);
+    const mayRun = (at: number): boolean => recorded[at]?.verdict === 'Run' || recorded[at]?.verdict === 'Withdrawn';
     const surplus = again.filter((_each, at) => !mayRun(at));
     const nothing = { publications: [], results: [], deadLetters: [] };
-    if (surplus.length > 0) await this.#returned.settle(surplus.map(({ tag }) => ({ ...nothing, tag })));
-    for (const { tag } of surplus) this.#taken.byTag.delete(tag);
+    if (surplus.length > 0) await this.#redisConsumer.settle(surplus.map(({ tag }) => ({ ...nothing, tag })));
+    for (const { tag } of surplus) this.#claimed.byTag.delete(tag);
     return returned.filter((_each, at) => mayRun(at));
   }
 
-  #tagged(delivery: AmqpDelivery): Taken {
+  #tagged(delivery: AmqpDelivery): ClaimedMessage {
     const { queue, text } = delivery;
-    const tag = `${tagHead(this.incarnation)}${queue}:${this.#number}`;
-    this.#number += 1;
+    const tag = `${workerTagPrefix(this.incarnation)}${queue}:${this.#nextTagNumber}`;
+    this.#nextTagNumber += 1;
     const isAgain = mayBeCopy(delivery);
-    return this.#taken.add({ tag, queue, text, isAgain, delivery, isStillOurs: () => this.#feed.stillHas(delivery) });
+    return this.#claimed.add({ tag, queue, text, isAgain, delivery, isStillOurs: () => this.#feed.stillHas(delivery) });
   }
 
   /** Requeues messages in RabbitMQ that no worker may run now. */
-  #leave(shut: readonly Taken[]): void {
-    if (shut.length > 0) this.#quietUntilMs = 0;
-    for (const { tag } of shut) this.#taken.byTag.delete(tag);
-    this.#taken.answer(shut, 'Back');
+  #requeueToRabbit(shut: readonly ClaimedMessage[]): void {
+    if (shut.length > 0) this.#skipRedisUntilMs = 0;
+    for (const { tag } of shut) this.#claimed.byTag.delete(tag);
+    this.#claimed.ackOrRequeue(shut, 'Back');
   }
 
   #acknowledgeOld(): void {
     this.#cancelAckCheck = processTimers.after(Math.min(ACK_CHECK_INTERVAL_MS, this.#acknowledgeAfterMs), () => {
       const before = processTimers.nowMs() - this.#acknowledgeAfterMs;
       const unconfirmed = new Set(this.#unconfirmed);
-      const old = [...this.#taken.byTag.values()].filter((each) => each.atMs <= before && !unconfirmed.has(each));
-      this.#taken.answer(old, 'Done');
+      const old = [...this.#claimed.byTag.values()].filter((each) => each.atMs <= before && !unconfirmed.has(each));
+      this.#claimed.ackOrRequeue(old, 'Done');
       this.#acknowledgeOld();
     });
   }

@@ -52,6 +52,6 @@ export function contentsOnRabbit(
       },
     },
     // The leading operator publishes the messages in this list to RabbitMQ (`LeftMessages`).
-    dead: deadLettersIn(client, keys.dead(queue), () => ({ list: keys.back, bell: undefined, routingKey: queue })),
+    dead: deadLettersIn(client, keys.deadLetters(queue), () => ({ list: keys.toRepublish, bell: undefined, routingKey: queue })),
   };
 }

@@ -6,12 +6,12 @@ import {
   controlExchange,
   decodeControlRequest,
   encodeControlReply,
-  isMeant,
+  isAddressedTo,
   replyExchange,
   type ControlRequest,
 } from '#core/celery/control-message.ts';
 import { LogicalClock } from '#core/celery/logical-clock.ts';
-import type { ControlAnswer } from '../broker.ts';
+import type { ControlHandler } from '../broker.ts';
 import type { AmqpClosable, AmqpTransport } from './amqp-transport.ts';
 import { isForbidden, isLocked } from './amqp-failure.ts';
 import { CeleryExchanges, forbidden, publicationOf, receivedText } from './celery-exchange.ts';
@@ -20,7 +20,7 @@ import { CeleryExchanges, forbidden, publicationOf, receivedText } from './celer
  * How often to try the nodename's own queue, since after a broken connection the server needs a moment to free that
  * name.
  */
-const TRIES_FOR_NAME = 5;
+const MAX_TRIES_FOR_NAME = 5;
 
 export interface RabbitControlOptions {
   readonly transport: Pick<AmqpTransport, 'channel'>;
@@ -45,15 +45,15 @@ export class RabbitControl {
   }
 
   /** Resolves once the subscription is first active. Rejects if the account may not subscribe. */
-  async listen(nodename: string, answer: ControlAnswer): Promise<void> {
+  async listen(nodename: string, answer: ControlHandler): Promise<void> {
     const exchanges = new CeleryExchanges();
     const subscribed = Promise.withResolvers<undefined>();
     let refusals = 0;
     const setup = async (channel: Channel): Promise<void> => {
       try {
-        await exchanges.use(channel, controlExchange);
+        await exchanges.ensure(channel, controlExchange);
         // Clients and operators find a worker by this queue name. If another worker has it, this one must still start.
-        const isUnnamed = this.#options.isUnnamed === true || refusals >= TRIES_FOR_NAME;
+        const isUnnamed = this.#options.isUnnamed === true || refusals >= MAX_TRIES_FOR_NAME;
         const name = isUnnamed ? '' : `${nodename}.${controlExchange}`;
         const { queue } = await channel.assertQueue(name, { exclusive: true, autoDelete: true, durable: false });
         await channel.bindQueue(queue, controlExchange, '');
@@ -62,7 +62,7 @@ export class RabbitControl {
           queue,
           (message) => {
             const request = message === null ? undefined : decodeControlRequest(receivedText(message));
-            if (request?.ok === true && isMeant(nodename, request.value)) respond(request.value);
+            if (request?.ok === true && isAddressedTo(nodename, request.value)) respond(request.value);
           },
           { noAck: true },
         );
@@ -85,11 +85,11 @@ export class RabbitControl {
   async #respond(
     channel: Channel,
     request: ControlRequest,
-    { nodename, answer: answerTo }: { readonly nodename: string; readonly answer: ControlAnswer },
+    { nodename, answer: handle }: { readonly nodename: string; readonly answer: ControlHandler },
   ): Promise<void> {
     const { reply } = request;
     try {
-      const answer = await answerTo(request);
+      const answer = await handle(request);
       if (reply === undefined || answer === undefined) return;
       const text = encodeControlReply({ nodename, answer, clock: this.#clock.forward() }, reply, randomUUID());
       channel.publish(replyExchange, reply.routingKey, ...publicationOf(text));

@@ -3,9 +3,9 @@
 // Otherwise all of them could wait for capacity that only they can free.
 import type { Publication } from '../broker.ts';
 import type { WorkerPublisher } from '../redis/redis-settlements.ts';
-import type { TakenMessages } from './held-messages/taken-messages.ts';
-import { sendDueBy } from './send-due.ts';
-import { SureSender } from './sure-sender.ts';
+import type { ClaimedMessages } from './held-messages/taken-messages.ts';
+import { dueMessagePublisher } from './send-due.ts';
+import { ReliableSender } from './sure-sender.ts';
 import { DeclaredQueues, type DeclaredQueuesPorts } from './wished-queues.ts';
 
 export interface RabbitWorkerPublisher extends WorkerPublisher {
@@ -15,27 +15,27 @@ export interface RabbitWorkerPublisher extends WorkerPublisher {
 
 export function openWorkerPublisher(
   ports: DeclaredQueuesPorts & { readonly queues: readonly string[] },
-  taken: Pick<TakenMessages, 'byTag' | 'staying'>,
+  taken: Pick<ClaimedMessages, 'byTag' | 'requeuedInRedis'>,
 ): RabbitWorkerPublisher {
   const queues = new DeclaredQueues(ports);
-  const sender = new SureSender(queues);
-  const own = new Set(ports.queues);
+  const sender = new ReliableSender(queues);
+  const servedQueues = new Set(ports.queues);
   const sentAhead = new WeakMap<Publication, Promise<unknown>>();
   const send: WorkerPublisher['send'] = async (publications) => {
-    const back = new Set(publications.filter((each) => taken.staying.has(each)));
-    const others = publications.filter((each) => !back.has(each)).map((each) => ({ ...each, about: each }));
-    return new Set([...back, ...(await sender.send(others, (queue) => own.has(queue)))]);
+    const forRedis = new Set(publications.filter((each) => taken.requeuedInRedis.has(each)));
+    const others = publications.filter((each) => !forRedis.has(each)).map((each) => ({ ...each, about: each }));
+    return new Set([...forRedis, ...(await sender.send(others, (queue) => servedQueues.has(queue)))]);
   };
   return {
     hasTag: (tag) => taken.byTag.has(tag),
-    sendDue: sendDueBy(queues),
+    sendDue: dueMessagePublisher(queues),
     sendAhead: (publications) => {
       const sending = send(publications).catch(() => undefined);
       for (const each of publications) sentAhead.set(each, sending);
     },
     send: async (publications) => {
-      const underWay = publications.flatMap((each) => sentAhead.get(each) ?? []);
-      if (underWay.length > 0) await Promise.all(underWay);
+      const inProgress = publications.flatMap((each) => sentAhead.get(each) ?? []);
+      if (inProgress.length > 0) await Promise.all(inProgress);
       return send(publications);
     },
   };

@@ -7,7 +7,7 @@ import { BrokerUnavailable } from '../broker.ts';
 import type { AmqpClosable, AmqpTransport } from './amqp-transport.ts';
 import { CeleryExchanges, publicationOf } from './celery-exchange.ts';
 
-const CONFIRM_WITHIN_MS = 5_000;
+const CONFIRM_TIMEOUT_MS = 5_000;
 
 /**
  * Events are lost while there is no connection or the server blocks publishers, as kombu's are when nobody subscribes.
@@ -15,16 +15,16 @@ const CONFIRM_WITHIN_MS = 5_000;
  */
 export class RabbitEvents {
   readonly #transport: Pick<AmqpTransport, 'channel' | 'blockedBecause'>;
-  readonly #kept: AmqpClosable;
-  readonly #unheard = new Set<string>();
+  readonly #openChannel: AmqpClosable;
+  readonly #unroutedIds = new Set<string>();
   #channel: ConfirmChannel | undefined;
 
   constructor(transport: Pick<AmqpTransport, 'channel' | 'blockedBecause'>) {
     this.#transport = transport;
     const exchanges = new CeleryExchanges();
-    this.#kept = transport.channel(async (channel) => {
-      await exchanges.use(channel, eventExchange);
-      channel.on('return', ({ properties }) => this.#unheard.add(properties.messageId as string));
+    this.#openChannel = transport.channel(async (channel) => {
+      await exchanges.ensure(channel, eventExchange);
+      channel.on('return', ({ properties }) => this.#unroutedIds.add(properties.messageId as string));
       channel.once('close', () => (this.#channel = undefined));
       this.#channel = channel;
     });
@@ -40,7 +40,7 @@ export class RabbitEvents {
   }
 
   close(): Promise<void> {
-    return this.#kept.close();
+    return this.#openChannel.close();
   }
 
   #publish({ routingKey, text }: ReturnType<typeof encodeEvent>): Promise<number> {
@@ -51,12 +51,12 @@ export class RabbitEvents {
     const [body, options] = publicationOf(text);
     return new Promise((resolve, reject) => {
       // A server that is low on memory or disk reports that only to connections that have published.
-      const cancel = processTimers.after(CONFIRM_WITHIN_MS, () => reject(new BrokerUnavailable('no answer')));
+      const cancel = processTimers.after(CONFIRM_TIMEOUT_MS, () => reject(new BrokerUnavailable('no answer')));
       const settled = (error: Error | null): void => {
         cancel();
         // The server returns an unroutable message before it confirms it.
-        const isUnheard = this.#unheard.delete(messageId);
-        if (error === null) resolve(isUnheard ? 0 : 1);
+        const isUnrouted = this.#unroutedIds.delete(messageId);
+        if (error === null) resolve(isUnrouted ? 0 : 1);
         else reject(new BrokerUnavailable(error.message, { cause: error }));
       };
       try {

@@ -4,11 +4,11 @@ import type { Redis } from 'ioredis';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import { processTimers } from '../../process-timers.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import type { BrokerDepths, DepthsWanted } from '../broker-depths.ts';
+import type { BrokerDepths, DepthsRequest } from '../broker-depths.ts';
 import type { BrokerTraits, OperatorBroker, QueueDeclaration } from '../operator-broker.ts';
 import type { OutboxEntry } from '../outbox-entry.ts';
 import { messagePriority } from '../message-text.ts';
-import { answered } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
 import { QueueLists } from '../redis/queue-lists.ts';
 import { readOldest } from '../redis/read-oldest.ts';
 import { AbsentMessages } from './absent-messages.ts';
@@ -21,8 +21,8 @@ import { RabbitCanvases } from './rabbit-canvases.ts';
 import { contentsOnRabbit } from './rabbit-contents.ts';
 import { scheduleOnRabbit } from './rabbit-schedule.ts';
 import { openRabbitWorkers } from './rabbit-workers.ts';
-import { LeftMessages } from './send-back.ts';
-import { SureSender, type Outgoing } from './sure-sender.ts';
+import { Republisher } from './send-back.ts';
+import { ReliableSender, type OutgoingMessage } from './sure-sender.ts';
 import { DeclaredQueues } from './wished-queues.ts';
 import { withdrawWaiting } from './withdraw-waiting.ts';
 
@@ -61,10 +61,10 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
   const keys = new BrokerKeys(prefix);
   const workers = openRabbitWorkers({ transport, client, prefix, settleMs: options.settleMs });
   const queues = new DeclaredQueues(options);
-  const sender = new SureSender(queues);
+  const sender = new ReliableSender(queues);
   const lists = new QueueLists({ client, prefix });
   const absent = new AbsentMessages();
-  const left = new LeftMessages({ transport, client, keys });
+  const left = new Republisher({ transport, client, keys });
   const parking = new OperatorParking({ ...options, queues });
   const thenSend = async (returned: Promise<number>): Promise<number> => {
     const count = await returned;
@@ -89,12 +89,12 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     ask: (ids) => workers.ask(ids),
     subscribeToShutdowns: (listener) => workers.subscribeToShutdowns(listener),
     retire: (podUid, end, upTo) => thenSend(books.retire(podUid, end, upTo)),
-    takeBack: (podUid) => thenSend(books.takeBack(podUid)),
-    readDepths: (wanted) => readDepths({ ...options, left, queues, parking }, wanted),
+    requeueFromUnresponsive: (podUid) => thenSend(books.requeueFromUnresponsive(podUid)),
+    readDepths: (request) => readDepths({ ...options, left, queues, parking }, request),
     setAside: async (queue, ids, forMs) => books.setAside?.(queue, ids, forMs),
-    maintainKeyQueues: (queue) => parking.tend(queue),
+    maintainKeyQueues: (queue) => parking.maintain(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
-    prepare: (declaration) => queues.make(declaration),
+    prepare: (declaration) => queues.declare(declaration),
     readQueueFacts: management && ((names) => readQueueFacts(management, names)),
     contentsOf: (queue) => contentsOnRabbit(options, queue),
     openCanvases: () => new RabbitCanvases({ transport, questions: workers.questions, client, prefix }),
@@ -112,13 +112,13 @@ type RedisOnlyMethods = Pick<
   | 'resume'
   | 'setRules'
   | 'hasLease'
-  | 'keepEnds'
+  | 'recordContainerEnds'
   | 'heldIds'
   | 'heldMessage'
   | 'readBeat'
-  | 'answerWhereKnown'
+  | 'storeTaskLocations'
   | 'addressOf'
-  | 'dropsLeft'
+  | 'unfinishedDrops'
   | 'messageKeysOf'
 >;
 
@@ -131,13 +131,13 @@ function delegateToRedis(books: RedisOnlyMethods): RedisOnlyMethods {
     resume: (podUids) => books.resume(podUids),
     setRules: (rules) => books.setRules(rules),
     hasLease: (incarnation) => books.hasLease(incarnation),
-    keepEnds: (podUid, ends) => books.keepEnds(podUid, ends),
+    recordContainerEnds: (podUid, ends) => books.recordContainerEnds(podUid, ends),
     heldIds: (podUid) => books.heldIds(podUid),
     heldMessage: (podUid, id) => books.heldMessage(podUid, id),
     readBeat: (app) => books.readBeat(app),
-    answerWhereKnown: books.answerWhereKnown,
+    storeTaskLocations: books.storeTaskLocations,
     addressOf: books.addressOf,
-    dropsLeft: (forSeconds) => books.dropsLeft(forSeconds),
+    unfinishedDrops: (forSeconds) => books.unfinishedDrops(forSeconds),
     messageKeysOf: (queue) => books.messageKeysOf(queue),
   };
 }
@@ -160,18 +160,18 @@ async function find(
 }
 
 interface DepthsPorts extends RabbitOperatorBrokerOptions {
-  readonly left: LeftMessages;
+  readonly left: Republisher;
   readonly queues: DeclaredQueues;
   readonly parking: OperatorParking;
 }
 
-async function readDepths(ports: DepthsPorts, wanted: DepthsWanted): Promise<BrokerDepths> {
+async function readDepths(ports: DepthsPorts, request: DepthsRequest): Promise<BrokerDepths> {
   const { transport, books, left, queues, parking } = ports;
-  left.sendInTime();
+  left.sendIfDue();
   const [read, counted, full, toUnpark] = await Promise.all([
-    books.readDepths(wanted),
-    transport.count(wanted.queues),
-    queues.findFull(wanted.queues),
+    books.readDepths(request),
+    transport.count(request.queues),
+    queues.findFull(request.queues),
     queuesToUnpark(ports),
   ]);
   const counts = new Map([...counted].map(([queue, each]) => [queue, parking.countsOf(queue, each)]));
@@ -184,7 +184,7 @@ async function readDepths(ports: DepthsPorts, wanted: DepthsWanted): Promise<Bro
   return { ...read, ...keyQueueDepths, waiting: new Map(sums), lists: new Map(), unread: new Set(returned), full, listeners };
 }
 
-function outgoing(entry: OutboxEntry): readonly Outgoing[] {
+function outgoing(entry: OutboxEntry): readonly OutgoingMessage[] {
   const { destination, message: text } = entry;
   if ('list' in destination) return [];
   // On RabbitMQ the highest number is the most urgent, as in a Workflow.
@@ -196,7 +196,7 @@ function outgoing(entry: OutboxEntry): readonly Outgoing[] {
  * from Redis.
  */
 async function sendLists(
-  { client, lists, sender }: { readonly client: Redis; readonly lists: QueueLists; readonly sender: SureSender },
+  { client, lists, sender }: { readonly client: Redis; readonly lists: QueueLists; readonly sender: ReliableSender },
   queue: string,
 ): Promise<number> {
   let sent = 0;
@@ -204,7 +204,7 @@ async function sendLists(
     // One by one: if RabbitMQ refuses a message, those before it must not be sent again.
     for (const text of await readOldest(client, list)) {
       await sender.send([{ about: {}, queue, priority: messagePriority(text), text: asBeforeParking(text) }]);
-      await answered(client.lrem(list, -1, text));
+      await withBrokerErrors(client.lrem(list, -1, text));
       sent += 1;
     }
   }

@@ -13,27 +13,27 @@ import {
 } from '#core/celery/control-message.ts';
 import { processTimers, abortableSleep } from '../../process-timers.ts';
 import { BrokerUnavailable } from '../broker.ts';
-import type { AsksWorkers, WorkerQuestion, WorkerReplies } from '../worker-replies.ts';
+import type { WorkerInspector, WorkerCommand, WorkerReplies } from '../worker-replies.ts';
 import type { AmqpClosable, AmqpTransport } from './amqp-transport.ts';
 import { isForbidden } from './amqp-failure.ts';
 import { CeleryExchanges, forbidden, publicationOf, receivedText } from './celery-exchange.ts';
 import type { KnownWorkers } from './known-workers.ts';
 
 /** Celery's own clients wait for one second. A busy node gets one second more. */
-const ANSWER_WITHIN_MS = 2_000;
+const REPLY_TIMEOUT_MS = 2_000;
 /** Idle workers reply within milliseconds. The wait is at least this long, for workers that are not known yet. */
 const MIN_REPLY_WAIT_MS = 250;
 const POLL_INTERVAL_MS = 10;
-const CONNECT_WITHIN_MS = 5_000;
+const CONNECT_TIMEOUT_MS = 5_000;
 
 type Workers = Pick<KnownWorkers, 'ready' | 'names' | 'markSeen' | 'isConnected'>;
 
 /** The sending side of Celery's remote control. */
-export class RabbitQuestions implements AsksWorkers {
+export class RabbitInspector implements WorkerInspector {
   readonly #transport: AmqpTransport;
   readonly #workers: Workers;
   readonly #routingKey = `arpeggio-${randomUUID()}`;
-  readonly #kept: AmqpClosable;
+  readonly #openChannel: AmqpClosable;
   readonly #replies = new Map<string, ControlReply[]>();
   #channel = Promise.withResolvers<ConfirmChannel>();
   #refusal: BrokerUnavailable | undefined;
@@ -42,7 +42,7 @@ export class RabbitQuestions implements AsksWorkers {
     this.#transport = transport;
     this.#workers = workers;
     const exchanges = new CeleryExchanges();
-    this.#kept = transport.channel(async (channel) => {
+    this.#openChannel = transport.channel(async (channel) => {
       try {
         await this.#listen(channel, exchanges);
       } catch (error) {
@@ -52,7 +52,7 @@ export class RabbitQuestions implements AsksWorkers {
     });
   }
 
-  async ask(questions: readonly WorkerQuestion[]): Promise<WorkerReplies> {
+  async ask(questions: readonly WorkerCommand[]): Promise<WorkerReplies> {
     const tickets = questions.map(() => randomUUID());
     await this.#workers.ready();
     for (const ticket of tickets) this.#replies.set(ticket, []);
@@ -61,11 +61,11 @@ export class RabbitQuestions implements AsksWorkers {
         const reply = { routingKey: this.#routingKey, ticket: tickets[at] ?? '' };
         await this.broadcast({ ...question, destination: undefined, pattern: undefined, reply });
       }
-      const silent = await this.#silentAfterAll(tickets);
+      const unresponsive = await this.#awaitReplies(tickets);
       const replies = tickets.map((ticket) => this.#replies.get(ticket) ?? []);
-      const answered = new Set(replies.flat().map(({ nodename }) => nodename));
-      const connected = await Promise.all(silent.map((nodename) => this.#workers.isConnected(nodename)));
-      return { heard: answered.size + connected.filter((is) => is).length, replies };
+      const responders = new Set(replies.flat().map(({ nodename }) => nodename));
+      const connected = await Promise.all(unresponsive.map((nodename) => this.#workers.isConnected(nodename)));
+      return { heard: responders.size + connected.filter((is) => is).length, replies };
     } finally {
       for (const ticket of tickets) this.#replies.delete(ticket);
     }
@@ -80,7 +80,7 @@ export class RabbitQuestions implements AsksWorkers {
         cancel();
         reject(new BrokerUnavailable('RabbitMQ did not take a message for the workers', { cause }));
       };
-      const cancel = processTimers.after(CONNECT_WITHIN_MS, () => fail(new Error('it did not answer')));
+      const cancel = processTimers.after(CONNECT_TIMEOUT_MS, () => fail(new Error('it did not answer')));
       const settled = (error: Error | null): void => {
         cancel();
         if (error === null) resolve();
@@ -95,12 +95,12 @@ export class RabbitQuestions implements AsksWorkers {
   }
 
   close(): Promise<void> {
-    return this.#kept.close();
+    return this.#openChannel.close();
   }
 
   async #listen(channel: ConfirmChannel, exchanges: CeleryExchanges): Promise<void> {
-    await exchanges.use(channel, controlExchange);
-    await exchanges.use(channel, replyExchange);
+    await exchanges.ensure(channel, controlExchange);
+    await exchanges.ensure(channel, replyExchange);
     const { queue } = await channel.assertQueue('', { exclusive: true });
     await channel.bindQueue(queue, replyExchange, this.#routingKey);
     await channel.consume(queue, (message) => message && this.#onReply(receivedText(message)), { noAck: true });
@@ -114,8 +114,8 @@ export class RabbitQuestions implements AsksWorkers {
     const blocked = this.#transport.blockedBecause;
     if (blocked !== undefined) throw new BrokerUnavailable(`RabbitMQ takes no messages now: ${blocked}`);
     const end = new AbortController();
-    const late = abortableSleep(processTimers, CONNECT_WITHIN_MS, end.signal).catch(() => undefined);
-    const channel = await Promise.race([this.#channel.promise, late]);
+    const timeout = abortableSleep(processTimers, CONNECT_TIMEOUT_MS, end.signal).catch(() => undefined);
+    const channel = await Promise.race([this.#channel.promise, timeout]);
     end.abort();
     if (channel === undefined) throw new BrokerUnavailable('there is no connection for remote control');
     return channel;
@@ -129,14 +129,14 @@ export class RabbitQuestions implements AsksWorkers {
   }
 
   /** Waits for the replies, and returns the known workers that have not replied to all commands in time. */
-  async #silentAfterAll(tickets: readonly string[]): Promise<readonly string[]> {
+  async #awaitReplies(tickets: readonly string[]): Promise<readonly string[]> {
     const beganMs = performance.now();
     for (;;) {
       const passedMs = performance.now() - beganMs;
-      const silent = this.#workers.names().filter((name) => {
+      const unresponsive = this.#workers.names().filter((name) => {
         return !tickets.every((ticket) => this.#replies.get(ticket)?.some(({ nodename }) => nodename === name));
       });
-      if (passedMs >= ANSWER_WITHIN_MS || (silent.length === 0 && passedMs >= MIN_REPLY_WAIT_MS)) return silent;
+      if (passedMs >= REPLY_TIMEOUT_MS || (unresponsive.length === 0 && passedMs >= MIN_REPLY_WAIT_MS)) return unresponsive;
       await abortableSleep(processTimers, POLL_INTERVAL_MS, new AbortController().signal);
     }
   }

@@ -8,7 +8,7 @@ import type { OperatorSchedule } from '../schedule.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 import { RabbitControl } from './rabbit-control.ts';
 import { sampleEtasOnRabbit } from './sample-etas.ts';
-import { sendDueBy } from './send-due.ts';
+import { dueMessagePublisher } from './send-due.ts';
 
 export interface RabbitScheduleOptions extends Omit<RedisScheduleOptions, 'sendDue'> {
   readonly transport: Pick<AmqpTransport, 'channel' | 'tap' | 'publish'>;
@@ -19,7 +19,7 @@ export interface RabbitScheduleOptions extends Omit<RedisScheduleOptions, 'sendD
 }
 
 export function scheduleOnRabbit({ transport, queues, ...redis }: RabbitScheduleOptions): OperatorSchedule {
-  const schedule = new RedisSchedule({ ...redis, sendDue: sendDueBy(queues) });
+  const schedule = new RedisSchedule({ ...redis, sendDue: dueMessagePublisher(queues) });
   return {
     releaseAll: () => schedule.releaseAll(),
     ...revokesOnRedis(schedule, redis),

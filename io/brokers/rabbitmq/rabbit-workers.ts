@@ -4,22 +4,22 @@ import type { Channel } from 'amqplib';
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
-import { leavingNodename, nodenameIn, revokeRequest } from '#core/celery/control-message.ts';
+import { drainingNodenameOf, eventNodenameOf, revokeRequest } from '#core/celery/control-message.ts';
 import { eventExchange } from '#core/celery/event.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { BrokerUnavailable, type Broker } from '../broker.ts';
-import type { Census } from '../census.ts';
-import { Inquiry } from '../inquiry.ts';
+import type { TaskHolders } from '../census.ts';
+import { TaskHolderQuery } from '../inquiry.ts';
 import type { OperatorBroker, ShutdownListener } from '../operator-broker.ts';
-import type { AsksWorkers } from '../worker-replies.ts';
+import type { WorkerInspector } from '../worker-replies.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 import { CeleryExchanges, receivedText } from './celery-exchange.ts';
-import { greetWorkers } from './greet-workers.ts';
+import { respondToMingle } from './greet-workers.ts';
 import { KnownWorkers } from './known-workers.ts';
-import { RabbitQuestions } from './rabbit-questions.ts';
+import { RabbitInspector } from './rabbit-questions.ts';
 
 /** How many ids one request contains. A worker looks up each of them before it does anything else. */
-const IDS_A_REQUEST = 100;
+const REVOKE_BATCH_SIZE = 100;
 
 export interface RabbitWorkersOptions {
   readonly transport: AmqpTransport;
@@ -33,9 +33,9 @@ export interface RabbitWorkersOptions {
 
 /** Remote control and events for the workers on one RabbitMQ. */
 export interface RabbitWorkers extends Pick<Broker, 'ask'>, Pick<OperatorBroker, 'hearShutdowns'> {
-  readonly questions: AsksWorkers;
+  readonly questions: WorkerInspector;
   /** Like `queryWorkers`, but without the grace period for workers that may still be reconnecting. */
-  askConnected(ids: ReadonlySet<string>): Promise<Census>;
+  queryConnectedWorkers(ids: ReadonlySet<string>): Promise<TaskHolders>;
   /** Revokes these tasks at all workers and, unless `terminate` is false, stops those that run. */
   revoke(ids: ReadonlySet<string>, terminate?: boolean): Promise<void>;
   close(): Promise<void>;
@@ -44,33 +44,33 @@ export interface RabbitWorkers extends Pick<Broker, 'ask'>, Pick<OperatorBroker,
 export function openRabbitWorkers({ transport, client, prefix, settleMs }: RabbitWorkersOptions): RabbitWorkers {
   const keys = new BrokerKeys(prefix);
   const workers = new KnownWorkers({ transport, client, keys });
-  const questions = new RabbitQuestions({ transport, workers });
-  const inquiry = new Inquiry({ questions, settleMs, refusalIn });
-  const ofConnected = new Inquiry({ questions, settleMs: 0, refusalIn });
+  const questions = new RabbitInspector({ transport, workers });
+  const holderQuery = new TaskHolderQuery({ questions, settleMs, refusalIn });
+  const connectedQuery = new TaskHolderQuery({ questions, settleMs: 0, refusalIn });
   const listeners = new Set<ShutdownListener>();
-  const greeter = greetWorkers({ transport, client, keys });
+  const mingleResponder = respondToMingle({ transport, client, keys });
   const exchanges = new CeleryExchanges();
   let isListening = false;
   const events = transport.channel(async (channel) => {
-    await exchanges.use(channel, eventExchange);
+    await exchanges.ensure(channel, eventExchange);
     await subscribeToWorkerEvents(
       channel,
       (text) => {
-        const leaving = leavingNodename(text);
+        const leaving = drainingNodenameOf(text);
         if (leaving !== undefined) for (const { left } of listeners) left(leaving);
       },
       (nodename) => workers.markSeen(nodename),
     );
-    inquiry.markConnected();
+    holderQuery.markConnected();
     isListening = true;
     for (const { missed } of listeners) missed();
   });
   return {
     questions,
-    ask: (ids) => inquiry.ask(ids),
-    askConnected: (ids) => ofConnected.ask(ids),
+    ask: (ids) => holderQuery.ask(ids),
+    queryConnectedWorkers: (ids) => connectedQuery.ask(ids),
     revoke: async (ids, terminate = true) => {
-      for (const part of chunksOf([...ids], IDS_A_REQUEST)) {
+      for (const part of chunksOf([...ids], REVOKE_BATCH_SIZE)) {
         const request = revokeRequest(part);
         await questions.broadcast({ ...request, arguments: { ...request.arguments, terminate } });
       }
@@ -81,7 +81,7 @@ export function openRabbitWorkers({ transport, client, prefix, settleMs }: Rabbi
       return () => listeners.delete(listener);
     },
     close: async () => {
-      await Promise.all([events.close(), greeter.close(), questions.close()]);
+      await Promise.all([events.close(), mingleResponder.close(), questions.close()]);
     },
   };
 }
@@ -92,8 +92,8 @@ export function openRabbitWorkers({ transport, client, prefix, settleMs }: Rabbi
  */
 async function subscribeToWorkerEvents(
   channel: Channel,
-  left: (text: string) => void,
-  seen: (nodename: string) => void,
+  onOffline: (text: string) => void,
+  onSeen: (nodename: string) => void,
 ): Promise<void> {
   const { queue } = await channel.assertQueue('', { exclusive: true });
   await channel.bindQueue(queue, eventExchange, 'worker.#');
@@ -102,9 +102,9 @@ async function subscribeToWorkerEvents(
     (message) => {
       if (message === null) return;
       const text = receivedText(message);
-      const nodename = nodenameIn(text);
-      if (message.fields.routingKey === 'worker.offline') left(text);
-      else if (nodename !== undefined) seen(nodename);
+      const nodename = eventNodenameOf(text);
+      if (message.fields.routingKey === 'worker.offline') onOffline(text);
+      else if (nodename !== undefined) onSeen(nodename);
     },
     { noAck: true },
   );

@@ -8,11 +8,11 @@ import { isEarly } from '#core/scaling/early-work.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { attemptKey, messageEta, messageId, messagePriority } from '../message-text.ts';
-import { answered } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
 import { sampleLimits } from '../schedule.ts';
 import type { AmqpDelivery, AmqpTransport } from './amqp-transport.ts';
 import { callOf } from './held-messages/call-of.ts';
-import type { QueueTap } from './queue-tap.ts';
+import type { QueueReader } from './queue-tap.ts';
 
 export interface SamplePorts {
   readonly transport: Pick<AmqpTransport, 'tap' | 'publish'>;
@@ -31,24 +31,24 @@ export interface SamplePorts {
 export async function sampleEtasOnRabbit(ports: SamplePorts, queue: string): Promise<readonly string[]> {
   // Skip keyed queues: parking moves their early messages into the schedule, and a sampled message would lose its
   // position.
-  const rule = await answered(ports.client.hget(new BrokerKeys(ports.prefix).traffic, queue));
+  const rule = await withBrokerErrors(ports.client.hget(new BrokerKeys(ports.prefix).traffic, queue));
   if (rule?.includes('{') === true) return [''];
-  const tap = ports.transport.tap(queue);
+  const reader = ports.transport.tap(queue);
   try {
-    const taken = await takeWhileEarly(tap);
-    await giveBack(ports, tap, taken);
+    const taken = await takeWhileEarly(reader);
+    await requeueSample(ports, reader, taken);
     return (taken.every(isEarlyNow) ? taken : taken.slice(-1)).map(({ text }) => messageEta(text));
   } catch (error) {
     throw new BrokerUnavailable(`the first messages of queue ${queue} could not be read`, { cause: error });
   } finally {
-    await tap.close();
+    await reader.close();
   }
 }
 
-async function takeWhileEarly(tap: QueueTap): Promise<readonly AmqpDelivery[]> {
+async function takeWhileEarly(reader: QueueReader): Promise<readonly AmqpDelivery[]> {
   const taken: AmqpDelivery[] = [];
   for (let bytes = 0; taken.length < sampleLimits.messages && bytes <= sampleLimits.bytes;) {
-    const [next] = (await tap.take(1)).deliveries;
+    const [next] = (await reader.take(1)).deliveries;
     if (next === undefined) break;
     taken.push(next);
     bytes += next.text.length;
@@ -62,17 +62,17 @@ async function takeWhileEarly(tap: QueueTap): Promise<readonly AmqpDelivery[]> {
  * republished instead if that could happen. Early ones always are, since their position does not matter and the
  * schedule drops copies.
  */
-async function giveBack(ports: SamplePorts, tap: QueueTap, taken: readonly AmqpDelivery[]): Promise<void> {
-  const anew: AmqpDelivery[] = [];
+async function requeueSample(ports: SamplePorts, reader: QueueReader, taken: readonly AmqpDelivery[]): Promise<void> {
+  const toRepublish: AmqpDelivery[] = [];
   for (const each of taken) {
-    if (!each.isRedelivered && (isEarlyNow(each) || (await hasRun(ports, each.text)))) anew.push(each);
-    else tap.release(each, 'Back');
+    if (!each.isRedelivered && (isEarlyNow(each) || (await hasRun(ports, each.text)))) toRepublish.push(each);
+    else reader.release(each, 'Back');
   }
-  if (anew.length === 0) return;
-  const fates = await ports.transport.publish(
-    anew.map(({ queue, text }) => ({ queue, text, priority: messagePriority(text) })),
+  if (toRepublish.length === 0) return;
+  const outcomes = await ports.transport.publish(
+    toRepublish.map(({ queue, text }) => ({ queue, text, priority: messagePriority(text) })),
   );
-  for (const [at, each] of anew.entries()) tap.release(each, fates[at] === 'Taken' ? 'Done' : 'Back');
+  for (const [at, each] of toRepublish.entries()) reader.release(each, outcomes[at] === 'Taken' ? 'Done' : 'Back');
 }
 
 /** Checks the keys in which the workers of both runtimes would find an earlier execution of a redelivered message. */

@@ -4,13 +4,13 @@ import type { Redis } from 'ioredis';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { processTimers } from '../../process-timers.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
-import { answered } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
 import type { AmqpPublication, AmqpTransport } from './amqp-transport.ts';
 
 const BATCH_SIZE = 100;
-const TRY_AGAIN_MS = 30_000;
+const RETRY_INTERVAL_MS = 30_000;
 
-export interface SendBackPorts {
+export interface RepublishPorts {
   readonly transport: Pick<AmqpTransport, 'publish'>;
   /** The Redis that has the in-flight records. */
   readonly client: Redis;
@@ -21,35 +21,35 @@ export interface SendBackPorts {
  * Publishes the messages in the list. Those that RabbitMQ does not accept now stay for the next call. Resolves to the
  * number of published messages. Throws `BrokerUnavailable`.
  */
-export async function sendBack({ transport, client, keys }: SendBackPorts): Promise<number> {
-  let [sent, left] = [0, 0];
+export async function republishPending({ transport, client, keys }: RepublishPorts): Promise<number> {
+  let [sent, skipped] = [0, 0];
   for (;;) {
-    const texts = await answered(client.lrange(keys.back, left, left + BATCH_SIZE - 1));
+    const texts = await withBrokerErrors(client.lrange(keys.toRepublish, skipped, skipped + BATCH_SIZE - 1));
     if (texts.length === 0) return sent;
-    const fates = await transport.publish(texts.map(publicationOf));
+    const outcomes = await transport.publish(texts.map(publicationOf));
     for (const [at, text] of texts.entries()) {
       // Continue, since other queues may accept messages although this one is full or missing.
-      if (fates[at] !== 'Taken') left += 1;
-      else sent += await answered(client.lrem(keys.back, 1, text));
+      if (outcomes[at] !== 'Taken') skipped += 1;
+      else sent += await withBrokerErrors(client.lrem(keys.toRepublish, 1, text));
     }
-    if (fates.includes('Unknown')) return sent;
+    if (outcomes.includes('Unknown')) return sent;
   }
 }
 
 /** Runs `sendBack` for the operator, on demand and periodically. */
-export class LeftMessages {
-  readonly #ports: SendBackPorts;
+export class Republisher {
+  readonly #ports: RepublishPorts;
   #latest: Promise<unknown> = Promise.resolve();
   #triedAtMs = -Infinity;
 
-  constructor(ports: SendBackPorts) {
+  constructor(ports: RepublishPorts) {
     this.#ports = ports;
   }
 
   /** Runs `sendBack`, one call at a time, because two calls would publish the same messages. */
   send(): Promise<number> {
     this.#triedAtMs = processTimers.nowMs();
-    const sending = this.#latest.then(() => sendBack(this.#ports));
+    const sending = this.#latest.then(() => republishPending(this.#ports));
     this.#latest = sending.catch(() => undefined);
     return sending;
   }
@@ -58,8 +58,8 @@ export class LeftMessages {
    * Call it often. It publishes once per interval, since RabbitMQ may have been unreachable, and a worker may add a
    * message at any time.
    */
-  sendInTime(): void {
-    if (processTimers.nowMs() - this.#triedAtMs >= TRY_AGAIN_MS) this.send().catch(() => undefined);
+  sendIfDue(): void {
+    if (processTimers.nowMs() - this.#triedAtMs >= RETRY_INTERVAL_MS) this.send().catch(() => undefined);
   }
 }
 

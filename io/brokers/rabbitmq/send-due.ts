@@ -4,12 +4,12 @@ import type { SendDue } from '../redis/redis-schedule.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 
 /** A missing queue is declared, so that the next attempt finds it. */
-export function sendDueBy(transport: Pick<AmqpTransport, 'publish' | 'prepare'>): SendDue {
+export function dueMessagePublisher(transport: Pick<AmqpTransport, 'publish' | 'prepare'>): SendDue {
   return async (messages) => {
     // `publish` rejects only if nothing was sent.
-    const fates = await transport.publish(messages).catch(() => messages.map(() => 'Refused' as const));
-    const missing = new Set(messages.filter((_each, at) => fates[at] === 'Missing').map(({ queue }) => queue));
+    const outcomes = await transport.publish(messages).catch(() => messages.map(() => 'Refused' as const));
+    const missing = new Set(messages.filter((_each, at) => outcomes[at] === 'Missing').map(({ queue }) => queue));
     for (const queue of missing) await transport.prepare({ queue }).catch(() => undefined);
-    return fates.map((fate) => (fate === 'Unknown' ? undefined : fate === 'Taken'));
+    return outcomes.map((outcome) => (outcome === 'Unknown' ? undefined : outcome === 'Taken'));
   };
 }

@@ -7,7 +7,7 @@ import { BrokerUnavailable } from '../broker.ts';
 import type { AmqpPublication, AmqpTransport, Fate } from './amqp-transport.ts';
 
 /** A message to publish. `about` is the object that identifies it across repeated calls. */
-export interface Outgoing extends AmqpPublication {
+export interface OutgoingMessage extends AmqpPublication {
   readonly about: object;
 }
 
@@ -17,12 +17,12 @@ export interface SenderPorts extends Pick<AmqpTransport, 'publish' | 'prepare'> 
 }
 
 /** Remembers across calls which messages RabbitMQ has confirmed, to create as few copies as possible. */
-export class SureSender {
+export class ReliableSender {
   readonly #ports: SenderPorts;
   readonly #sent = new WeakSet();
-  readonly #kept = new WeakSet();
+  readonly #retainedByCaller = new WeakSet();
   /** Messages that may have arrived. If they are sent again they are marked, so that workers check for a copy. */
-  readonly #doubtful = new WeakSet();
+  readonly #possiblySent = new WeakSet();
 
   constructor(ports: SenderPorts) {
     this.#ports = ports;
@@ -34,38 +34,38 @@ export class SureSender {
    * the message instead. Returns the `about` of those messages.
    */
   async send(
-    messages: readonly Outgoing[],
-    keeps: (queue: string) => boolean = () => false,
+    messages: readonly OutgoingMessage[],
+    retainsIfFull: (queue: string) => boolean = () => false,
   ): Promise<ReadonlySet<object>> {
-    const unsent = messages.filter(({ about }) => !this.#sent.has(about) && !this.#kept.has(about));
-    const fates = await this.#publish(unsent);
-    const missing = unsent.filter((each) => fates.get(each) === 'Missing');
-    for (const queue of new Set(missing.map(({ queue }) => queue))) await this.#make(queue);
-    for (const [message, fate] of await this.#publish(missing)) fates.set(message, fate);
-    const full = unsent.filter((each) => fates.get(each) === 'Refused' && isTaskMessage(each));
+    const unsent = messages.filter(({ about }) => !this.#sent.has(about) && !this.#retainedByCaller.has(about));
+    const outcomes = await this.#publish(unsent);
+    const missing = unsent.filter((each) => outcomes.get(each) === 'Missing');
+    for (const queue of new Set(missing.map(({ queue }) => queue))) await this.#declareQueue(queue);
+    for (const [message, outcome] of await this.#publish(missing)) outcomes.set(message, outcome);
+    const full = unsent.filter((each) => outcomes.get(each) === 'Refused' && isTaskMessage(each));
     for (const { queue, about } of full) {
       this.#ports.markFull?.(queue);
-      if (keeps(queue)) this.#kept.add(about);
+      if (retainsIfFull(queue)) this.#retainedByCaller.add(about);
     }
-    for (const [message, fate] of fates)
-      if (fate !== 'Taken' && !this.#kept.has(message.about)) throw failureOf(message, fate);
-    return new Set(messages.map(({ about }) => about).filter((about) => this.#kept.has(about)));
+    for (const [message, outcome] of outcomes)
+      if (outcome !== 'Taken' && !this.#retainedByCaller.has(message.about)) throw failureOf(message, outcome);
+    return new Set(messages.map(({ about }) => about).filter((about) => this.#retainedByCaller.has(about)));
   }
 
-  async #publish(messages: readonly Outgoing[]): Promise<Map<Outgoing, Fate>> {
+  async #publish(messages: readonly OutgoingMessage[]): Promise<Map<OutgoingMessage, Fate>> {
     if (messages.length === 0) return new Map();
     const marked = messages.map((each) =>
-      this.#doubtful.has(each.about) ? { ...each, text: markRequeued(each.text) ?? each.text } : each,
+      this.#possiblySent.has(each.about) ? { ...each, text: markRequeued(each.text) ?? each.text } : each,
     );
-    const fates = await this.#ports.publish(marked);
+    const outcomes = await this.#ports.publish(marked);
     messages.forEach(({ about }, index) => {
-      if (fates[index] === 'Taken') this.#sent.add(about);
-      if (fates[index] === 'Unknown') this.#doubtful.add(about);
+      if (outcomes[index] === 'Taken') this.#sent.add(about);
+      if (outcomes[index] === 'Unknown') this.#possiblySent.add(about);
     });
-    return new Map(messages.map((each, index) => [each, fates[index] ?? 'Unknown']));
+    return new Map(messages.map((each, index) => [each, outcomes[index] ?? 'Unknown']));
   }
 
-  async #make(queue: string): Promise<void> {
+  async #declareQueue(queue: string): Promise<void> {
     try {
       await this.#ports.prepare({ queue });
     } catch (error) {
@@ -76,10 +76,10 @@ export class SureSender {
   }
 }
 
-function failureOf(message: Outgoing, fate: Exclude<Fate, 'Taken'>): BrokerUnavailable {
+function failureOf(message: OutgoingMessage, outcome: Exclude<Fate, 'Taken'>): BrokerUnavailable {
   const { queue } = message;
-  if (fate === 'Unknown') return new BrokerUnavailable('RabbitMQ did not confirm a message in time');
-  if (fate === 'Missing')
+  if (outcome === 'Unknown') return new BrokerUnavailable('RabbitMQ did not confirm a message in time');
+  if (outcome === 'Missing')
     return new BrokerUnavailable(`the queue ${queue} is deleted again and again`, { isOfOneQueue: true });
   if (!isTaskMessage(message))
     return new BrokerUnavailable(`a message for the queue ${queue} is no task message`, { isRefusal: true });
@@ -87,6 +87,6 @@ function failureOf(message: Outgoing, fate: Exclude<Fate, 'Taken'>): BrokerUnava
   return new BrokerUnavailable(full, { isOfOneQueue: true });
 }
 
-function isTaskMessage({ text }: Outgoing): boolean {
+function isTaskMessage({ text }: OutgoingMessage): boolean {
   return amqpFromText(text) !== undefined;
 }

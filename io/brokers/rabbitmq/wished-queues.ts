@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { answered } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
 import type { AmqpPublication, AmqpTransport, Fate, QueueWish } from './amqp-transport.ts';
 import type { SenderPorts } from './sure-sender.ts';
 
@@ -33,10 +33,10 @@ export class DeclaredQueues implements SenderPorts {
    * Stores the declaration, declares the queue, and says how an existing queue differs. Without special settings, any
    * existing queue is accepted.
    */
-  async make(declaration: QueueWish): Promise<string | undefined> {
+  async declare(declaration: QueueWish): Promise<string | undefined> {
     const { queue, ...wished } = declaration;
     const [{ queueDeclarations: wishes }, text] = [this.#keys, JSON.stringify(wished)];
-    await answered(
+    await withBrokerErrors(
       writeBounded(this.#client, [text === '{}' ? ['HDEL', wishes, queue] : ['HSET', wishes, queue, text]]),
     );
     await this.#transport.prepare(declaration);
@@ -44,7 +44,7 @@ export class DeclaredQueues implements SenderPorts {
   }
 
   async prepare({ queue }: Pick<QueueWish, 'queue'>): Promise<void> {
-    const declaration = await answered(this.#client.hget(this.#keys.queueDeclarations, queue));
+    const declaration = await withBrokerErrors(this.#client.hget(this.#keys.queueDeclarations, queue));
     await this.#transport.prepare({ ...(JSON.parse(declaration ?? '{}') as Omit<QueueWish, 'queue'>), queue });
   }
 
@@ -59,7 +59,7 @@ export class DeclaredQueues implements SenderPorts {
   /** Returns the queues that recently refused a message because they are full. */
   async findFull(queues: readonly string[]): Promise<ReadonlySet<string>> {
     if (queues.length === 0) return new Set();
-    const flags = await answered(this.#client.mget(queues.map((queue) => this.#keys.full(queue))));
+    const flags = await withBrokerErrors(this.#client.mget(queues.map((queue) => this.#keys.full(queue))));
     return new Set(queues.filter((_queue, index) => flags[index] != null));
   }
 }

@@ -4,15 +4,15 @@ import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { MARKED_SECONDS, type BrokerKeys } from '../broker-keys.ts';
 import type { Broker } from '../broker.ts';
-import { answered } from '../redis/answered.ts';
-import { markScript } from '../redis/scripts.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
+import { markWithdrawnScript } from '../redis/scripts.ts';
 import type { RabbitWorkers } from './rabbit-workers.ts';
 
-const markAll = redisScript(markScript);
+const markAll = redisScript(markWithdrawnScript);
 
 export interface WithdrawWaitingOptions {
   readonly books: Pick<Broker, 'withdraw' | 'find'>;
-  readonly workers: Pick<RabbitWorkers, 'askConnected' | 'revoke' | 'questions'>;
+  readonly workers: Pick<RabbitWorkers, 'queryConnectedWorkers' | 'revoke' | 'questions'>;
   readonly client: Redis;
   readonly keys: BrokerKeys;
 }
@@ -26,14 +26,14 @@ export async function withdrawWaiting(
   const withdrawn = await books.withdraw(queue, ids);
   if (withdrawn.size === ids.size) return withdrawn;
   // A worker of a pool may terminate a task that is marked, so those that have started get no mark.
-  const begun = await books.find(queue, ids);
-  const left = new Set([...ids].filter((id) => !withdrawn.has(id) && !begun.has(id)));
-  if (left.size === 0) return withdrawn;
-  await answered(markAll.run(client, [keys.marked], [MARKED_SECONDS, ...left]));
-  await workers.revoke(left, false);
-  const { holders, workers: asked } = await workers.askConnected(left);
-  const isKnown = asked.ok || (await workers.questions.ask([{ method: 'ping', arguments: {} }])).heard === 0;
+  const started = await books.find(queue, ids);
+  const remaining = new Set([...ids].filter((id) => !withdrawn.has(id) && !started.has(id)));
+  if (remaining.size === 0) return withdrawn;
+  await withBrokerErrors(markAll.run(client, [keys.marked], [MARKED_SECONDS, ...remaining]));
+  await workers.revoke(remaining, false);
+  const { holders, workers: uptimes } = await workers.queryConnectedWorkers(remaining);
+  const isKnown = uptimes.ok || (await workers.questions.ask([{ method: 'ping', arguments: {} }])).heard === 0;
   if (!isKnown) return withdrawn;
-  const held = await books.find(queue, left);
-  return new Set([...ids].filter((id) => !begun.has(id) && !holders.has(id) && !held.has(id)));
+  const held = await books.find(queue, remaining);
+  return new Set([...ids].filter((id) => !started.has(id) && !holders.has(id) && !held.has(id)));
 }

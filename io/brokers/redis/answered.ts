@@ -7,7 +7,7 @@ import { BrokerUnavailable } from '../broker.ts';
  * Awaits a Redis call, and turns any error into `BrokerUnavailable`, the only error that broker methods may throw. Its
  * flags distinguish a refusal (wrong key type, or no permission) from a server that did not reply.
  */
-export async function answered<T>(call: Promise<T>): Promise<T> {
+export async function withBrokerErrors<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
   } catch (error) {

@@ -3,4 +3,4 @@
  * tasks. Redis counts it among the receivers of each command, so it replies like a worker, and code that counts workers
  * leaves it out.
  */
-export const canvasListener = 'canvases@arpeggio-operator';
+export const revokeListenerNodename = 'canvases@arpeggio-operator';

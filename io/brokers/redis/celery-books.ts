@@ -4,15 +4,15 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { WorkerEnd } from '../broker.ts';
 import { parseUnackedSet, type UnackedSet } from '../celery-book.ts';
 import { MARKED_SECONDS } from '../broker-keys.ts';
-import { byTaking } from '../delivery-tag.ts';
-import { wasBegun } from '../lost-messages.ts';
-import { answered } from './answered.ts';
-import { CeleryQueues, routingIn } from './celery-queues.ts';
-import { handBackHeld, type HandBackPorts } from './hand-back-held.ts';
-import { returnedByRabbit } from './returned-by-rabbit.ts';
+import { byClaimOrder } from '../delivery-tag.ts';
+import { hadStarted } from '../lost-messages.ts';
+import { withBrokerErrors } from './answered.ts';
+import { CeleryQueueResolver, routingIn } from './celery-queues.ts';
+import { requeueInFlight, type RequeuePorts } from './hand-back-held.ts';
+import { requeueMovesOnRabbit } from './returned-by-rabbit.ts';
 
 /** The member of an unacked set's index that is not a message. Its score is the time of the worker's last report. */
-export const REPORTED = 'arp:reported';
+export const LAST_REPORT_MEMBER = 'arp:reported';
 
 /**
  * Deletes empty unacked sets whose worker has no lease. A worker that is about to start registers its own again. ARGV:
@@ -32,17 +32,17 @@ return 1
 
 /** The unacked sets of all Celery workers on one broker. Methods throw `BrokerUnavailable`. */
 export class UnackedSets {
-  readonly #ports: HandBackPorts;
-  readonly #queues: CeleryQueues;
+  readonly #ports: RequeuePorts;
+  readonly #queues: CeleryQueueResolver;
 
-  constructor(ports: HandBackPorts) {
+  constructor(ports: RequeuePorts) {
     this.#ports = ports;
-    this.#queues = new CeleryQueues(ports.client, ports.keys);
+    this.#queues = new CeleryQueueResolver(ports.client, ports.keys);
   }
 
   /** The unacked sets of one pod, or by default of all pods, the oldest first. */
   async list(podUid?: string): Promise<readonly UnackedSet[]> {
-    const names = await answered(this.#ports.client.hkeys(this.#ports.keys.unackedSets));
+    const names = await withBrokerErrors(this.#ports.client.hkeys(this.#ports.keys.unackedSets));
     const unackedSets = names.flatMap((name) => parseUnackedSet(name) ?? []);
     return unackedSets.filter((unackedSet) => podUid === undefined || unackedSet.podUid === podUid).sort((one, other) => one.n - other.n);
   }
@@ -51,48 +51,48 @@ export class UnackedSets {
    * Requeues the messages of all starts below `firstLiveIncarnation`. Deletes unacked sets that are no longer needed,
    * also those of other pods.
    */
-  async close(podUid: string, living: number, end: WorkerEnd): Promise<number> {
+  async requeueAndRemove(podUid: string, firstLiveIncarnation: number, end: WorkerEnd): Promise<number> {
     const { client, keys } = this.#ports;
     let moved = 0;
     for (const unackedSet of await this.list(podUid)) {
-      if (unackedSet.n >= living) continue;
-      moved += await this.#handBack(unackedSet, end);
-      await answered(client.del(keys.lease(`${podUid}.${unackedSet.n}`)));
+      if (unackedSet.n >= firstLiveIncarnation) continue;
+      moved += await this.#requeue(unackedSet, end);
+      await withBrokerErrors(client.del(keys.lease(`${podUid}.${unackedSet.n}`)));
     }
     // A set with a message that could not be requeued stays for the next attempt.
-    await answered(removeAbandoned.run(client, [], [keys.list('')]));
+    await withBrokerErrors(removeAbandoned.run(client, [], [keys.list('')]));
     return moved;
   }
 
   /** Requeues the messages of all starts, although the latest may be alive. */
-  async empty(podUid: string, end: WorkerEnd): Promise<number> {
+  async requeueAll(podUid: string, end: WorkerEnd): Promise<number> {
     let moved = 0;
-    for (const unackedSet of await this.list(podUid)) moved += await this.#handBack(unackedSet, end);
+    for (const unackedSet of await this.list(podUid)) moved += await this.#requeue(unackedSet, end);
     return moved;
   }
 
-  async #handBack({ name, podUid, n }: UnackedSet, end: WorkerEnd): Promise<number> {
+  async #requeue({ name, podUid, n }: UnackedSet, end: WorkerEnd): Promise<number> {
     const { client, keys } = this.#ports;
     const book = keys.unackedSet(name);
-    const index = await answered(client.zrange(book.unackedIndex, '0', '-1'));
-    const reportedMs = Number((await answered(client.zscore(book.unackedIndex, REPORTED))) ?? 0) * 1_000;
-    const isOfRabbit = await this.#isOfRabbit(name);
-    const tags = index.filter((tag) => tag !== REPORTED).sort(byTaking);
+    const index = await withBrokerErrors(client.zrange(book.unackedIndex, '0', '-1'));
+    const reportedMs = Number((await withBrokerErrors(client.zscore(book.unackedIndex, LAST_REPORT_MEMBER))) ?? 0) * 1_000;
+    const isOnRabbit = await this.#isOnRabbit(name);
+    const tags = index.filter((tag) => tag !== LAST_REPORT_MEMBER).sort(byClaimOrder);
     const held = {
       incarnation: `${podUid}.${n}`,
       book,
       tags,
       queueOf: ([, entry]: readonly [string, string]) => this.#queueOf(name, entry),
-      mayHaveBegun: (text: string, scoreMs: number) => mayHaveBegun(text, scoreMs, reportedMs),
-      ...(isOfRabbit ? { restore: returnedByRabbit(this.#ports) } : {}),
+      mayHaveStarted: (text: string, scoreMs: number) => mayHaveStarted(text, scoreMs, reportedMs),
+      ...(isOnRabbit ? { restore: requeueMovesOnRabbit(this.#ports) } : {}),
     };
-    const moved = await handBackHeld(this.#ports, held, end);
-    if (isOfRabbit) for (const tag of tags) await answered(client.expire(keys.lost(tag), MARKED_SECONDS));
+    const moved = await requeueInFlight(this.#ports, held, end);
+    if (isOnRabbit) for (const tag of tags) await withBrokerErrors(client.expire(keys.lost(tag), MARKED_SECONDS));
     return moved;
   }
 
-  async #isOfRabbit(name: string): Promise<boolean> {
-    const about = await answered(this.#ports.client.hget(this.#ports.keys.unackedSets, name));
+  async #isOnRabbit(name: string): Promise<boolean> {
+    const about = await withBrokerErrors(this.#ports.client.hget(this.#ports.keys.unackedSets, name));
     return /"broker":\s*"RabbitMQ"/.test(about ?? '');
   }
 
@@ -103,10 +103,10 @@ export class UnackedSets {
 }
 
 /** A suspect that waits in the worker until it may run alone has a score in the far future. */
-const WAITS_MS = 86_400_000;
+const WAITING_SUSPECT_MS = 86_400_000;
 const REPORT_INTERVAL_MS = 2_000;
 
-function mayHaveBegun(text: string, scoreMs: number, reportedMs: number): boolean {
+function mayHaveStarted(text: string, scoreMs: number, reportedMs: number): boolean {
   const lastMs = Math.max(reportedMs, reportedMs === 0 ? scoreMs : 0);
-  return scoreMs < lastMs + WAITS_MS && wasBegun(text, lastMs + REPORT_INTERVAL_MS);
+  return scoreMs < lastMs + WAITING_SUSPECT_MS && hadStarted(text, lastMs + REPORT_INTERVAL_MS);
 }

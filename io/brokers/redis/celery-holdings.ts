@@ -4,21 +4,21 @@ import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import type { TakenMessages } from '../broker-depths.ts';
+import type { InFlightCount } from '../broker-depths.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { parseUnackedSet, type UnackedSet } from '../celery-book.ts';
-import { answered } from './answered.ts';
-import { CeleryQueues, routingIn } from './celery-queues.ts';
+import { withBrokerErrors } from './answered.ts';
+import { CeleryQueueResolver, routingIn } from './celery-queues.ts';
 import { LargeUnackedSets } from './large-books.ts';
 import type { UnackedSetTags } from './depths/read-depths.ts';
 
-const TAGS_A_CALL = 500;
+const TAG_BATCH_SIZE = 500;
 
 /**
  * Returns the tail of each message's entry and its eta, or empty strings if the entry or the eta is missing. KEYS: the
  * unacked set of each message. ARGV: the tag of each message.
  */
-const readEnds = redisScript(`
+const readEntryTails = redisScript(`
 local found = {}
 for i, key in ipairs(KEYS) do
   local entry = redis.call('HGET', key, ARGV[i]) or ''
@@ -36,36 +36,36 @@ interface HeldMessage {
   readonly dueMs: number;
 }
 
-export class CeleryHoldings {
+export class CeleryInFlightCounter {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
-  readonly #queues: CeleryQueues;
-  readonly #large: LargeUnackedSets;
-  #known = new Map<string, HeldMessage>();
+  readonly #queues: CeleryQueueResolver;
+  readonly #largeSets: LargeUnackedSets;
+  #cache = new Map<string, HeldMessage>();
 
   constructor(client: Redis, keys: BrokerKeys) {
     this.#client = client;
     this.#keys = keys;
-    this.#queues = new CeleryQueues(client, keys);
-    this.#large = new LargeUnackedSets(client, keys);
+    this.#queues = new CeleryQueueResolver(client, keys);
+    this.#largeSets = new LargeUnackedSets(client, keys);
   }
 
   /**
    * Counts the messages by worker and queue. Messages that wait for their eta are not counted, but their worker is
    * listed, with 0 if it holds nothing else. Throws `BrokerUnavailable`.
    */
-  async count(read: readonly UnackedSetTags[], nowMs: number): Promise<readonly TakenMessages[]> {
-    const unackedSets = (await this.#large.complete(read, nowMs)).flatMap(({ name, tags }) => {
+  async count(read: readonly UnackedSetTags[], nowMs: number): Promise<readonly InFlightCount[]> {
+    const unackedSets = (await this.#largeSets.complete(read, nowMs)).flatMap(({ name, tags }) => {
       const book = parseUnackedSet(name);
       return book === undefined ? [] : [{ book, tags }];
     });
     const newest = new Map<string, number>();
     for (const { book } of unackedSets) newest.set(book.podUid, Math.max(book.n, newest.get(book.podUid) ?? 0));
-    await this.#learn(unackedSets);
+    await this.#refreshCache(unackedSets);
     return unackedSets.flatMap(({ book, tags }) => {
       const counts = new Map<string, number>();
       for (const tag of tags) {
-        const message = this.#known.get(tag);
+        const message = this.#cache.get(tag);
         if (message === undefined) continue;
         counts.set(message.queue, (counts.get(message.queue) ?? 0) + (message.dueMs > nowMs ? 0 : 1));
       }
@@ -81,29 +81,29 @@ export class CeleryHoldings {
   }
 
   /** Reads the messages that are new, and evicts those that are no longer in flight. */
-  async #learn(unackedSets: readonly { readonly book: UnackedSet; readonly tags: readonly string[] }[]): Promise<void> {
+  async #refreshCache(unackedSets: readonly { readonly book: UnackedSet; readonly tags: readonly string[] }[]): Promise<void> {
     const known = new Map<string, HeldMessage>();
     const fresh: (readonly [book: UnackedSet, tag: string])[] = [];
     for (const { book, tags } of unackedSets) {
       for (const tag of tags) {
-        const message = this.#known.get(tag);
+        const message = this.#cache.get(tag);
         if (message === undefined) fresh.push([book, tag]);
         else known.set(tag, message);
       }
     }
-    for (const part of chunksOf(fresh, TAGS_A_CALL)) {
+    for (const part of chunksOf(fresh, TAG_BATCH_SIZE)) {
       for (const [tag, message] of await this.#readMessages(part)) known.set(tag, message);
     }
-    this.#known = known;
+    this.#cache = known;
   }
 
   async #readMessages(messages: readonly (readonly [UnackedSet, string])[]): Promise<readonly [string, HeldMessage][]> {
     const keys = messages.map(([{ name }]) => this.#keys.unackedSet(name).unacked);
     const tags = messages.map(([, tag]) => tag);
-    const ends = (await answered(readEnds.run(this.#client, keys, tags))) as string[];
+    const tails = (await withBrokerErrors(readEntryTails.run(this.#client, keys, tags))) as string[];
     const found: [string, HeldMessage][] = [];
     for (const [index, [{ name }, tag]] of messages.entries()) {
-      const [end = '', eta = ''] = ends.slice(index * 2, index * 2 + 2);
+      const [end = '', eta = ''] = tails.slice(index * 2, index * 2 + 2);
       const routing = routingIn(end);
       const queue = routing && (await this.#queues.queueOf(name, routing));
       if (queue !== undefined) found.push([tag, { queue, dueMs: dueMsOf(eta) }]);

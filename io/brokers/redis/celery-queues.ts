@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { fieldsOf, jsonIn } from '#core/base/json-fields.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 import { BINDING_SEPARATOR } from './redis-control.ts';
 
 /** The exchange and routing key with which a message was sent, as kombu records them. */
@@ -27,7 +27,7 @@ function textIn(json: string): string {
 }
 
 /** Resolves a routing to a queue, using the worker's queues and kombu's bindings. */
-export class CeleryQueues {
+export class CeleryQueueResolver {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
   /** The queues that each worker serves, by the name of its unacked set. */
@@ -43,7 +43,7 @@ export class CeleryQueues {
     if (exchange === '' && routingKey !== '') return routingKey;
     const served = await this.#servedBy(setName);
     if (served.length === 1) return served[0];
-    const bindings = await answered(this.#client.smembers(this.#keys.binding(exchange)));
+    const bindings = await withBrokerErrors(this.#client.smembers(this.#keys.binding(exchange)));
     const bound = served.filter((queue) => bindings.some((binding) => isBound(binding, { queue, routingKey })));
     return bound[0] ?? served[0];
   }
@@ -51,7 +51,7 @@ export class CeleryQueues {
   async #servedBy(setName: string): Promise<readonly string[]> {
     const known = this.#served.get(setName);
     if (known !== undefined) return known;
-    const queues = queuesIn((await answered(this.#client.hget(this.#keys.unackedSets, setName))) ?? '{}');
+    const queues = queuesIn((await withBrokerErrors(this.#client.hget(this.#keys.unackedSets, setName))) ?? '{}');
     // Clearing the whole cache is enough, since an unacked set seldom outlives the others by much.
     if (this.#served.size > 1_000) this.#served.clear();
     this.#served.set(setName, queues);

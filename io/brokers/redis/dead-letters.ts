@@ -3,8 +3,8 @@
 import type { Redis } from 'ioredis';
 import { failedReason } from '#core/execution/failed-letter.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import type { KeptLetters } from '../queue-contents.ts';
-import { answered } from './answered.ts';
+import type { DeadLetterRetention } from '../queue-contents.ts';
+import { withBrokerErrors } from './answered.ts';
 import { entryScript, takeEntry } from './list-contents.ts';
 import { ringLua } from '../lua-scripts.ts';
 
@@ -56,7 +56,7 @@ export interface DeadLetterLocation {
   readonly mark: string;
 }
 
-export interface LetterTarget {
+export interface ResendTarget {
   readonly list: string;
   /** The queue's wake-up list, if workers claim from `list`. */
   readonly bell: string | undefined;
@@ -65,7 +65,7 @@ export interface LetterTarget {
 }
 
 /** Sends a dead letter again, and removes it. Resolves to whether it was there. Throws `BrokerUnavailable`. */
-export function sendLetterAgain(client: Redis, location: DeadLetterLocation, target: LetterTarget): Promise<boolean> {
+export function resendDeadLetter(client: Redis, location: DeadLetterLocation, target: ResendTarget): Promise<boolean> {
   const { list, bell, routingKey } = target;
   const keys = bell === undefined ? [list] : [list, bell];
   return takeEntry(client, location, {
@@ -76,7 +76,7 @@ export function sendLetterAgain(client: Redis, location: DeadLetterLocation, tar
 }
 
 /** How many dead letters one call checks, so that it does not block the server for long. The next call continues. */
-const LETTERS_A_CALL = 500;
+const PRUNE_BATCH_SIZE = 500;
 
 /**
  * Retains the newest dead letters, and of those only the ones after a certain time. A dead letter without a time is
@@ -87,7 +87,7 @@ const dropOld = redisScript(`
 local before = redis.call('LLEN', KEYS[1])
 redis.call('LTRIM', KEYS[1], 0, ARGV[1] - 1)
 local old = 0
-for i = 1, ARGV[2] == '' and 0 or ${LETTERS_A_CALL} do
+for i = 1, ARGV[2] == '' and 0 or ${PRUNE_BATCH_SIZE} do
   local text = redis.call('LINDEX', KEYS[1], -i)
   if not text then break end
   local at = string.match(string.sub(text, 1, 4096), '"at":%s*"([^"]+)"')
@@ -99,12 +99,12 @@ return before - redis.call('LLEN', KEYS[1])
 `);
 
 /** Deletes the old dead letters of a queue, and resolves to their number. Throws `BrokerUnavailable`. */
-export async function dropOldLetters(client: Redis, list: string, { most, sinceMs }: KeptLetters): Promise<number> {
+export async function pruneDeadLetters(client: Redis, list: string, { most, sinceMs }: DeadLetterRetention): Promise<number> {
   const since = sinceMs === undefined ? '' : new Date(sinceMs).toISOString();
   let dropped = 0;
   for (;;) {
-    const more = Number(await answered(dropOld.run(client, [list], [most, since])));
+    const more = Number(await withBrokerErrors(dropOld.run(client, [list], [most, since])));
     dropped += more;
-    if (more < LETTERS_A_CALL) return dropped;
+    if (more < PRUNE_BATCH_SIZE) return dropped;
   }
 }

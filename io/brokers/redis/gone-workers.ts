@@ -1,19 +1,19 @@
 // Finds the in-flight messages of a pod's dead or unresponsive TypeScript workers by their tags, and requeues them.
 // `celery-books.ts` does the same for Celery workers.
 import type { WorkerEnd } from '../broker.ts';
-import { byTaking, parseTag } from '../delivery-tag.ts';
-import { wasBegun } from '../lost-messages.ts';
-import { answered } from './answered.ts';
-import { handBackHeld, type HandBackPorts } from './hand-back-held.ts';
+import { byClaimOrder, parseTag } from '../delivery-tag.ts';
+import { hadStarted } from '../lost-messages.ts';
+import { withBrokerErrors } from './answered.ts';
+import { requeueInFlight, type RequeuePorts } from './hand-back-held.ts';
 
 /** How often workers renew their claimed messages. */
 const RENEW_INTERVAL_MS = 2_000;
 
 /** Requeues the messages of dead workers, and records which tasks may have killed a worker. */
-export class GoneWorkers {
-  readonly #ports: HandBackPorts;
+export class DeadWorkers {
+  readonly #ports: RequeuePorts;
 
-  constructor(ports: HandBackPorts) {
+  constructor(ports: RequeuePorts) {
     this.#ports = ports;
   }
 
@@ -21,20 +21,20 @@ export class GoneWorkers {
    * Requeues the messages of all worker processes whose number is below the pod's incarnation counter. Resolves to the
    * number of messages.
    */
-  async handBack(podUid: string, end: WorkerEnd): Promise<number> {
+  async requeue(podUid: string, end: WorkerEnd): Promise<number> {
     const { client, keys } = this.#ports;
-    const living = Number(await answered(client.get(keys.counter(podUid))));
-    return this.#moveAll(podUid, living, end);
+    const firstLiveIncarnation = Number(await withBrokerErrors(client.get(keys.incarnationCounter(podUid))));
+    return this.#moveAll(podUid, firstLiveIncarnation, end);
   }
 
   /** Requeues the messages of all worker processes, although the latest may be alive. */
-  takeBack(podUid: string): Promise<number> {
+  requeueAll(podUid: string): Promise<number> {
     return this.#moveAll(podUid, Infinity, 'Stopped');
   }
 
-  async #moveAll(podUid: string, living: number, end: WorkerEnd): Promise<number> {
+  async #moveAll(podUid: string, firstLiveIncarnation: number, end: WorkerEnd): Promise<number> {
     const { keys } = this.#ports;
-    const tags = await this.#tagsOf(podUid, living);
+    const tags = await this.#tagsOf(podUid, firstLiveIncarnation);
     const last = parseTag(tags.at(-1) ?? '');
     if (last === undefined) return 0;
     const held = {
@@ -42,20 +42,20 @@ export class GoneWorkers {
       book: keys,
       tags,
       queueOf: ([tag]: readonly [string, string]) => Promise.resolve(parseTag(tag)?.queue),
-      mayHaveBegun: (text: string, scoreMs: number) => wasBegun(text, latestOf(scoreMs) + RENEW_INTERVAL_MS),
+      mayHaveStarted: (text: string, scoreMs: number) => hadStarted(text, latestOf(scoreMs) + RENEW_INTERVAL_MS),
     };
-    return handBackHeld(this.#ports, held, end);
+    return requeueInFlight(this.#ports, held, end);
   }
 
   /** The tags of worker processes below `firstLiveIncarnation`, in the order in which the messages were claimed. */
-  async #tagsOf(podUid: string, living: number): Promise<readonly string[]> {
+  async #tagsOf(podUid: string, firstLiveIncarnation: number): Promise<readonly string[]> {
     const { client, keys } = this.#ports;
-    const tags = await answered(client.hkeys(keys.unacked));
-    const gone = tags.filter((tag) => {
+    const tags = await withBrokerErrors(client.hkeys(keys.unacked));
+    const deadTags = tags.filter((tag) => {
       const parts = parseTag(tag);
-      return parts?.podUid === podUid && parts.n < living;
+      return parts?.podUid === podUid && parts.n < firstLiveIncarnation;
     });
-    return gone.sort(byTaking);
+    return deadTags.sort(byClaimOrder);
   }
 }
 

@@ -7,40 +7,40 @@ import { suspicionIn } from '#core/celery/suspicion.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { WorkerEnd } from '../broker.ts';
-import { DEATH_SECONDS, type InFlightRecord, type BrokerKeys } from '../broker-keys.ts';
+import { DEATH_INVESTIGATION_SECONDS, type InFlightRecord, type BrokerKeys } from '../broker-keys.ts';
 import { lossOf } from '../lost-messages.ts';
 import { handBackLua } from '../lua-scripts.ts';
-import { answered } from './answered.ts';
-import { heldEntries, type HeldEntry } from './held-entries.ts';
+import { withBrokerErrors } from './answered.ts';
+import { readUnackedEntries, type UnackedEntry } from './held-entries.ts';
 import type { QueueLists } from './queue-lists.ts';
-import { heldText, restoration, type LostMessage, type Move } from './restoration.ts';
+import { messageInEntry, requeueMoveOf, type LostMessage, type RequeueMove } from './restoration.ts';
 
-const handBackAll = redisScript(handBackLua);
+const requeueScript = redisScript(handBackLua);
 
 /** The in-flight messages of a pod's dead worker processes. */
-export interface HeldMessages {
+export interface DeadWorkerMessages {
   /** The latest of these processes: `<podUID>.<n>`. */
   readonly incarnation: string;
   readonly book: InFlightRecord;
   /** In the order in which the messages were claimed. */
   readonly tags: readonly string[];
   /** The queue of a message, given its tag and its entry in the in-flight record. */
-  readonly queueOf: (held: HeldEntry) => Promise<string | undefined>;
+  readonly queueOf: (held: UnackedEntry) => Promise<string | undefined>;
   /** Whether the worker may have started the task, given the text of its message and its score in the index. */
-  readonly mayHaveBegun: (text: string, scoreMs: number) => boolean;
+  readonly mayHaveStarted: (text: string, scoreMs: number) => boolean;
   /** Where a message goes. Default: back to the list of its priority. */
-  readonly restore?: (lost: LostMessage, tag: string) => Move;
+  readonly restore?: (lost: LostMessage, tag: string) => RequeueMove;
 }
 
 /** What the in-flight messages reveal about the tasks that ran when the worker ended. */
-interface Gone {
+interface StartedTasks {
   /** The tags of the tasks that had started. */
   readonly begun: ReadonlySet<string>;
   /** Earlier deaths that some of these tasks are suspects of. */
   readonly deaths: ReadonlySet<string>;
 }
 
-export interface HandBackPorts {
+export interface RequeuePorts {
   readonly client: Redis;
   readonly keys: BrokerKeys;
   readonly lists: QueueLists;
@@ -50,33 +50,33 @@ export interface HandBackPorts {
  * Requeues the messages, and records which tasks may have killed the worker. Resolves to the number of messages. Throws
  * `BrokerUnavailable`.
  */
-export async function handBackHeld(ports: HandBackPorts, held: HeldMessages, end: WorkerEnd): Promise<number> {
+export async function requeueInFlight(ports: RequeuePorts, held: DeadWorkerMessages, end: WorkerEnd): Promise<number> {
   if (held.tags.length === 0) return 0;
   const { client, keys } = ports;
   const { begun, deaths } = await findStartedTasks(client, held);
   // An earlier, interrupted attempt may have recorded its suspects, and already requeued some of their messages.
-  const recorded = Number(await answered(client.hget(keys.deaths, held.incarnation)));
+  const recorded = Number(await withBrokerErrors(client.hget(keys.deaths, held.incarnation)));
   const tasks = Math.max(begun.size, recorded);
   const loss = lossOf(end, held.incarnation, tasks);
   if (loss.suspicion !== undefined) await openDeath(ports, loss.suspicion.death, tasks);
   let moved = 0;
   // From the newest to the oldest: each message goes to the very front, so the oldest ends up first.
-  for await (const part of heldEntries(client, held.book.unacked, held.tags.toReversed()))
+  for await (const part of readUnackedEntries(client, held.book.unacked, held.tags.toReversed()))
     moved += await move(ports, held, { part, lossOfTag: (tag) => (begun.has(tag) ? loss : undefined) });
   // A suspect of an earlier death that did not run this time is not the cause, so these investigations end.
   const closed = [...deaths].filter((death) => death !== loss.suspicion?.death);
-  if (loss.suspicion !== undefined && closed.length > 0) await answered(client.hdel(keys.deaths, ...closed));
+  if (loss.suspicion !== undefined && closed.length > 0) await withBrokerErrors(client.hdel(keys.deaths, ...closed));
   return moved;
 }
 
-async function findStartedTasks(client: Redis, { book, tags, mayHaveBegun }: HeldMessages): Promise<Gone> {
+async function findStartedTasks(client: Redis, { book, tags, mayHaveStarted }: DeadWorkerMessages): Promise<StartedTasks> {
   const [begun, deaths] = [new Set<string>(), new Set<string>()];
-  for await (const part of heldEntries(client, book.unacked, tags)) {
+  for await (const part of readUnackedEntries(client, book.unacked, tags)) {
     if (part.length === 0) continue;
-    const scores = await answered(client.zmscore(book.unackedIndex, ...part.map(([tag]) => tag)));
+    const scores = await withBrokerErrors(client.zmscore(book.unackedIndex, ...part.map(([tag]) => tag)));
     part.forEach(([tag, entry], index) => {
-      const text = heldText(entry);
-      if (!mayHaveBegun(text, Number(scores[index] ?? Infinity) * 1_000)) return;
+      const text = messageInEntry(entry);
+      if (!mayHaveStarted(text, Number(scores[index] ?? Infinity) * 1_000)) return;
       begun.add(tag);
       const { death } = suspicionIn(text) ?? {};
       if (death !== undefined) deaths.add(death);
@@ -86,13 +86,13 @@ async function findStartedTasks(client: Redis, { book, tags, mayHaveBegun }: Hel
 }
 
 interface Part {
-  readonly part: readonly HeldEntry[];
+  readonly part: readonly UnackedEntry[];
   readonly lossOfTag: (tag: string) => Loss | undefined;
 }
 
 async function move(
-  { client, keys, lists }: HandBackPorts,
-  { book, queueOf, restore = (lost) => restoration(lost, { keys, lists }) }: HeldMessages,
+  { client, keys, lists }: RequeuePorts,
+  { book, queueOf, restore = (lost) => requeueMoveOf(lost, { keys, lists }) }: DeadWorkerMessages,
   { part, lossOfTag }: Part,
 ): Promise<number> {
   const args: string[] = [];
@@ -101,14 +101,14 @@ async function move(
     if (queue !== undefined) args.push(tag, ...restore({ entry, queue, loss: lossOfTag(tag) }, tag));
   }
   if (args.length === 0) return 0;
-  return Number(await answered(handBackAll.run(client, [book.unacked, book.unackedIndex], args)));
+  return Number(await withBrokerErrors(requeueScript.run(client, [book.unacked, book.unackedIndex], args)));
 }
 
-async function openDeath({ client, keys }: HandBackPorts, death: string, suspects: number): Promise<void> {
-  await answered(
+async function openDeath({ client, keys }: RequeuePorts, death: string, suspects: number): Promise<void> {
+  await withBrokerErrors(
     writeBounded(client, [
       ['HSET', keys.deaths, death, suspects],
-      ['EXPIRE', keys.deaths, DEATH_SECONDS],
+      ['EXPIRE', keys.deaths, DEATH_INVESTIGATION_SECONDS],
     ]),
   );
 }

@@ -3,9 +3,9 @@
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
-const TAGS_A_CALL = 500;
+const TAG_BATCH_SIZE = 500;
 
 /**
  * Returns the entries of the first tags, as many as fit into the byte limit, but at least one. A missing entry is an
@@ -22,18 +22,18 @@ return entries
 `);
 
 /** A tag with its entry in kombu's key `unacked`. */
-export type HeldEntry = readonly [tag: string, entry: string];
+export type UnackedEntry = readonly [tag: string, entry: string];
 
 /** Yields the entries of these tags in batches, in the same order. Throws `BrokerUnavailable`. */
-export async function* heldEntries(
+export async function* readUnackedEntries(
   client: Redis,
   unacked: string,
   tags: readonly string[],
-): AsyncGenerator<readonly HeldEntry[], void> {
+): AsyncGenerator<readonly UnackedEntry[], void> {
   for (let at = 0; at < tags.length;) {
-    const asked = tags.slice(at, at + TAGS_A_CALL);
-    const entries = (await answered(readFirst.run(client, [unacked], [limits.fetchedBytes, ...asked]))) as string[];
+    const batch = tags.slice(at, at + TAG_BATCH_SIZE);
+    const entries = (await withBrokerErrors(readFirst.run(client, [unacked], [limits.fetchedBytes, ...batch]))) as string[];
     at += entries.length;
-    yield entries.flatMap((entry, index): HeldEntry[] => (entry === '' ? [] : [[asked[index] ?? '', entry]]));
+    yield entries.flatMap((entry, index): UnackedEntry[] => (entry === '' ? [] : [[batch[index] ?? '', entry]]));
   }
 }

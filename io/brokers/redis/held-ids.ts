@@ -5,9 +5,9 @@ import { BrokerKeys } from '../broker-keys.ts';
 import { parseUnackedSet } from '../celery-book.ts';
 import { parseTag } from '../delivery-tag.ts';
 import { messageId, messageStepId } from '../message-text.ts';
-import { answered } from './answered.ts';
-import { heldEntries } from './held-entries.ts';
-import { heldText } from './restoration.ts';
+import { withBrokerErrors } from './answered.ts';
+import { readUnackedEntries } from './held-entries.ts';
+import { messageInEntry } from './restoration.ts';
 
 /** Maximum number of ids that are returned. A user would not read more. */
 const MAX_IDS = 1_000;
@@ -42,11 +42,11 @@ async function* heldTexts(
   maxPerRecord: number,
 ): AsyncGenerator<readonly string[]> {
   const keys = new BrokerKeys(prefix);
-  const setNames = (await answered(client.hkeys(keys.unackedSets))).filter((name) => parseUnackedSet(name)?.podUid === podUid);
+  const setNames = (await withBrokerErrors(client.hkeys(keys.unackedSets))).filter((name) => parseUnackedSet(name)?.podUid === podUid);
   for (const unacked of [keys.unacked, ...setNames.map((name) => keys.unackedSet(name).unacked)]) {
-    const tags = await answered(client.hkeys(unacked));
-    const own = unacked === keys.unacked ? tags.filter((tag) => parseTag(tag)?.podUid === podUid) : tags;
-    for await (const part of heldEntries(client, unacked, own.slice(0, maxPerRecord)))
-      yield part.map(([, entry]) => heldText(entry));
+    const tags = await withBrokerErrors(client.hkeys(unacked));
+    const podTags = unacked === keys.unacked ? tags.filter((tag) => parseTag(tag)?.podUid === podUid) : tags;
+    for await (const part of readUnackedEntries(client, unacked, podTags.slice(0, maxPerRecord)))
+      yield part.map(([, entry]) => messageInEntry(entry));
   }
 }

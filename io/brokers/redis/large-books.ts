@@ -3,15 +3,15 @@
 // their number changes.
 import type { Redis } from 'ioredis';
 import type { BrokerKeys } from '../broker-keys.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 import type { UnackedSetTags } from './depths/read-depths.ts';
 
-const TAGS_A_CALL = 5_000;
+const TAG_BATCH_SIZE = 5_000;
 /** How long cached tags are used if the number of messages has changed, and how long otherwise. */
-const CHANGED_MS = 1_000;
-const UNCHANGED_MS = 10_000;
+const CHANGED_TTL_MS = 1_000;
+const UNCHANGED_TTL_MS = 10_000;
 
-interface ReadTags {
+interface CachedTags {
   readonly tags: readonly string[];
   /** How many messages the unacked set held when the tags were read. */
   readonly count: number;
@@ -21,7 +21,7 @@ interface ReadTags {
 export class LargeUnackedSets {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
-  #known = new Map<string, ReadTags>();
+  #cache = new Map<string, CachedTags>();
 
   constructor(client: Redis, keys: BrokerKeys) {
     this.#client = client;
@@ -30,15 +30,15 @@ export class LargeUnackedSets {
 
   /** Adds the tags that a reading left out. Throws `BrokerUnavailable`. */
   async complete(unackedSets: readonly UnackedSetTags[], nowMs: number): Promise<readonly UnackedSetTags[]> {
-    const known = new Map<string, ReadTags>();
+    const known = new Map<string, CachedTags>();
     for (const { name, count, tags } of unackedSets) {
       if (tags.length >= count) continue;
-      const before = this.#known.get(name);
-      const forMs = before?.count === count ? UNCHANGED_MS : CHANGED_MS;
+      const before = this.#cache.get(name);
+      const forMs = before?.count === count ? UNCHANGED_TTL_MS : CHANGED_TTL_MS;
       const isFresh = before !== undefined && nowMs - before.atMs < forMs;
       known.set(name, isFresh ? before : { tags: await this.#read(name), count, atMs: nowMs });
     }
-    this.#known = known;
+    this.#cache = known;
     return unackedSets.map((unackedSet) => ({ ...unackedSet, tags: known.get(unackedSet.name)?.tags ?? unackedSet.tags }));
   }
 
@@ -46,10 +46,10 @@ export class LargeUnackedSets {
     const index = this.#keys.unackedSet(name).unackedIndex;
     const tags = new Set<string>();
     // From the newest to the oldest, so that a message that is removed meanwhile does not cause another to be skipped.
-    for (let at = 0; ; at += TAGS_A_CALL) {
-      const part = await answered(this.#client.zrevrange(index, at, at + TAGS_A_CALL - 1));
+    for (let at = 0; ; at += TAG_BATCH_SIZE) {
+      const part = await withBrokerErrors(this.#client.zrevrange(index, at, at + TAG_BATCH_SIZE - 1));
       for (const tag of part) tags.add(tag);
-      if (part.length < TAGS_A_CALL) return [...tags];
+      if (part.length < TAG_BATCH_SIZE) return [...tags];
     }
   }
 }

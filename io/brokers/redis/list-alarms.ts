@@ -5,7 +5,7 @@ import type { Redis } from 'ioredis';
 /** Shorter than the time after which a client treats an unresponsive server as dead. */
 const BLOCK_SECONDS = 10;
 
-export class ListAlarms {
+export class ListWatcher {
   readonly #open: () => Redis;
   readonly #clients = new Map<string, Redis>();
   readonly #waiting = new Set<string>();
@@ -15,7 +15,7 @@ export class ListAlarms {
   }
 
   /** Calls `wake` once, when the list has a message or after some seconds. It is not called after a failure. */
-  set(list: string, ring: () => void): void {
+  watch(list: string, wake: () => void): void {
     if (this.#waiting.has(list)) return;
     const client = this.#clients.get(list) ?? this.#open();
     this.#clients.set(list, client);
@@ -24,7 +24,7 @@ export class ListAlarms {
     client
       .blmoveBuffer(list, list, 'RIGHT', 'RIGHT', BLOCK_SECONDS)
       .finally(() => this.#waiting.delete(list))
-      .then(ring, () => undefined);
+      .then(wake, () => undefined);
   }
 
   close(): void {

@@ -5,7 +5,7 @@ import type { Redis } from 'ioredis';
 import { markLength } from '#core/queue-contents/content-name.ts';
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import { redisScript, type RedisScript } from '../../redis/redis-script.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
 /** A larger entry is read without its middle. */
 export const WHOLE_BYTES = 64 * 1024;
@@ -13,8 +13,8 @@ export const HEAD_BYTES = 4 * 1024;
 /** The headers of a message follow its body. */
 export const TAIL_BYTES = 32 * 1024;
 /** One call reads at most this many entries, and stops after about `BATCH_BYTES`. */
-const ENTRIES_A_CALL = 200;
-const BYTES_A_CALL = 4 * 1024 * 1024;
+const ENTRY_BATCH_SIZE = 200;
+const BATCH_BYTES = 4 * 1024 * 1024;
 
 /**
  * Computes the fingerprint of an entry. It covers only the length and both ends, in which Celery's messages differ,
@@ -32,7 +32,7 @@ const readPart = redisScript(`${markFunction}
 local found, bytes = {}, 0
 for i = 1, tonumber(ARGV[2]) do
   local text = redis.call('LINDEX', KEYS[1], -ARGV[1] - i)
-  if not text or bytes > ${BYTES_A_CALL} then break end
+  if not text or bytes > ${BATCH_BYTES} then break end
   bytes = bytes + #text
   if #text <= ${WHOLE_BYTES} then
     found[i] = {mark(text), #text, text}
@@ -43,7 +43,7 @@ end
 return found
 `);
 
-type Found = readonly [mark: string, bytes: number, head: string, tail?: string];
+type EntryReply = readonly [mark: string, bytes: number, head: string, tail?: string];
 
 /**
  * Reads entries of a list, the oldest first, after skipping `passed` of them. Returns as many as fit into one reply, so
@@ -52,10 +52,10 @@ type Found = readonly [mark: string, bytes: number, head: string, tail?: string]
 export async function readEntries(
   client: Redis,
   list: string,
-  { passed = 0, most = ENTRIES_A_CALL } = {},
+  { passed = 0, most = ENTRY_BATCH_SIZE } = {},
 ): Promise<readonly ListEntry[]> {
-  const args = [passed, Math.min(most, ENTRIES_A_CALL)];
-  const found = (await answered(readPart.run(client, [list], args))) as readonly Found[];
+  const args = [passed, Math.min(most, ENTRY_BATCH_SIZE)];
+  const found = (await withBrokerErrors(readPart.run(client, [list], args))) as readonly EntryReply[];
   return found.map(([mark, bytes, head, tail]) => ({ mark, bytes, head, tail }));
 }
 
@@ -70,7 +70,7 @@ export async function findEntry(
 ): Promise<{ readonly entry: ListEntry | undefined; readonly count: number }> {
   for (let count = 0; ;) {
     // The first batch is small, because a caller that removes all entries in order finds each among the oldest.
-    const most = count === 0 ? 4 : ENTRIES_A_CALL;
+    const most = count === 0 ? 4 : ENTRY_BATCH_SIZE;
     const entries = await readEntries(client, list, { passed: count, most });
     if (entries.length === 0) return { entry: undefined, count };
     const at = entries.findIndex((each) => each.mark === mark);
@@ -114,9 +114,9 @@ export async function takeEntry(
     args = [],
   }: { readonly script: RedisScript; readonly keys: readonly string[]; readonly args?: readonly string[] },
 ): Promise<boolean> {
-  for (let passed = 0; ; passed += ENTRIES_A_CALL) {
-    const call = script.run(client, [list, ...keys], [passed, ENTRIES_A_CALL, mark, ...args]);
-    const found = await answered(call);
+  for (let passed = 0; ; passed += ENTRY_BATCH_SIZE) {
+    const call = script.run(client, [list, ...keys], [passed, ENTRY_BATCH_SIZE, mark, ...args]);
+    const found = await withBrokerErrors(call);
     if (found !== 0) return found === 1;
   }
 }

@@ -1,8 +1,8 @@
 // Presents several Redis lists as one sequence of entries that can be counted, paged and searched. It implements
 // `QueueEntries`, through which users list what a queue contains.
 import type { Redis } from 'ioredis';
-import type { EntryRange, PlacedEntry, QueueEntries, RemovableEntry } from '../queue-contents.ts';
-import { answered } from './answered.ts';
+import type { EntryRange, PositionedEntry, QueueEntries, RemovableEntry } from '../queue-contents.ts';
+import { withBrokerErrors } from './answered.ts';
 import { dropEntry, findEntry, readEntries } from './list-contents.ts';
 import { countMessages } from './queue-backlog.ts';
 
@@ -21,10 +21,10 @@ async function* readLists(
   client: Redis,
   lists: readonly string[],
   { start = 0, last = Infinity }: EntryRange,
-): AsyncGenerator<PlacedEntry> {
+): AsyncGenerator<PositionedEntry> {
   let before = 0;
   for (const list of lists) {
-    const length = await answered(client.llen(list));
+    const length = await withBrokerErrors(client.llen(list));
     for (let passed = Math.min(length, Math.max(0, start - before)); ;) {
       const most = last - before - passed;
       const entries = most > 0 ? await readEntries(client, list, { passed, most }) : [];

@@ -5,14 +5,14 @@ import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { CANVAS_BATCH_SIZE } from '../canvas-broker.ts';
 import { searchListLua } from '../lua-scripts.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
 const searchList = redisScript(searchListLua);
 const PAGE_BYTES = 1024 * 1024;
 /** The most recently read messages are the ones that get removed, so earlier marks are retained to resume from. */
 const MAX_MARKS = 1_000;
 
-export interface Marked {
+export interface MarkedMessage {
   /** Empty if the message is too large. */
   readonly text: string;
   readonly mark: string;
@@ -22,7 +22,7 @@ export class ListSearch {
   readonly #client: Redis;
   readonly #list: string;
   /** How many of the oldest messages were read, and the hashes (marks) of the last of them. */
-  #passed = 0;
+  #readCount = 0;
   #marks: string[] = [];
   #pageSize = 1;
 
@@ -34,15 +34,15 @@ export class ListSearch {
    * Returns the next messages, or none if `fetchesMore` is false. Undefined if the search has lost its position. Throws
    * `BrokerUnavailable`.
    */
-  async next(readsOn: boolean): Promise<readonly Marked[] | undefined> {
-    const args = [this.#passed, this.#marks.at(-1) ?? '', readsOn ? this.#pageSize : 0, PAGE_BYTES, limits.fetchedBytes];
-    const answer = (await answered(searchList.run(this.#client, [this.#list], args))) as readonly string[] | null;
-    if (answer === null) return undefined;
-    const found = Array.from({ length: answer.length / 2 }, (_, at) => ({
-      text: answer[2 * at] ?? '',
-      mark: answer[2 * at + 1] ?? '',
+  async next(fetchesMore: boolean): Promise<readonly MarkedMessage[] | undefined> {
+    const args = [this.#readCount, this.#marks.at(-1) ?? '', fetchesMore ? this.#pageSize : 0, PAGE_BYTES, limits.fetchedBytes];
+    const reply = (await withBrokerErrors(searchList.run(this.#client, [this.#list], args))) as readonly string[] | null;
+    if (reply === null) return undefined;
+    const found = Array.from({ length: reply.length / 2 }, (_, at) => ({
+      text: reply[2 * at] ?? '',
+      mark: reply[2 * at + 1] ?? '',
     }));
-    this.#passed += found.length;
+    this.#readCount += found.length;
     this.#marks = [...this.#marks, ...found.map(({ mark }) => mark)].slice(-MAX_MARKS);
     // Redis copies all that is requested, so large messages come in short pages.
     this.#pageSize = Math.min(CANVAS_BATCH_SIZE, Math.max(1, 2 * found.length));
@@ -51,9 +51,9 @@ export class ListSearch {
 
   /** Call it when a message was removed: one that was found, or without `mark` the oldest. */
   onRemoved(mark?: string): void {
-    this.#passed = Math.max(0, this.#passed - 1);
+    this.#readCount = Math.max(0, this.#readCount - 1);
     const at = mark === undefined ? -1 : this.#marks.lastIndexOf(mark);
     if (at >= 0) this.#marks.splice(at, 1);
-    if (this.#marks.length > this.#passed) this.#marks.shift();
+    if (this.#marks.length > this.#readCount) this.#marks.shift();
   }
 }

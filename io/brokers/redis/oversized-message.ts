@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
 /** A message that is too large to read. Only its id and its first characters are known. */
 export interface OversizedMessage {
@@ -24,11 +24,11 @@ const remove = redisScript(`${checkOldest} if id == ARGV[2] then redis.call('RPO
 
 /** Returns the oldest message of a list, if it is too large to read. Throws `BrokerUnavailable`. */
 export async function findOversized(client: Redis, list: string): Promise<OversizedMessage | undefined> {
-  const [id, start] = ((await answered(find.run(client, [list], [limits.messageBytes]))) ?? []) as readonly string[];
+  const [id, start] = ((await withBrokerErrors(find.run(client, [list], [limits.messageBytes]))) ?? []) as readonly string[];
   return id === undefined ? undefined : { id, start: (start ?? '').replaceAll('\uFFFD', '?') };
 }
 
 /** Removes the message, if it is still the oldest. Throws `BrokerUnavailable`. */
 export async function removeOversized(client: Redis, list: string, { id }: OversizedMessage): Promise<void> {
-  await answered(remove.run(client, [list], [limits.messageBytes, id]));
+  await withBrokerErrors(remove.run(client, [list], [limits.messageBytes, id]));
 }

@@ -1,7 +1,7 @@
 // Counts or purges all waiting messages in the Redis lists of a queue, atomically. A key that is not a list is ignored.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
 /** Returns the number of messages, and deletes them if ARGV[1] is `drop`. KEYS: the lists of a queue. */
 const countAll = redisScript(`
@@ -18,10 +18,10 @@ return count
 
 /** The number of messages in these lists. Throws `BrokerUnavailable`. */
 export async function countMessages(client: Redis, lists: readonly string[]): Promise<number> {
-  return Number(await answered(countAll.run(client, lists, [])));
+  return Number(await withBrokerErrors(countAll.run(client, lists, [])));
 }
 
 /** Deletes all messages in these lists, and resolves to their number. Throws `BrokerUnavailable`. */
 export async function dropMessages(client: Redis, lists: readonly string[]): Promise<number> {
-  return Number(await answered(countAll.run(client, lists, ['drop'])));
+  return Number(await withBrokerErrors(countAll.run(client, lists, ['drop'])));
 }

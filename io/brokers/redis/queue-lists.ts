@@ -8,12 +8,12 @@ import {
   queueKey,
   queueKeys,
   separatorIn,
-  usualPriorityLists,
+  defaultPriorityLists,
   type PriorityLists,
 } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
 /** How often bindings are reread, at one command for each queue. Only an app with another separator changes them. */
 const BINDINGS_REFRESH_MS = 5_000;
@@ -28,7 +28,7 @@ const MAX_BINDINGS = 50;
  * How many queues one call covers. Separate calls for thousands of queues would cost more than everything else that is
  * read about them.
  */
-const QUEUES_A_CALL = 200;
+const QUEUE_BATCH_SIZE = 200;
 
 /**
  * Returns the bindings of each queue, or nil for those that cannot be read. KEYS: the bindings of the queues. ARGV: the
@@ -55,7 +55,7 @@ export class QueueLists {
   readonly #client: QueueListsOptions['client'];
   readonly #keys: BrokerKeys;
   readonly #configured: PriorityLists | undefined;
-  readonly #learned = new Map<string, ReadonlySet<string>>();
+  readonly #learnedSeparators = new Map<string, ReadonlySet<string>>();
   readonly #learnedAtMs = new Map<string, number>();
 
   constructor({ client, prefix, told }: QueueListsOptions) {
@@ -74,16 +74,16 @@ export class QueueLists {
    * separator learned from their bindings is used.
    */
   listForCelery(queue: string, priority: number): string {
-    const [separator, ...others] = this.#learned.get(queue) ?? [];
+    const [separator, ...others] = this.#learnedSeparators.get(queue) ?? [];
     if (this.#configured !== undefined || separator === undefined || others.length > 0) return this.listFor(queue, priority);
     // An application that reads all ten steps also reads kombu's default steps.
-    return this.#keys.list(queueKey(queue, priority, { ...usualPriorityLists, separator }));
+    return this.#keys.list(queueKey(queue, priority, { ...defaultPriorityLists, separator }));
   }
 
   /** Whether the queue's Celery workers read this list. True as well if nothing is known about them. */
   isReadByCelery(queue: string, list: string): boolean {
     if (this.#configured !== undefined) return queueKeys(queue, this.#configured).some((name) => this.#keys.list(name) === list);
-    const [separator, ...others] = this.#learned.get(queue) ?? [];
+    const [separator, ...others] = this.#learnedSeparators.get(queue) ?? [];
     if (separator === undefined || others.length > 0) return true;
     return possibleQueueKeys(queue, [separator]).some((name) => this.#keys.list(name) === list);
   }
@@ -97,7 +97,7 @@ export class QueueLists {
   async filledListsOf(queue: string): Promise<readonly string[]> {
     await this.learn([queue]);
     const lists = this.listsOf(queue);
-    const lengths = await answered(Promise.all(lists.map((list) => this.#client.llen(list))));
+    const lengths = await withBrokerErrors(Promise.all(lists.map((list) => this.#client.llen(list))));
     return lists.filter((_list, index) => (lengths[index] ?? 0) > 0);
   }
 
@@ -110,9 +110,9 @@ export class QueueLists {
 
   /** The separators that may occur between the names of these queues and their priority steps. */
   separators(queues: readonly string[]): ReadonlySet<string> {
-    const learned = queues.flatMap((queue) => [...(this.#learned.get(queue) ?? [])]);
-    const { separator } = this.#configured ?? usualPriorityLists;
-    return new Set([usualPriorityLists.separator, separator, ...learned]);
+    const learned = queues.flatMap((queue) => [...(this.#learnedSeparators.get(queue) ?? [])]);
+    const { separator } = this.#configured ?? defaultPriorityLists;
+    return new Set([defaultPriorityLists.separator, separator, ...learned]);
   }
 
   /**
@@ -122,20 +122,20 @@ export class QueueLists {
   async learn(queues: readonly string[]): Promise<void> {
     const nowMs = performance.now();
     const due = queues.filter((queue) => {
-      const intervalMs = (this.#learned.get(queue)?.size ?? 0) === 0 ? UNBOUND_REFRESH_MS : BINDINGS_REFRESH_MS;
+      const intervalMs = (this.#learnedSeparators.get(queue)?.size ?? 0) === 0 ? UNBOUND_REFRESH_MS : BINDINGS_REFRESH_MS;
       return nowMs - (this.#learnedAtMs.get(queue) ?? -Infinity) >= intervalMs;
     });
     for (const queue of due) this.#learnedAtMs.set(queue, nowMs);
-    await Promise.all(chunksOf(due, QUEUES_A_CALL).map((part) => this.#learnOf(part)));
+    await Promise.all(chunksOf(due, QUEUE_BATCH_SIZE).map((part) => this.#readSeparators(part)));
   }
 
-  async #learnOf(queues: readonly string[]): Promise<void> {
+  async #readSeparators(queues: readonly string[]): Promise<void> {
     const keys = queues.map((queue) => this.#keys.binding(queue));
     const found = await readBindings.run(this.#client, keys, [MAX_BINDINGS]).catch(() => []);
     (found as readonly (readonly string[] | null)[]).forEach((bindings, index) => {
       const queue = queues[index];
       if (bindings === null || queue === undefined) return;
-      this.#learned.set(queue, new Set(bindings.flatMap((binding) => separatorIn(binding, queue) ?? [])));
+      this.#learnedSeparators.set(queue, new Set(bindings.flatMap((binding) => separatorIn(binding, queue) ?? [])));
     });
   }
 }

@@ -1,11 +1,11 @@
 import type { Redis } from 'ioredis';
-import type { BeatReading } from '#core/resources/beat-status.ts';
+import type { StoredBeatState } from '#core/resources/beat-status.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
 /** Reads what `python/arpeggio_launcher/beat/state_store.py` writes. Throws `BrokerUnavailable`. */
-export async function readBeat(client: Redis, keys: BrokerKeys, app: string): Promise<BeatReading> {
-  const [{ pod, pool = '', trouble = '' }, cursors] = await answered(
+export async function readBeat(client: Redis, keys: BrokerKeys, app: string): Promise<StoredBeatState> {
+  const [{ pod, pool = '', trouble = '' }, cursors] = await withBrokerErrors(
     Promise.all([client.hgetall(`${keys.beat}${app}:lease`), client.hgetall(`${keys.beat}${app}:cursors`)]),
   );
   return { cursors, ...(pod === undefined ? {} : { sender: { pod, pool, trouble } }) };

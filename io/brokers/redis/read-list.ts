@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
 /** Maximum number of messages that are searched in each priority list. */
 const MAX_MESSAGES = 10_000;
@@ -40,7 +40,7 @@ export interface ListRead {
 
 /** Reads a queue's list from the end at which messages arrive. Throws `BrokerUnavailable`. */
 export async function readList(client: Redis, list: string): Promise<ListRead> {
-  const answer = await answered(readFirst.run(client, [list], [MAX_MESSAGES, MAX_BYTES]));
-  const [isWhole, texts] = answer as [number, string[]];
+  const reply = await withBrokerErrors(readFirst.run(client, [list], [MAX_MESSAGES, MAX_BYTES]));
+  const [isWhole, texts] = reply as [number, string[]];
   return { texts, isWhole: isWhole === 1 };
 }

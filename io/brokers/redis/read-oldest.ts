@@ -3,9 +3,9 @@
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
-const TEXTS_AN_ANSWER = 500;
+const BATCH_SIZE = 500;
 
 /**
  * Returns the last elements of a list, the last one first, as many as fit but at least one. KEYS: a list. ARGV: how
@@ -31,7 +31,7 @@ return texts
 export async function readOldest(
   client: Redis,
   list: string,
-  { passed = 0, most = TEXTS_AN_ANSWER } = {},
+  { passed = 0, most = BATCH_SIZE } = {},
 ): Promise<readonly string[]> {
-  return (await answered(readLast.run(client, [list], [passed, most, limits.fetchedBytes]))) as readonly string[];
+  return (await withBrokerErrors(readLast.run(client, [list], [passed, most, limits.fetchedBytes]))) as readonly string[];
 }

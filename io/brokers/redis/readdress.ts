@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { messagePriority } from '../message-text.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 import type { QueueLists } from './queue-lists.ts';
 import { readOldest } from './read-oldest.ts';
 
@@ -38,7 +38,7 @@ export async function readdress(client: Redis, lists: QueueLists, queue: string)
       const texts = await readOldest(client, list);
       if (texts.length === 0) break;
       const args = texts.flatMap((text) => [lists.listForCelery(queue, messagePriority(text)), text]);
-      moved += Number(await answered(moveAll.run(client, [list], args)));
+      moved += Number(await withBrokerErrors(moveAll.run(client, [list], args)));
       seen += texts.length;
     }
   }

@@ -14,34 +14,34 @@ import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { Broker, Publication, WorkerEnd } from '../broker.ts';
-import { BrokerKeys, MARKED_SECONDS, RETIRED_SECONDS } from '../broker-keys.ts';
-import type { Census } from '../census.ts';
+import { BrokerKeys, MARKED_SECONDS, RETIRED_POD_TTL_SECONDS } from '../broker-keys.ts';
+import type { TaskHolders } from '../census.ts';
 import { RedisKeyQueues } from '../key-lines/redis-lines.ts';
 import { messageId, messageStepId } from '../message-text.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 import { UnackedSets } from './celery-books.ts';
-import { GoneWorkers } from './gone-workers.ts';
-import { heldEntries } from './held-entries.ts';
+import { DeadWorkers } from './gone-workers.ts';
+import { readUnackedEntries } from './held-entries.ts';
 import { QueueLists } from './queue-lists.ts';
 import { readList } from './read-list.ts';
-import { RedisInquiry } from './redis-inquiry.ts';
+import { RedisTaskHolderQuery } from './redis-inquiry.ts';
 import { RedisSchedule } from './redis-schedule.ts';
 import { writeRules } from './write-rules.ts';
-import { markScript, raiseScript, publishScript, waitingScript } from './scripts.ts';
+import { markWithdrawnScript, raiseCounterScript, publishScript, waitingScript } from './scripts.ts';
 
-const MESSAGES_A_CALL = 500;
+const PUBLISH_BATCH_SIZE = 500;
 /** Each removal searches a whole list, so larger batches would block other clients for too long. */
-const REMOVALS_A_CALL = 50;
+const REMOVAL_BATCH_SIZE = 50;
 /**
  * How many ids one request contains. A Celery worker looks up each of them in its result store before it does anything
  * else.
  */
-const IDS_A_REQUEST = 1_000;
+const REVOKE_BATCH_SIZE = 1_000;
 
 const publishAll = redisScript(publishScript);
 const countWaiting = redisScript(waitingScript);
-const markAll = redisScript(markScript);
-const raiseCounter = redisScript(raiseScript);
+const markAll = redisScript(markWithdrawnScript);
+const raiseCounter = redisScript(raiseCounterScript);
 
 export interface RedisBrokerOptions {
   /** A client that is never used for blocking commands. */
@@ -70,8 +70,8 @@ export class RedisBroker implements Broker {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
   readonly #lists: QueueLists;
-  readonly #inquiry: RedisInquiry;
-  readonly #gone: GoneWorkers;
+  readonly #holderQuery: RedisTaskHolderQuery;
+  readonly #deadWorkers: DeadWorkers;
   readonly #unackedSets: UnackedSets;
   readonly #schedule: RedisSchedule;
   readonly #keyQueues: RedisKeyQueues;
@@ -81,11 +81,11 @@ export class RedisBroker implements Broker {
     this.#keys = new BrokerKeys(prefix);
     this.#lists = lists ?? new QueueLists({ client, prefix, told });
     const ports = { client, keys: this.#keys, lists: this.#lists };
-    this.#gone = new GoneWorkers(ports);
+    this.#deadWorkers = new DeadWorkers(ports);
     this.#unackedSets = new UnackedSets(ports);
     this.#schedule = new RedisSchedule({ client, prefix, lists: this.#lists });
     this.#keyQueues = new RedisKeyQueues({ client, prefix, lists: this.#lists });
-    this.#inquiry = new RedisInquiry({ client, prefix, settleMs });
+    this.#holderQuery = new RedisTaskHolderQuery({ client, prefix, settleMs });
   }
 
   async publish(publications: readonly Publication[]): Promise<void> {
@@ -98,9 +98,9 @@ export class RedisBroker implements Broker {
 
   /** Publishes messages whose keys are already known. */
   async push(messages: readonly PushedMessage[]): Promise<void> {
-    for (const part of chunksOf(messages, MESSAGES_A_CALL)) {
+    for (const part of chunksOf(messages, PUBLISH_BATCH_SIZE)) {
       const args = part.flatMap(({ list, bell, message }) => [list, bell, message]);
-      await answered(publishAll.run(this.#client, [], args));
+      await withBrokerErrors(publishAll.run(this.#client, [], args));
     }
   }
 
@@ -108,7 +108,7 @@ export class RedisBroker implements Broker {
     await this.#lists.learn(queues);
     const lists = queues.map((queue) => this.#lists.listsOf(queue));
     const sizes = lists.map(({ length }) => length);
-    const counts = (await answered(countWaiting.run(this.#client, lists.flat(), sizes))) as number[];
+    const counts = (await withBrokerErrors(countWaiting.run(this.#client, lists.flat(), sizes))) as number[];
     return new Map(queues.map((queue, index) => [queue, counts[index] ?? 0]));
   }
 
@@ -121,7 +121,7 @@ export class RedisBroker implements Broker {
       const { texts, isWhole } = await readList(this.#client, list);
       // Older messages were not read, so no id can be reported as missing.
       if (!isWhole) return ids;
-      for (const text of texts) keepId(text, ids, found);
+      for (const text of texts) collectId(text, ids, found);
     }
     if (found.size < ids.size) await this.#findOutsideLists(queue, ids, found);
     return found;
@@ -134,27 +134,27 @@ export class RedisBroker implements Broker {
   ): Promise<ReadonlySet<string>> {
     const withdrawn = new Set(await this.#schedule.withdraw(ids));
     // `found` is for canvases, which are never parked.
-    const unpark = async (): Promise<void> => {
-      const left = [...ids].filter((id) => !withdrawn.has(id));
-      for (const id of await this.#keyQueues.withdraw(queue, left)) withdrawn.add(id);
+    const withdrawParked = async (): Promise<void> => {
+      const remaining = [...ids].filter((id) => !withdrawn.has(id));
+      for (const id of await this.#keyQueues.withdraw(queue, remaining)) withdrawn.add(id);
     };
-    await unpark();
-    let areWhole = true;
+    await withdrawParked();
+    let areComplete = true;
     for (const list of await this.#lists.filledListsOf(queue)) {
       const { texts, isWhole } = await readList(this.#client, list);
-      areWhole &&= isWhole;
+      areComplete &&= isWhole;
       const messages = messagesOf(texts, ids);
       for (const { text } of messages) found?.(text);
       for (const id of await this.#remove(list, messages)) withdrawn.add(id);
     }
     // Messages may have moved from the lists to the per-key queues meanwhile.
-    await unpark();
-    if (areWhole) return withdrawn;
+    await withdrawParked();
+    if (areComplete) return withdrawn;
     // A worker of a pool may terminate a task that is marked, so those that have started get no mark.
-    const begun = new Set<string>();
-    await this.#findInUnackedSets(ids, begun);
-    const left = [...ids].filter((id) => !withdrawn.has(id) && !begun.has(id));
-    for (const part of requestsOf(left)) {
+    const started = new Set<string>();
+    await this.#findInUnackedSets(ids, started);
+    const left = [...ids].filter((id) => !withdrawn.has(id) && !started.has(id));
+    for (const part of revokeBatchesOf(left)) {
       await this.#mark(part);
       await this.#broadcast(revokeRequest(part, false));
     }
@@ -163,45 +163,45 @@ export class RedisBroker implements Broker {
 
   async revoke(ids: ReadonlySet<string>, terminate = true): Promise<void> {
     // Broadcast first: a full server refuses to store marks, but still delivers requests.
-    for (const part of requestsOf(ids)) await this.#broadcast(revokeRequest(part, terminate));
-    for (const part of requestsOf(ids)) await this.#mark(part);
+    for (const part of revokeBatchesOf(ids)) await this.#broadcast(revokeRequest(part, terminate));
+    for (const part of revokeBatchesOf(ids)) await this.#mark(part);
     await this.#schedule.revoke([...ids]);
   }
 
-  ask(ids: ReadonlySet<string>): Promise<Census> {
-    return this.#inquiry.ask(ids);
+  ask(ids: ReadonlySet<string>): Promise<TaskHolders> {
+    return this.#holderQuery.ask(ids);
   }
 
-  restoreGone(podUid: string, end: WorkerEnd = 'Died'): Promise<number> {
-    return this.#gone.handBack(podUid, end);
+  requeueFromDeadWorkers(podUid: string, end: WorkerEnd = 'Died'): Promise<number> {
+    return this.#deadWorkers.requeue(podUid, end);
   }
 
   async retire(podUid: string, end: WorkerEnd = 'Died', upTo?: number): Promise<number> {
-    const [counter, lives] = [this.#keys.counter(podUid), this.#keys.lives(podUid)];
-    if (upTo !== undefined) await answered(raiseCounter.run(this.#client, [counter], [upTo + 1]));
+    const [counter, workerStarts] = [this.#keys.incarnationCounter(podUid), this.#keys.workerStarts(podUid)];
+    if (upTo !== undefined) await withBrokerErrors(raiseCounter.run(this.#client, [counter], [upTo + 1]));
     else
-      await answered(
+      await withBrokerErrors(
         writeBounded(this.#client, [
           ['INCR', counter],
-          ['EXPIRE', counter, RETIRED_SECONDS],
-          ['EXPIRE', lives, RETIRED_SECONDS],
+          ['EXPIRE', counter, RETIRED_POD_TTL_SECONDS],
+          ['EXPIRE', workerStarts, RETIRED_POD_TTL_SECONDS],
         ]),
       );
-    const ofCelery = await this.#unackedSets.close(podUid, upTo === undefined ? Infinity : upTo + 1, end);
-    return ofCelery + (await this.restoreGone(podUid, end));
+    const celeryCount = await this.#unackedSets.requeueAndRemove(podUid, upTo === undefined ? Infinity : upTo + 1, end);
+    return celeryCount + (await this.requeueFromDeadWorkers(podUid, end));
   }
 
-  async takeBack(podUid: string): Promise<number> {
-    return (await this.#unackedSets.empty(podUid, 'Stopped')) + (await this.#gone.takeBack(podUid));
+  async requeueFromUnresponsive(podUid: string): Promise<number> {
+    return (await this.#unackedSets.requeueAll(podUid, 'Stopped')) + (await this.#deadWorkers.requeueAll(podUid));
   }
 
   async rest(podUids: readonly string[], forMs: number): Promise<void> {
     const writes = podUids.map((uid) => ['SET', this.#keys.cordon(uid), '1', 'PX', forMs] as const);
-    if (writes.length > 0) await answered(writeBounded(this.#client, writes));
+    if (writes.length > 0) await withBrokerErrors(writeBounded(this.#client, writes));
   }
 
   async resume(podUids: readonly string[]): Promise<void> {
-    if (podUids.length > 0) await answered(this.#client.del(...podUids.map((uid) => this.#keys.cordon(uid))));
+    if (podUids.length > 0) await withBrokerErrors(this.#client.del(...podUids.map((uid) => this.#keys.cordon(uid))));
   }
 
   setRules(rules: ReadonlyMap<string, TrafficRules | undefined>): Promise<void> {
@@ -211,8 +211,8 @@ export class RedisBroker implements Broker {
   /** Removes messages from a list by their exact text. Returns the ids of those that were still there. */
   async #remove(list: string, messages: readonly FoundMessage[]): Promise<readonly string[]> {
     const removed: string[] = [];
-    for (const part of chunksOf(messages, REMOVALS_A_CALL)) {
-      const counts = await Promise.all(part.map(({ text }) => answered(this.#client.lrem(list, 1, text))));
+    for (const part of chunksOf(messages, REMOVAL_BATCH_SIZE)) {
+      const counts = await Promise.all(part.map(({ text }) => withBrokerErrors(this.#client.lrem(list, 1, text))));
       removed.push(...part.filter((_each, index) => (counts[index] ?? 0) > 0).map(({ id }) => id));
     }
     return removed;
@@ -223,36 +223,36 @@ export class RedisBroker implements Broker {
    * stops. A worker that claims one later does not run it.
    */
   async #mark(ids: readonly string[]): Promise<void> {
-    await answered(markAll.run(this.#client, [this.#keys.marked], [MARKED_SECONDS, ...ids]));
+    await withBrokerErrors(markAll.run(this.#client, [this.#keys.marked], [MARKED_SECONDS, ...ids]));
   }
 
   async #broadcast(request: ControlRequest): Promise<void> {
     const channel = this.#keys.channel(this.#client.options.db ?? 0, controlExchange);
-    await answered(this.#client.publish(channel, encodeControlRequest(request, randomUUID())));
+    await withBrokerErrors(this.#client.publish(channel, encodeControlRequest(request, randomUUID())));
   }
 
   async #findOutsideLists(queue: string, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
     const missing = [...ids].filter((id) => !found.has(id));
     for (const id of await this.#keyQueues.find(queue, missing)) found.add(id);
-    await this.#findHeld(this.#keys.unacked, ids, found);
+    await this.#findInFlight(this.#keys.unacked, ids, found);
     await this.#findInUnackedSets(ids, found);
     for (const id of await this.#schedule.find(ids)) found.add(id);
   }
 
   async #findInUnackedSets(ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
-    for (const { name } of await this.#unackedSets.list()) await this.#findHeld(this.#keys.unackedSet(name).unacked, ids, found);
+    for (const { name } of await this.#unackedSets.list()) await this.#findInFlight(this.#keys.unackedSet(name).unacked, ids, found);
   }
 
-  async #findHeld(unacked: string, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
-    const tags = await answered(this.#client.hkeys(unacked));
-    for await (const part of heldEntries(this.#client, unacked, tags))
-      for (const [, entry] of part) keepBothIds(entry, ids, found);
+  async #findInFlight(unacked: string, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
+    const tags = await withBrokerErrors(this.#client.hkeys(unacked));
+    for await (const part of readUnackedEntries(this.#client, unacked, tags))
+      for (const [, entry] of part) collectBothIds(entry, ids, found);
   }
 }
 
 /** Splits ids into batches that fit into one request. */
-function requestsOf(ids: Iterable<string>): readonly (readonly string[])[] {
-  return chunksOf([...ids], IDS_A_REQUEST);
+function revokeBatchesOf(ids: Iterable<string>): readonly (readonly string[])[] {
+  return chunksOf([...ids], REVOKE_BATCH_SIZE);
 }
 
 interface FoundMessage {
@@ -268,11 +268,11 @@ function messagesOf(texts: readonly string[], ids: ReadonlySet<string>): readonl
 }
 
 /** A withdrawal names a step by both its client id and its encoded id. */
-function keepBothIds(text: string, ids: ReadonlySet<string>, found: Set<string>): void {
+function collectBothIds(text: string, ids: ReadonlySet<string>, found: Set<string>): void {
   for (const id of [messageId(text), messageStepId(text)]) if (id !== undefined && ids.has(id)) found.add(id);
 }
 
-function keepId(text: string, ids: ReadonlySet<string>, found: Set<string>): void {
+function collectId(text: string, ids: ReadonlySet<string>, found: Set<string>): void {
   const id = messageId(text);
   if (id !== undefined && ids.has(id)) found.add(id);
 }

@@ -5,30 +5,30 @@ import { revokedIds, terminates } from '#core/celery/control-message.ts';
 import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
-import { JoinedCalls } from '../../redis/joined-calls.ts';
+import { CallBatcher } from '../../redis/joined-calls.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { BrokerKeys, DEAD_LETTERS } from '../broker-keys.ts';
+import { BrokerKeys, MAX_DEAD_LETTERS } from '../broker-keys.ts';
 import type { DeadLetter } from '../broker.ts';
 import {
   CANVAS_BATCH_SIZE,
   type CanvasBroker,
   type RevokeListener,
-  type SearchOrder,
+  type CanvasSearchOptions,
   type SearchPage,
   type WaitingMessage,
 } from '../canvas-broker.ts';
-import { DeclaredTasks, type DeclaredAnswer, type PoolApps } from '../declared-tasks.ts';
-import { revokedBefore } from '../revoked-before.ts';
-import { answered } from './answered.ts';
+import { DeclaredTasks, type DeclaredTasksReply, type PoolApps } from '../declared-tasks.ts';
+import { queryEarlierRevokes } from '../revoked-before.ts';
+import { withBrokerErrors } from './answered.ts';
 import { subscribeToRedisRevokes } from './hear-revokes.ts';
-import { ListAlarms } from './list-alarms.ts';
+import { ListWatcher } from './list-alarms.ts';
 import { ListSearch } from './list-search.ts';
 import { findOversized, removeOversized } from './oversized-message.ts';
 import { QueueLists } from './queue-lists.ts';
 import { readOldest } from './read-oldest.ts';
 import { RedisBroker } from './redis-broker.ts';
 import { RedisControl } from './redis-control.ts';
-import { WorkerQuestions } from './worker-questions.ts';
+import { RedisInspector } from './worker-questions.ts';
 
 export interface RedisCanvasesOptions {
   readonly client: Redis;
@@ -57,9 +57,9 @@ export class RedisCanvases implements CanvasBroker {
   readonly #lists: QueueLists;
   readonly #broker: RedisBroker;
   readonly #control: RedisControl;
-  readonly #questions: WorkerQuestions;
+  readonly #inspector: RedisInspector;
   readonly #declared: DeclaredTasks;
-  readonly #alarms: ListAlarms;
+  readonly #watcher: ListWatcher;
   /** The cursors of the searches, by queue and then by list. */
   readonly #searches = new Map<string, Map<string, ListSearch>>();
   readonly #closed = new AbortController();
@@ -70,9 +70,9 @@ export class RedisCanvases implements CanvasBroker {
     this.#lists = new QueueLists({ client, prefix, told });
     this.#broker = new RedisBroker({ client, prefix, lists: this.#lists });
     this.#control = new RedisControl({ client, openSubscriber, db, prefix });
-    this.#alarms = new ListAlarms(openSubscriber);
-    this.#questions = new WorkerQuestions({ client, prefix });
-    this.#declared = new DeclaredTasks({ client, keys: this.#keys, questions: this.#questions });
+    this.#watcher = new ListWatcher(openSubscriber);
+    this.#inspector = new RedisInspector({ client, prefix });
+    this.#declared = new DeclaredTasks({ client, keys: this.#keys, questions: this.#inspector });
   }
 
   async oldest(queue: string, maxMessages: number): Promise<readonly WaitingMessage[]> {
@@ -82,37 +82,37 @@ export class RedisCanvases implements CanvasBroker {
     if (oversized !== undefined) {
       const remove = (): Promise<void> => removeOversized(this.#client, list, oversized);
       const { start: text, id: oversizedId } = oversized;
-      return [{ text, oversizedId, remove, bury: (why) => this.#bury(queue, { list, text }, why).then(remove) }];
+      return [{ text, oversizedId, remove, deadLetter: (why) => this.#deadLetter(queue, { list, text }, why).then(remove) }];
     }
     const texts = await readOldest(this.#client, list, { most: Math.min(maxMessages, CANVAS_BATCH_SIZE) });
-    const removals = new JoinedCalls((some) => answered(removeAll.run(this.#client, [list], some)));
-    return texts.map((text) => this.#waiting(queue, { list, text }, () => removals.add(text).answer));
+    const removals = new CallBatcher((batch) => withBrokerErrors(removeAll.run(this.#client, [list], batch)));
+    return texts.map((text) => this.#toWaitingMessage(queue, { list, text }, () => removals.add(text).answer));
   }
 
-  async search(queue: string, { fromStart, readsOn }: SearchOrder): Promise<SearchPage> {
+  async search(queue: string, { fromStart, fetchesMore }: CanvasSearchOptions): Promise<SearchPage> {
     const searches = (fromStart ? undefined : this.#searches.get(queue)) ?? new Map<string, ListSearch>();
     for (const list of await this.#lists.filledListsOf(queue))
       if (!searches.has(list)) searches.set(list, new ListSearch(this.#client, list));
     const isAnew = searches !== this.#searches.get(queue);
     // After a failure the search restarts, because a page may be lost.
-    this.letGo(queue);
+    this.endSearch(queue);
     const pages = await Promise.all(
-      [...searches].map(async ([list, search]) => (await search.next(readsOn))?.map((found) => ({ list, ...found }))),
+      [...searches].map(async ([list, search]) => (await search.next(fetchesMore))?.map((found) => ({ list, ...found }))),
     );
-    if (pages.includes(undefined)) return this.search(queue, { fromStart, readsOn });
+    if (pages.includes(undefined)) return this.search(queue, { fromStart, fetchesMore });
     this.#searches.set(queue, searches);
     const locations = pages.flatMap((page) => page ?? []);
     // What a search finds is usually among the newest.
     const open = (location: MessageLocation) => () =>
-      Promise.resolve(this.#waiting(queue, location, () => answered(this.#client.lrem(location.list, 1, location.text))));
+      Promise.resolve(this.#toWaitingMessage(queue, location, () => withBrokerErrors(this.#client.lrem(location.list, 1, location.text))));
     return { isAnew, messages: locations.map((location) => ({ text: location.text, open: open(location) })) };
   }
 
-  letGo(queue: string): void {
+  endSearch(queue: string): void {
     this.#searches.delete(queue);
   }
 
-  #waiting(queue: string, location: MessageLocation, remove: () => Promise<unknown>): WaitingMessage {
+  #toWaitingMessage(queue: string, location: MessageLocation, remove: () => Promise<unknown>): WaitingMessage {
     const removed = (): void => this.#searches.get(queue)?.get(location.list)?.onRemoved(location.mark);
     return {
       text: location.text,
@@ -120,25 +120,25 @@ export class RedisCanvases implements CanvasBroker {
         remove()
           .then(() => this.#removeBytes(location))
           .then(removed),
-      bury: (why) => this.#bury(queue, location, why).then(removed),
+      deadLetter: (why) => this.#deadLetter(queue, location, why).then(removed),
     };
   }
 
   /** Only the list for messages without a priority is watched. */
-  onMessage(queue: string, ring: () => void): void {
-    this.#alarms.set(this.#keys.list(queue), ring);
+  onMessage(queue: string, wake: () => void): void {
+    this.#watcher.watch(this.#keys.list(queue), wake);
   }
 
-  async #bury(queue: string, { list, text }: MessageLocation, why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void> {
-    const dead = this.#keys.dead(queue);
+  async #deadLetter(queue: string, { list, text }: MessageLocation, why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void> {
+    const dead = this.#keys.deadLetters(queue);
     const letter = JSON.stringify({ ...why, at: new Date().toISOString(), text });
-    await answered(
+    await withBrokerErrors(
       writeBounded(
         this.#client,
         [
           ['LREM', list, -1, text],
           ['LPUSH', dead, letter],
-          ['LTRIM', dead, 0, DEAD_LETTERS - 1],
+          ['LTRIM', dead, 0, MAX_DEAD_LETTERS - 1],
         ],
         dead,
       ),
@@ -149,9 +149,9 @@ export class RedisCanvases implements CanvasBroker {
   /** Bytes that are not valid UTF-8 read as U+FFFD, so such a message can only be removed by its bytes. */
   async #removeBytes({ list, text }: MessageLocation): Promise<void> {
     if (!text.includes('\uFFFD')) return;
-    const oldest = await answered(this.#client.lrangeBuffer(list, -CANVAS_BATCH_SIZE, -1));
+    const oldest = await withBrokerErrors(this.#client.lrangeBuffer(list, -CANVAS_BATCH_SIZE, -1));
     const bytes = oldest.findLast((each) => each.toString('utf8') === text);
-    if (bytes !== undefined) await answered(this.#client.lrem(list, -1, bytes));
+    if (bytes !== undefined) await withBrokerErrors(this.#client.lrem(list, -1, bytes));
   }
 
   withdraw(queue: string, ids: ReadonlySet<string>, found?: (text: string) => void): Promise<ReadonlySet<string>> {
@@ -166,16 +166,16 @@ export class RedisCanvases implements CanvasBroker {
   }
 
   revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void> {
-    return revokedBefore(this.#questions, revoked, this.#closed.signal);
+    return queryEarlierRevokes(this.#inspector, revoked, this.#closed.signal);
   }
 
-  declaredTasks(maxAgeMs: number, apps: PoolApps): Promise<DeclaredAnswer> {
+  declaredTasks(maxAgeMs: number, apps: PoolApps): Promise<DeclaredTasksReply> {
     return this.#declared.read(maxAgeMs, apps);
   }
 
   close(): void {
     this.#closed.abort();
-    this.#alarms.close();
+    this.#watcher.close();
     this.#control.close();
   }
 }

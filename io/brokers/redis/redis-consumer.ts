@@ -4,31 +4,31 @@
 import type { Redis } from 'ioredis';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
-import { isCleared } from '#core/celery/suspicion.ts';
+import { isSuspicionCleared } from '#core/celery/suspicion.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
+import type { Consumer, ControlHandler, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { byTaking, parseTag, podHead } from '../delivery-tag.ts';
+import { byClaimOrder, parseTag, podTagPrefix } from '../delivery-tag.ts';
 import type { RunningPrimaries, PrimaryEnd } from '../key-lines/key-lines.ts';
 import { RedisKeyQueues } from '../key-lines/redis-lines.ts';
 import { handBackLua, listTagsLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
-import { answered } from './answered.ts';
-import { heldEntries } from './held-entries.ts';
-import { nothingClaimed, RedisClaims, type Left, type Parking } from './held-messages/take-messages.ts';
+import { withBrokerErrors } from './answered.ts';
+import { readUnackedEntries } from './held-entries.ts';
+import { emptyClaimResult, RedisClaims, type QueueAllowance, type KeyedQueueParking } from './held-messages/take-messages.ts';
 import { QueueLists } from './queue-lists.ts';
 import { RedisControl, type RedisControlOptions } from './redis-control.ts';
 import { RedisSchedule } from './redis-schedule.ts';
 import { RedisSettlements, type WorkerPublisher, type ResultsLocation } from './redis-settlements.ts';
-import { RedisWake } from './redis-wake.ts';
-import { heldText } from './restoration.ts';
-import { clearScript } from './scripts.ts';
+import { QueueWatcher } from './redis-wake.ts';
+import { messageInEntry } from './restoration.ts';
+import { clearSuspectsScript } from './scripts.ts';
 
-const handBackAll = redisScript(handBackLua);
+const requeueScript = redisScript(handBackLua);
 const listTags = redisScript(listTagsLua);
-const clearSuspects = redisScript(clearScript);
+const clearSuspects = redisScript(clearSuspectsScript);
 
 export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSubscriber'> {
   /** Opens one more client for a blocking call or a subscription. */
@@ -48,22 +48,22 @@ export interface RedisConsumer extends Consumer {
   /** Whether the worker must claim nothing until it has freed enough slots for a suspect. */
   readonly isFreeingSlots: boolean;
   /** How many tasks may still be claimed from each queue that has limits, as of the latest claim. */
-  readonly left: ReadonlyMap<string, Left>;
+  readonly left: ReadonlyMap<string, QueueAllowance>;
   /**
    * Set if a queue has `perKey` or `unique`: after this time a claim may find a message although no list has received
    * one.
    */
   readonly againMs: number | undefined;
   /** With RabbitMQ: the queues that had `perKey` or `unique` at the latest claim. */
-  readonly parking: readonly Parking[];
+  readonly parking: readonly KeyedQueueParking[];
   /** The weights of queues that have one. */
   readonly weights: ReadonlyMap<string, number>;
 }
 
 /** Registers a new worker process of this pod. From then on all earlier ones count as dead. */
 export async function openRedisConsumer(options: RedisConsumerOptions): Promise<RedisConsumer> {
-  const counter = new BrokerKeys(options.prefix).counter(options.podUid);
-  const [n] = await answered(writeBounded(options.client, [['INCR', counter]]));
+  const counter = new BrokerKeys(options.prefix).incarnationCounter(options.podUid);
+  const [n] = await withBrokerErrors(writeBounded(options.client, [['INCR', counter]]));
   const lists = new QueueLists(options);
   await lists.learn(options.queues);
   return new ConsumerOnRedis(options, lists, `${options.podUid}.${Number(n)}`);
@@ -78,7 +78,7 @@ class ConsumerOnRedis implements RedisConsumer {
   readonly #options: RedisConsumerOptions;
   readonly #keys: BrokerKeys;
   readonly #lists: QueueLists;
-  #wake: RedisWake;
+  #wake: QueueWatcher;
   readonly #control: RedisControl;
   readonly #settlements: RedisSettlements;
   readonly #claims: RedisClaims;
@@ -87,16 +87,16 @@ class ConsumerOnRedis implements RedisConsumer {
    * The tags of claimed messages that are neither settled nor requeued. The tag of a suspect maps to the worker death
    * in question.
    */
-  readonly #held = new ChurnMap<string, string | undefined>();
-  #claimed = 0;
+  readonly #inFlight = new ChurnMap<string, string | undefined>();
+  #nextTagNumber = 0;
   /** Whether the latest claim got no reply. It may have claimed messages, or may still do so. */
-  #isUnanswered = false;
+  #isReplyMissing = false;
   /** Whether `unacked` may list messages for this worker that it does not have: see `#requeueOrphans`. */
-  #isUnsure = false;
+  #mayHaveOrphans = false;
   /** Whether the latest claim found only messages that this worker may not run now. */
-  #isPassedOver = false;
-  left: ReadonlyMap<string, Left> = new Map();
-  parking: readonly Parking[] = [];
+  #isBlocked = false;
+  left: ReadonlyMap<string, QueueAllowance> = new Map();
+  parking: readonly KeyedQueueParking[] = [];
   againMs: number | undefined;
 
   constructor(options: RedisConsumerOptions, lists: QueueLists, incarnation: string) {
@@ -109,15 +109,15 @@ class ConsumerOnRedis implements RedisConsumer {
     this.#settlements = new RedisSettlements({ ...options, keys: this.#keys, lists });
     const schedule = new RedisSchedule({ ...options, lists, sendDue: options.courier?.sendDue });
     this.schedule = afterStoring(schedule, (tags) => {
-      for (const tag of tags) this.#held.delete(tag);
+      for (const tag of tags) this.#inFlight.delete(tag);
     });
-    options.client.on('ready', () => (this.#isUnsure = true));
+    options.client.on('ready', () => (this.#mayHaveOrphans = true));
     this.#control = new RedisControl({ ...options, openSubscriber: options.openBlocking });
     this.#wake = this.#watch(options.queues);
   }
 
-  #watch(queues: readonly string[]): RedisWake {
-    return new RedisWake({ ...this.#options, keys: this.#keys, lists: this.#lists, queues });
+  #watch(queues: readonly string[]): QueueWatcher {
+    return new QueueWatcher({ ...this.#options, keys: this.#keys, lists: this.#lists, queues });
   }
 
   get weights(): ReadonlyMap<string, number> {
@@ -132,23 +132,23 @@ class ConsumerOnRedis implements RedisConsumer {
   }
 
   async claim(most: number, atWork = 0): Promise<readonly Delivery[]> {
-    await this.#handBackUnknown();
-    const first = this.#claimed;
+    await this.#requeueOrphans();
+    const first = this.#nextTagNumber;
     // The tag numbers count as used before the reply arrives, because a call whose reply is lost may have used them.
-    this.#claimed += most;
-    this.#isUnanswered = true;
+    this.#nextTagNumber += most;
+    this.#isReplyMissing = true;
     const claimed = await this.#claims.claimMessages({ most, first, atWork });
-    this.#isUnanswered = false;
+    this.#isReplyMissing = false;
     this.isResting = claimed === undefined;
-    const { deliveries, leavesSome, makesRoom, left, againMs, parking } = claimed ?? nothingClaimed;
+    const { deliveries, leavesSome, makesRoom, left, againMs, parking } = claimed ?? emptyClaimResult;
     this.left = left;
     this.parking = parking;
     this.againMs = againMs;
     this.isFreeingSlots = makesRoom;
-    this.#isPassedOver = leavesSome && deliveries.length === 0;
+    this.#isBlocked = leavesSome && deliveries.length === 0;
     const isLimited = leavesSome || left.size > 0 || deliveries.some(({ suspicion }) => suspicion !== undefined);
     this.isDrained = deliveries.length < most && !isLimited && againMs === undefined;
-    for (const { tag, suspicion } of deliveries) this.#held.set(tag, suspicion?.death);
+    for (const { tag, suspicion } of deliveries) this.#inFlight.set(tag, suspicion?.death);
     return deliveries;
   }
 
@@ -157,12 +157,12 @@ class ConsumerOnRedis implements RedisConsumer {
     const deaths: string[] = [];
     for (const { tag, publications } of batch) {
       if (tag === undefined) continue;
-      const death = this.#held.get(tag);
-      this.#held.delete(tag);
+      const death = this.#inFlight.get(tag);
+      this.#inFlight.delete(tag);
       this.#wake.onTaskEnded();
-      if (death !== undefined && isCleared(publications)) deaths.push(death);
+      if (death !== undefined && isSuspicionCleared(publications)) deaths.push(death);
     }
-    if (deaths.length > 0) await this.#clear(deaths);
+    if (deaths.length > 0) await this.#clearSuspects(deaths);
   }
 
   get survivors(): RunningPrimaries {
@@ -174,37 +174,37 @@ class ConsumerOnRedis implements RedisConsumer {
   }
 
   /** Clears suspects that did not kill the worker. If this fails, they remain suspects for a day at most. */
-  async #clear(deaths: readonly string[]): Promise<void> {
+  async #clearSuspects(deaths: readonly string[]): Promise<void> {
     await clearSuspects.run(this.#options.client, [this.#keys.deaths], deaths).catch(() => undefined);
   }
 
-  async handBack(deliveries: readonly Delivery[]): Promise<void> {
+  async requeue(deliveries: readonly Delivery[]): Promise<void> {
     if (deliveries.length === 0) return;
     // The tags are dropped even if the server does not get the request, since this worker will not run these messages.
-    for (const { tag } of deliveries) this.#held.delete(tag);
+    for (const { tag } of deliveries) this.#inFlight.delete(tag);
     const args = deliveries.toReversed().flatMap(({ tag, queue, text }) => {
       return [tag, this.#lists.listFor(queue, messagePriority(text)), this.#keys.wakeList(queue), text];
     });
     const recordKeys = [this.#keys.unacked, this.#keys.unackedIndex];
-    await answered(handBackAll.run(this.#options.client, recordKeys, args)).catch(this.#doubt);
+    await withBrokerErrors(requeueScript.run(this.#options.client, recordKeys, args)).catch(this.#flagOrphansAndThrow);
   }
 
   /**
    * If a server refuses writes but keeps the connection, no reconnect triggers the repair. This makes the next claim do
    * it.
    */
-  readonly #doubt = (error: unknown): never => {
-    this.#isUnsure = true;
+  readonly #flagOrphansAndThrow = (error: unknown): never => {
+    this.#mayHaveOrphans = true;
     throw error;
   };
 
   awaitWork(signal: AbortSignal): Promise<void> {
-    if (this.isResting || this.#isPassedOver) return this.#wake.waitPassively(signal);
-    const shut = [...this.left].filter(([, { count }]) => count === 0);
-    return this.#wake.wait(signal, new Map(shut.map(([queue, { againMs }]) => [queue, againMs])), this.againMs);
+    if (this.isResting || this.#isBlocked) return this.#wake.waitPassively(signal);
+    const exhausted = [...this.left].filter(([, { count }]) => count === 0);
+    return this.#wake.wait(signal, new Map(exhausted.map(([queue, { againMs }]) => [queue, againMs])), this.againMs);
   }
 
-  obey(nodename: string, answer: ControlAnswer): Promise<void> {
+  serveRemoteControl(nodename: string, answer: ControlHandler): Promise<void> {
     return this.#control.listen(nodename, answer);
   }
 
@@ -218,25 +218,25 @@ class ConsumerOnRedis implements RedisConsumer {
    * may have claimed some. A server may also have lost its last second before a reconnect, and so forgotten that a
    * message was acknowledged, or that this pod's earlier process requeued it. Or an earlier requeue failed.
    */
-  async #handBackUnknown(): Promise<void> {
-    if (!this.#isUnsure && !this.#isUnanswered) return;
-    this.#isUnsure = false;
-    await this.handBack(await this.#unknown().catch(this.#doubt));
-    this.#isUnanswered = false;
+  async #requeueOrphans(): Promise<void> {
+    if (!this.#mayHaveOrphans && !this.#isReplyMissing) return;
+    this.#mayHaveOrphans = false;
+    await this.requeue(await this.#findOrphans().catch(this.#flagOrphansAndThrow));
+    this.#isReplyMissing = false;
   }
 
-  async #unknown(): Promise<readonly Delivery[]> {
+  async #findOrphans(): Promise<readonly Delivery[]> {
     const { client, podUid, courier } = this.#options;
     const { unacked } = this.#keys;
-    const own = Number(this.incarnation.slice(podUid.length + 1));
-    const voidBelow = this.#isUnanswered ? this.#claimed : undefined;
-    const request = JSON.stringify({ podHead: podHead(podUid), void: this.#keys.void(this.incarnation), voidBelow });
-    const recorded = (await answered(listTags.run(client, [unacked], [request]))) as readonly string[];
-    const isUnknown = (tag: string): boolean =>
-      (parseTag(tag)?.n ?? Infinity) <= own && !this.#held.has(tag) && courier?.hasTag(tag) !== true;
-    const unknown: Delivery[] = [];
-    for await (const part of heldEntries(client, unacked, recorded.filter(isUnknown).sort(byTaking)))
-      unknown.push(...part.map(([tag, entry]) => ({ tag, queue: parseTag(tag)?.queue ?? '', text: heldText(entry) })));
-    return unknown;
+    const incarnationNumber = Number(this.incarnation.slice(podUid.length + 1));
+    const voidBelow = this.#isReplyMissing ? this.#nextTagNumber : undefined;
+    const request = JSON.stringify({ podHead: podTagPrefix(podUid), void: this.#keys.voidedClaims(this.incarnation), voidBelow });
+    const recorded = (await withBrokerErrors(listTags.run(client, [unacked], [request]))) as readonly string[];
+    const isOrphan = (tag: string): boolean =>
+      (parseTag(tag)?.n ?? Infinity) <= incarnationNumber && !this.#inFlight.has(tag) && courier?.hasTag(tag) !== true;
+    const orphans: Delivery[] = [];
+    for await (const part of readUnackedEntries(client, unacked, recorded.filter(isOrphan).sort(byClaimOrder)))
+      orphans.push(...part.map(([tag, entry]) => ({ tag, queue: parseTag(tag)?.queue ?? '', text: messageInEntry(entry) })));
+    return orphans;
   }
 }

@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../broker-keys.ts';
 import { ParkedContents } from '../key-lines/parked-contents.ts';
 import type { DeadLetterEntries, QueueContents } from '../queue-contents.ts';
-import { dropOldLetters, sendLetterAgain, type LetterTarget } from './dead-letters.ts';
+import { pruneDeadLetters, resendDeadLetter, type ResendTarget } from './dead-letters.ts';
 import { entriesOfLists } from './list-entries.ts';
 import { countMessages, dropMessages } from './queue-backlog.ts';
 import { QueueLists, type QueueListsOptions } from './queue-lists.ts';
@@ -44,7 +44,7 @@ export function contentsOnRedis(options: QueueListsOptions, queue: string): Queu
       queue,
     ),
     parked,
-    dead: deadLettersIn(client, keys.dead(queue), (priority) => ({
+    dead: deadLettersIn(client, keys.deadLetters(queue), (priority) => ({
       list: lists.listFor(queue, priority),
       bell: keys.wakeList(queue),
     })),
@@ -55,11 +55,11 @@ export function contentsOnRedis(options: QueueListsOptions, queue: string): Queu
 export function deadLettersIn(
   client: Redis,
   list: string,
-  targetOf: (priority: number) => LetterTarget,
+  targetOf: (priority: number) => ResendTarget,
 ): DeadLetterEntries {
   return {
     ...entriesOfLists(client, () => Promise.resolve([list])),
-    sendAgain: (mark, priority) => sendLetterAgain(client, { list, mark }, targetOf(priority)),
-    dropOld: (kept) => dropOldLetters(client, list, kept),
+    sendAgain: (mark, priority) => resendDeadLetter(client, { list, mark }, targetOf(priority)),
+    dropOld: (retention) => pruneDeadLetters(client, list, retention),
   };
 }

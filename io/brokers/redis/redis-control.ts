@@ -6,15 +6,15 @@ import {
   controlExchange,
   decodeControlRequest,
   encodeControlReply,
-  isMeant,
+  isAddressedTo,
   replyExchange,
   type ControlRequest,
 } from '#core/celery/control-message.ts';
 import { LogicalClock } from '#core/celery/logical-clock.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
-import { BrokerUnavailable, type ControlAnswer } from '../broker.ts';
+import { BrokerUnavailable, type ControlHandler } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
 /** kombu's separator (`sep`) between the parts of a binding: routing key, pattern, queue. */
 export const BINDING_SEPARATOR = '\x06\x16';
@@ -44,12 +44,12 @@ export class RedisControl {
   }
 
   /** Resolves once the subscription is first active. Rejects if the account may not subscribe. */
-  async listen(nodename: string, answer: ControlAnswer): Promise<void> {
+  async listen(nodename: string, answer: ControlHandler): Promise<void> {
     const subscriber = this.#options.openSubscriber();
     this.#subscribers.push(subscriber);
     subscriber.on('message', (_channel: string, text: string) => {
       const request = decodeControlRequest(text);
-      if (request.ok && isMeant(nodename, request.value)) void this.#respond(nodename, request.value, answer);
+      if (request.ok && isAddressedTo(nodename, request.value)) void this.#respond(nodename, request.value, answer);
     });
     const channel = this.#keys.channel(this.#options.db, controlExchange);
     const subscribed = Promise.withResolvers<undefined>();
@@ -72,13 +72,13 @@ export class RedisControl {
     for (const subscriber of this.#subscribers) subscriber.disconnect();
   }
 
-  async #respond(nodename: string, request: ControlRequest, answerTo: ControlAnswer): Promise<void> {
-    const answer = await answerTo(request);
+  async #respond(nodename: string, request: ControlRequest, handle: ControlHandler): Promise<void> {
+    const answer = await handle(request);
     const { reply } = request;
     if (reply === undefined || answer === undefined) return;
     const text = encodeControlReply({ nodename, answer, clock: this.#clock.forward() }, reply, randomUUID());
     try {
-      const bindings = await answered(this.#options.client.smembers(this.#keys.binding(replyExchange)));
+      const bindings = await withBrokerErrors(this.#options.client.smembers(this.#keys.binding(replyExchange)));
       const queues = bindings.flatMap((binding) => {
         const [routingKey, , queue] = binding.split(BINDING_SEPARATOR);
         return routingKey === reply.routingKey && queue !== undefined ? [queue] : [];

@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { encodeEvent, encodeTaskEvents, eventExchange, type CeleryEvent } from '#core/celery/event.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
 export interface RedisEventsOptions {
   readonly client: Redis;
@@ -37,6 +37,6 @@ export class RedisEvents {
     const { client, db, prefix } = this.#options;
     // Without a connection the client would queue the command, and the events would arrive late and all at once.
     if (client.status !== 'ready') throw new BrokerUnavailable('there is no connection');
-    return answered(client.publish(new BrokerKeys(prefix).channel(db, `${eventExchange}/${routingKey}`), text));
+    return withBrokerErrors(client.publish(new BrokerKeys(prefix).channel(db, `${eventExchange}/${routingKey}`), text));
   }
 }

@@ -2,11 +2,11 @@
 // uses it before it treats a task's message as lost.
 import type { Redis } from 'ioredis';
 import { isNotPermitted } from '../../redis/not-permitted.ts';
-import type { Census } from '../census.ts';
-import { Inquiry } from '../inquiry.ts';
-import { WorkerQuestions } from './worker-questions.ts';
+import type { TaskHolders } from '../census.ts';
+import { TaskHolderQuery } from '../inquiry.ts';
+import { RedisInspector } from './worker-questions.ts';
 
-export interface RedisInquiryOptions {
+export interface RedisTaskHolderQueryOptions {
   readonly client: Redis;
   /** The connection's `keyPrefix`, `''` for none. */
   readonly prefix: string;
@@ -15,20 +15,20 @@ export interface RedisInquiryOptions {
 }
 
 /** Redis reports how many workers received a command, which is the number of replies to expect. */
-export class RedisInquiry {
-  readonly #inquiry: Inquiry;
+export class RedisTaskHolderQuery {
+  readonly #query: TaskHolderQuery;
 
-  constructor({ client, prefix, settleMs }: RedisInquiryOptions) {
-    const questions = new WorkerQuestions({ client, prefix });
+  constructor({ client, prefix, settleMs }: RedisTaskHolderQueryOptions) {
+    const questions = new RedisInspector({ client, prefix });
     const refusalIn = (error: unknown): string | undefined =>
       isNotPermitted(error)
-        ? `the operator's account may not ask the workers of the broker: it needs ${questions.rightsWanted()}`
+        ? `the operator's account may not ask the workers of the broker: it needs ${questions.requiredPermissions()}`
         : undefined;
-    this.#inquiry = new Inquiry({ questions, settleMs, refusalIn });
-    client.on('ready', () => this.#inquiry.markConnected());
+    this.#query = new TaskHolderQuery({ questions, settleMs, refusalIn });
+    client.on('ready', () => this.#query.markConnected());
   }
 
-  ask(ids: ReadonlySet<string>): Promise<Census> {
-    return this.#inquiry.ask(ids);
+  ask(ids: ReadonlySet<string>): Promise<TaskHolders> {
+    return this.#query.ask(ids);
   }
 }

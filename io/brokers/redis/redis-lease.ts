@@ -4,17 +4,17 @@ import type { Redis } from 'ioredis';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 import { renewScript } from './scripts.ts';
 
 /** How long a lease lasts. It is renewed every two seconds. */
 export const LEASE_MS = 10_000;
-const TAGS_A_CALL = 1_000;
+const TAG_BATCH_SIZE = 1_000;
 
 const renewLease = redisScript(renewScript);
 
 /** The content of a lease: what its worker reports. */
-export interface LeaseText {
+export interface LeaseReport {
   readonly pool: string;
   readonly slots: number;
   readonly busy: number;
@@ -40,15 +40,15 @@ export class RedisLease {
   }
 
   /** Renews the lease. Returns the tags that no longer belong to this worker. Throws `BrokerUnavailable`. */
-  async renew(text: LeaseText, tags: readonly string[]): Promise<readonly string[]> {
+  async renew(report: LeaseReport, tags: readonly string[]): Promise<readonly string[]> {
     const [podUid, number] = partsOf(this.#incarnation);
     const { unacked, unackedIndex } = this.#keys;
-    const keys = [this.#keys.lease(this.#incarnation), unacked, unackedIndex, this.#keys.counter(podUid)];
-    const gone: string[] = [];
-    for (let start = 0; start === 0 || start < tags.length; start += TAGS_A_CALL) {
+    const keys = [this.#keys.lease(this.#incarnation), unacked, unackedIndex, this.#keys.incarnationCounter(podUid)];
+    const lost: string[] = [];
+    for (let start = 0; start === 0 || start < tags.length; start += TAG_BATCH_SIZE) {
       const args = [
         JSON.stringify({
-          ...text,
+          ...report,
           canRest: true,
           knowsKeys: true,
           keyRulesVersion: keyRulesVersions.current,
@@ -56,16 +56,16 @@ export class RedisLease {
         }),
         LEASE_MS,
         number,
-        ...tags.slice(start, start + TAGS_A_CALL),
+        ...tags.slice(start, start + TAG_BATCH_SIZE),
       ];
-      gone.push(...((await answered(renewLease.run(this.#client, keys, args))) as string[]));
+      lost.push(...((await withBrokerErrors(renewLease.run(this.#client, keys, args))) as string[]));
     }
-    return gone;
+    return lost;
   }
 
   /** Deletes the lease at a graceful shutdown, so that nobody has to wait until it expires. */
   async end(): Promise<void> {
-    await answered(this.#client.del(this.#keys.lease(this.#incarnation)));
+    await withBrokerErrors(this.#client.del(this.#keys.lease(this.#incarnation)));
   }
 }
 

@@ -9,8 +9,8 @@ import { RedisKeyQueues } from '../key-lines/redis-lines.ts';
 import type { BrokerTraits, OperatorBroker } from '../operator-broker.ts';
 import { revokesOnRedis } from '../revokes/redis-revokes.ts';
 import type { OperatorSchedule } from '../schedule.ts';
-import { answered } from './answered.ts';
-import { CeleryHoldings } from './celery-holdings.ts';
+import { withBrokerErrors } from './answered.ts';
+import { CeleryInFlightCounter } from './celery-holdings.ts';
 import { subscribeToRedisRevokes } from './hear-revokes.ts';
 import { DeathCauses } from './death-causes.ts';
 import { heldIds, heldMessage } from './held-ids.ts';
@@ -26,9 +26,9 @@ import { RedisControl } from './redis-control.ts';
 import { RedisSchedule } from './redis-schedule.ts';
 import { subscribeToShutdownNotices } from './redis-shutdown-notices.ts';
 import { sampleEtasIn } from './sample-etas.ts';
-import { answerWhereKnown } from './unknown-tasks.ts';
-import { withCelery } from './with-celery.ts';
-import { dropsLeft } from './waiting/drops.ts';
+import { storeTaskLocations } from './unknown-tasks.ts';
+import { mergeCeleryDepths } from './with-celery.ts';
+import { findUnfinishedDrops } from './waiting/drops.ts';
 import { otherQueuesOnRedis } from './waiting/other-queues.ts';
 
 export interface RedisOperatorBrokerOptions {
@@ -70,25 +70,25 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     revoke: (ids) => broker.revoke(ids),
     ask: (ids) => broker.ask(ids),
     retire: (podUid, end, upTo) => broker.retire(podUid, end, upTo),
-    takeBack: (podUid) => broker.takeBack(podUid),
+    requeueFromUnresponsive: (podUid) => broker.requeueFromUnresponsive(podUid),
     rest: (podUids, forMs) => broker.rest(podUids, forMs),
     resume: (podUids) => broker.resume(podUids),
     setRules: (rules) => broker.setRules(rules),
     publish: (entries) => broker.push(entries.map((entry) => pushedMessage(entry, addressOf))),
     ...depthReaders(options, lists, schedule),
     setAside: (queue, ids, forMs) => new RedisKeyQueues({ client, prefix, lists }).setAside(queue, ids, forMs),
-    maintainKeyQueues: (queue) => new RedisKeyQueues({ client, prefix, lists }).tend(queue, SOON_MS),
+    maintainKeyQueues: (queue) => new RedisKeyQueues({ client, prefix, lists }).maintain(queue, SOON_MS),
     subscribeToShutdowns: ({ left, missed, refused = () => undefined }) =>
       subscribeToShutdownNotices({ openSubscriber, db, prefix, left, missed, refused }),
-    hasLease: async (incarnation) => (await answered(client.exists(keys.lease(incarnation)))) === 1,
-    keepEnds: (podUid, ends) => new DeathCauses(client, keys).keep(podUid, ends),
-    ...heldByPods(options),
+    hasLease: async (incarnation) => (await withBrokerErrors(client.exists(keys.lease(incarnation)))) === 1,
+    recordContainerEnds: (podUid, ends) => new DeathCauses(client, keys).recordEnds(podUid, ends),
+    ...inFlightReaders(options),
     readBeat: (app) => readBeat(client, keys, app),
-    answerWhereKnown: (answers) => answerWhereKnown(client, prefix, answers),
+    storeTaskLocations: (answers) => storeTaskLocations(client, prefix, answers),
     // A Redis list exists as soon as it has a message.
     prepare: undefined,
     readQueueFacts: undefined,
-    dropsLeft: (forSeconds) => dropsLeft({ client, prefix }, forSeconds),
+    unfinishedDrops: (forSeconds) => findUnfinishedDrops({ client, prefix }, forSeconds),
     ...queueReaders({ client, prefix, told }),
     readdress: (queue) => readdress(client, lists, queue),
     openCanvases: () => new RedisCanvases({ client, openSubscriber, db, prefix, told }),
@@ -104,7 +104,7 @@ function depthReaders(
   schedule: RedisSchedule,
 ): Pick<OperatorBroker, 'readDepths' | 'hasMessages' | 'messageKeysOf'> {
   const keys = new BrokerKeys(prefix);
-  const holdings = new CeleryHoldings(client, keys);
+  const inFlightCounter = new CeleryInFlightCounter(client, keys);
   const waitingKeys = (queue: string, separators?: ReadonlySet<string>): readonly string[] => [
     ...lists.listsOf(queue, separators),
     `${keys.keyQueues(queue)}texts`,
@@ -118,19 +118,19 @@ function depthReaders(
         schedule.count(queues),
       ]);
       unackedSetKeys = read.books.map(({ name }) => keys.unackedSet(name).unacked);
-      const own = read.books.filter(({ name, silentSeconds }) => ownsUnackedSet(name, cluster, silentSeconds));
-      const depths = withCelery(read, await holdings.count(own, Date.now()));
+      const ownSets = read.books.filter(({ name, silentSeconds }) => ownsUnackedSet(name, cluster, silentSeconds));
+      const depths = mergeCeleryDepths(read, await inFlightCounter.count(ownSets, Date.now()));
       return { ...depths, schedule: scheduled, unread: unreadOf(depths.lists, lists) };
     },
     hasMessages: async (queues) => {
       const separators = lists.separators(queues);
       const waiting = queues.flatMap((queue) => waitingKeys(queue, separators));
-      return (await answered(client.exists([keys.unacked, ...unackedSetKeys, ...waiting]))) > 0;
+      return (await withBrokerErrors(client.exists([keys.unacked, ...unackedSetKeys, ...waiting]))) > 0;
     },
     messageKeysOf: (queue) => ({
       waiting: waitingKeys(queue),
       scheduled: [`${keys.schedule}entries:${queue}`, `${keys.schedule}due:${queue}`],
-      dead: [keys.dead(queue)],
+      dead: [keys.deadLetters(queue)],
     }),
   };
 }
@@ -147,7 +147,7 @@ function queueReaders(options: QueueListsOptions): Pick<OperatorBroker, 'content
   };
 }
 
-function heldByPods({ client, prefix }: RedisOperatorBrokerOptions): Pick<OperatorBroker, 'heldIds' | 'heldMessage'> {
+function inFlightReaders({ client, prefix }: RedisOperatorBrokerOptions): Pick<OperatorBroker, 'heldIds' | 'heldMessage'> {
   return {
     heldIds: (podUid) => heldIds(client, prefix, podUid),
     heldMessage: (podUid, id) => heldMessage(client, prefix, podUid, id),

@@ -9,12 +9,12 @@ import { BrokerUnavailable, type Publication } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { messagePriority } from '../message-text.ts';
 import type { EarlyMessage, ScheduleReading, StoreVerdict, UpcomingMessages, WorkerSchedule } from '../schedule.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 import type { QueueLists } from './queue-lists.ts';
 import { scheduleScript } from './schedule-script.ts';
 
 /** Maximum number of ids or queues in one call, so that it does not block the server for long. */
-const NAMES_A_CALL = 500;
+const NAME_BATCH_SIZE = 500;
 
 const MAX_UPCOMING = 1_000;
 
@@ -37,7 +37,7 @@ export interface ScheduledText {
   readonly text: string;
 }
 
-type Loan = readonly [queue: string, mark: string, text: string, wasLent: number];
+type LeasedMessage = readonly [queue: string, mark: string, text: string, wasLent: number];
 
 /** Methods throw `BrokerUnavailable` and nothing else. */
 export class RedisSchedule implements WorkerSchedule {
@@ -69,7 +69,7 @@ export class RedisSchedule implements WorkerSchedule {
   }
 
   async revoke(ids: readonly string[]): Promise<void> {
-    await this.#runInParts('revoke', ids);
+    await this.#runInBatches('revoke', ids);
   }
 
   /** `stamps` is the JSON of the argument of `revoke_by_stamped_headers`. */
@@ -83,12 +83,12 @@ export class RedisSchedule implements WorkerSchedule {
 
   /** Returns the ids that have a scheduled message. */
   async find(ids: Iterable<string>): Promise<readonly string[]> {
-    return (await this.#runInParts<readonly string[]>('find', [...ids])).flat();
+    return (await this.#runInBatches<readonly string[]>('find', [...ids])).flat();
   }
 
   /** Removes the messages with these ids, and returns the ids that it removed. */
   async withdraw(ids: Iterable<string>): Promise<readonly string[]> {
-    return (await this.#runInParts<readonly string[]>('withdraw', [...ids])).flat();
+    return (await this.#runInBatches<readonly string[]>('withdraw', [...ids])).flat();
   }
 
   async turn(queue: string, isOn: boolean): Promise<void> {
@@ -99,7 +99,7 @@ export class RedisSchedule implements WorkerSchedule {
     type Reply = readonly [nextInMs: number, counts: readonly (readonly [string, number])[], off: readonly string[]];
     const replies = await (queues.length === 0
       ? Promise.all([this.#run<Reply>('count', [])])
-      : this.#runInParts<Reply>('count', queues));
+      : this.#runInBatches<Reply>('count', queues));
     return {
       counts: new Map(replies.flatMap(([, counts]) => counts)),
       off: new Set(replies.flatMap(([, , off]) => off)),
@@ -109,18 +109,18 @@ export class RedisSchedule implements WorkerSchedule {
 
   async upcoming(queue: string, withinMs: number): Promise<UpcomingMessages> {
     const { client, prefix } = this.#options;
-    const [seconds, micros] = await answered(client.time());
+    const [seconds, micros] = await withBrokerErrors(client.time());
     const nowMs = Number(seconds) * 1_000 + Math.floor(Number(micros) / 1_000);
     const due = `${new BrokerKeys(prefix).schedule}due:${queue}`;
-    const found = await answered(
+    const found = await withBrokerErrors(
       client.zrangebyscore(due, nowMs, nowMs + withinMs, 'WITHSCORES', 'LIMIT', 0, MAX_UPCOMING),
     );
     return { nowMs, dueAtMs: found.filter((_each, at) => at % 2 === 1).map(Number) };
   }
 
   /** Returns one page of messages from `offset` on, in the order in which they are due. Empty if none remain. */
-  async read(queue: string, passed: number, maxMessages: number): Promise<readonly ScheduledText[]> {
-    const found = await this.#run<readonly (readonly [string, string])[]>('read', [queue, passed, maxMessages]);
+  async read(queue: string, offset: number, maxMessages: number): Promise<readonly ScheduledText[]> {
+    const found = await this.#run<readonly (readonly [string, string])[]>('read', [queue, offset, maxMessages]);
     return found.map(([mark, text]) => ({ mark, text }));
   }
 
@@ -129,25 +129,25 @@ export class RedisSchedule implements WorkerSchedule {
   }
 
   async #release(queues: readonly string[]): Promise<number> {
-    const [nextInMs, receipt, loans] = await this.#run<readonly [number, string, readonly Loan[]]>('release', queues);
-    if (loans.length === 0) return waitOf(nextInMs);
-    const fates = (await this.#options.sendDue?.(loans.map(publicationOf))) ?? [];
+    const [nextInMs, receipt, leased] = await this.#run<readonly [number, string, readonly LeasedMessage[]]>('release', queues);
+    if (leased.length === 0) return waitOf(nextInMs);
+    const outcomes = (await this.#options.sendDue?.(leased.map(publicationOf))) ?? [];
     // A message with an unknown outcome stays leased, and is sent again when the lease expires.
-    const known = loans.flatMap(([queue, mark], at) => (fates[at] === undefined ? [] : [queue, mark, +fates[at]]));
+    const known = leased.flatMap(([queue, mark], at) => (outcomes[at] === undefined ? [] : [queue, mark, +outcomes[at]]));
     await this.#run('confirm', [receipt, ...known]);
-    if (loans.some((_loan, at) => fates[at] !== true))
+    if (leased.some((_message, at) => outcomes[at] !== true))
       throw new BrokerUnavailable('RabbitMQ did not take all messages that are due');
     // Sending took time, so the next message may be due by now.
     return 0;
   }
 
-  #runInParts<Reply>(operation: string, names: readonly string[]): Promise<readonly Reply[]> {
-    return Promise.all(chunksOf(names, NAMES_A_CALL).map((part) => this.#run<Reply>(operation, part)));
+  #runInBatches<Reply>(operation: string, names: readonly string[]): Promise<readonly Reply[]> {
+    return Promise.all(chunksOf(names, NAME_BATCH_SIZE).map((part) => this.#run<Reply>(operation, part)));
   }
 
   #run<Reply>(operation: string, args: readonly ScriptArgument[]): Promise<Reply> {
     const { client, prefix } = this.#options;
-    return answered(script.run(client, [], [prefix, operation, ...args])) as Promise<Reply>;
+    return withBrokerErrors(script.run(client, [], [prefix, operation, ...args])) as Promise<Reply>;
   }
 }
 
@@ -156,6 +156,6 @@ function waitOf(nextInMs: number): number {
 }
 
 /** A message that was leased before may have arrived. It is marked as redelivered, so that workers check for a copy. */
-function publicationOf([queue, , text, wasLent]: Loan): Publication {
+function publicationOf([queue, , text, wasLent]: LeasedMessage): Publication {
   return { queue, priority: messagePriority(text), text: (wasLent === 1 ? markRequeued(text) : undefined) ?? text };
 }

@@ -5,20 +5,20 @@ import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { ResultStore, ResultWrite } from '../../results/result-store.ts';
 import type { Publication, Settlement } from '../broker.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 import type { SendDue } from './redis-schedule.ts';
 import { settleScript } from './scripts.ts';
 import {
-  notStored,
-  nowhere,
-  onlyKept,
+  rethrowStoreError,
+  noResultsLocation,
+  withOnlyPublications,
   settlementArguments,
   type ScriptResultsLocation,
   type SettlementPorts,
 } from './settlement-call.ts';
 
 const settleAll = redisScript(settleScript);
-const nothing: Settlement = { publications: [], results: [], deadLetters: [], tag: undefined };
+const emptySettlement: Settlement = { publications: [], results: [], deadLetters: [], tag: undefined };
 
 /** Where results are stored: in a database of the broker's server, or on another server. */
 export type ResultsLocation =
@@ -60,19 +60,19 @@ export class RedisSettlements {
     const { results, courier } = this.#options;
     const isOneCall = courier === undefined && 'db' in results;
     const remaining = isOneCall ? given : await this.#storeRetries(given);
-    const kept = await courier?.send(remaining.flatMap(({ publications }) => publications));
-    const batch = kept === undefined ? remaining : remaining.map((each) => onlyKept(each, kept));
+    const forRedis = await courier?.send(remaining.flatMap(({ publications }) => publications));
+    const batch = forRedis === undefined ? remaining : remaining.map((each) => withOnlyPublications(each, forRedis));
     if ('db' in results) return this.#call(batch, { ...results, isHere: true });
     const writes = batch.flatMap((each) => each.results);
-    const unsent = batch.map((each) => ({ ...each, publications: this.#undone(each.publications) }));
-    if (writes.length === 0) return this.#call(unsent, nowhere);
+    const unsent = batch.map((each) => ({ ...each, publications: this.#notYetDone(each.publications) }));
+    if (writes.length === 0) return this.#call(unsent, noResultsLocation);
     const publications = unsent.flatMap((each) => each.publications);
-    await this.#call([{ ...nothing, publications }], nowhere);
+    await this.#call([{ ...emptySettlement, publications }], noResultsLocation);
     for (const each of publications) this.#done.add(each);
     await this.#store(writes);
     await this.#call(
       batch.map((each) => ({ ...each, publications: [] })),
-      nowhere,
+      noResultsLocation,
     );
   }
 
@@ -81,26 +81,26 @@ export class RedisSettlements {
    * its result is overwritten and lost. Returns what remains to be done.
    */
   async #storeRetries(batch: readonly Settlement[]): Promise<readonly Settlement[]> {
-    const writes = this.#undone(batch.flatMap(({ isRetry, results }) => (isRetry === true ? results : [])));
+    const writes = this.#notYetDone(batch.flatMap(({ isRetry, results }) => (isRetry === true ? results : [])));
     if (writes.length > 0) await this.#store(writes);
     for (const each of writes) this.#done.add(each);
     return batch.map((each) => (each.isRetry === true ? { ...each, results: [] } : each));
   }
 
-  #undone<Part extends Publication | ResultWrite>(parts: readonly Part[]): readonly Part[] {
+  #notYetDone<Part extends Publication | ResultWrite>(parts: readonly Part[]): readonly Part[] {
     return parts.filter((each) => !this.#done.has(each));
   }
 
   async #store(writes: readonly ResultWrite[]): Promise<void> {
     const { results } = this.#options;
-    if ('db' in results) await this.#call([{ ...nothing, results: writes }], { ...results, isHere: true });
-    else await results.store.store(writes).catch(notStored);
+    if ('db' in results) await this.#call([{ ...emptySettlement, results: writes }], { ...results, isHere: true });
+    else await results.store.store(writes).catch(rethrowStoreError);
   }
 
   async #call(batch: readonly Settlement[], location: ScriptResultsLocation): Promise<void> {
     const { client, keys } = this.#options;
     const args = settlementArguments(batch, location, this.#options);
     if (args === undefined) return;
-    await answered(settleAll.run(client, [keys.unacked, keys.unackedIndex, keys.keptFailures], args));
+    await withBrokerErrors(settleAll.run(client, [keys.unacked, keys.unackedIndex, keys.keptFailures], args));
   }
 }

@@ -1,7 +1,7 @@
 // Subscribes the operator to Celery's event `worker-offline` on Redis. A worker sends it when it starts to shut down.
 // It still finishes its running tasks, but replies to no more requests. A worker that is killed sends nothing.
 import type { Redis } from 'ioredis';
-import { leavingNodename } from '#core/celery/control-message.ts';
+import { drainingNodenameOf } from '#core/celery/control-message.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 
 export interface RedisShutdownNoticesOptions {
@@ -33,7 +33,7 @@ export function subscribeToShutdownNotices({
   const subscriber = openSubscriber();
   const channel = new BrokerKeys(prefix).channel(db, 'celeryev/worker.offline');
   subscriber.on('message', (_channel: string, text: string) => {
-    const nodename = leavingNodename(text);
+    const nodename = drainingNodenameOf(text);
     if (nodename !== undefined) left(nodename);
   });
   let isRefused = false;

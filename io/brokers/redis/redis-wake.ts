@@ -10,14 +10,14 @@ import type { QueueLists } from './queue-lists.ts';
 const BLOCK_SECONDS = 5;
 /** How often to poll the lists that no blocking call watches: those of other priorities, which Celery fills. */
 const POLL_INTERVAL_MS = 1_000;
-const AFTER_A_BREAK_MS = 500;
+const RETRY_DELAY_MS = 500;
 /** How soon a cordoned worker tries again, in case it may claim messages after all. */
 const CORDONED_POLL_MS = 250;
 
 /** Queues from which this worker may not claim now, each with the milliseconds until the next poll. */
-export type ShutQueues = ReadonlyMap<string, number>;
+export type ThrottledQueues = ReadonlyMap<string, number>;
 
-export interface RedisWakeOptions {
+export interface QueueWatcherOptions {
   /** Opens another client, since a blocking call needs its own connection. */
   readonly openBlocking: () => Redis;
   readonly client: Redis;
@@ -34,55 +34,55 @@ interface Watch {
   readonly client: Redis;
   /** Undefined if there is nothing to wait for. */
   readonly call: (client: Redis) => Promise<unknown> | undefined;
-  isStanding: boolean;
+  isBlocking: boolean;
 }
 
 /** Watches the queues of one worker. */
-export class RedisWake {
-  readonly #options: RedisWakeOptions;
+export class QueueWatcher {
+  readonly #options: QueueWatcherOptions;
   readonly #watches: readonly Watch[];
   #wake: (() => void) | undefined;
-  #shut: ShutQueues = new Map();
+  #throttled: ThrottledQueues = new Map();
   /** Whether a task of this worker has ended since it last waited. */
   #hasFreedPermit = false;
   #waitsForPermit = false;
   #isClosed = false;
 
-  constructor(options: RedisWakeOptions) {
+  constructor(options: QueueWatcherOptions) {
     this.#options = options;
     const { queues, openBlocking, keys } = options;
     const awaitWakeLists = (client: Redis): Promise<unknown> | undefined => {
-      const wakeLists = this.#open().map((queue) => keys.wakeList(queue));
+      const wakeLists = this.#unthrottledQueues().map((queue) => keys.wakeList(queue));
       return wakeLists.length === 0 ? undefined : client.blpop(wakeLists, BLOCK_SECONDS);
     };
     const peeks = queues.map((queue) => (client: Redis) => {
       // The queue's most urgent list.
       const list = keys.list(queue);
-      return this.#shut.has(queue) ? undefined : client.blmove(list, list, 'RIGHT', 'RIGHT', BLOCK_SECONDS);
+      return this.#throttled.has(queue) ? undefined : client.blmove(list, list, 'RIGHT', 'RIGHT', BLOCK_SECONDS);
     });
-    this.#watches = [awaitWakeLists, ...peeks].map((call) => ({ client: openBlocking(), call, isStanding: false }));
+    this.#watches = [awaitWakeLists, ...peeks].map((call) => ({ client: openBlocking(), call, isBlocking: false }));
   }
 
   /**
    * Resolves when there may be work or the signal aborts. One caller at a time. Throttled queues wake nobody.
    * `parkedMs` is the time until the next poll for parked messages, which are in no list.
    */
-  async wait(signal: AbortSignal, shut: ShutQueues = new Map(), parkedMs = Infinity): Promise<void> {
-    const againMs = Math.min(parkedMs, ...shut.values());
+  async wait(signal: AbortSignal, throttled: ThrottledQueues = new Map(), parkedMs = Infinity): Promise<void> {
+    const againMs = Math.min(parkedMs, ...throttled.values());
     this.#waitsForPermit = againMs < Infinity;
     const mayBeOpen = parkedMs === 0 || (this.#hasFreedPermit && this.#waitsForPermit);
     this.#hasFreedPermit = false;
     if (signal.aborted || this.#isClosed || mayBeOpen) return;
-    this.#shut = shut;
+    this.#throttled = throttled;
     const { promise, resolve } = Promise.withResolvers<undefined>();
     this.#wake = () => resolve(undefined);
     signal.addEventListener('abort', this.#wake, { once: true });
     const pollTimer = setInterval(() => void this.#poll(), POLL_INTERVAL_MS);
     const again = this.#waitsForPermit ? setTimeout(this.#wake, againMs) : undefined;
     // Deferred, so that the result of a quick task is sent first. Somebody may be waiting for it.
-    const standing = setImmediate(() => this.#watches.forEach((watch) => void this.#stand(watch)));
+    const startWatches = setImmediate(() => this.#watches.forEach((watch) => void this.#block(watch)));
     await promise;
-    clearImmediate(standing);
+    clearImmediate(startWatches);
     clearInterval(pollTimer);
     clearTimeout(again);
     signal.removeEventListener('abort', this.#wake);
@@ -106,29 +106,29 @@ export class RedisWake {
     this.#wake?.();
   }
 
-  #open(): readonly string[] {
-    return this.#options.queues.filter((queue) => !this.#shut.has(queue));
+  #unthrottledQueues(): readonly string[] {
+    return this.#options.queues.filter((queue) => !this.#throttled.has(queue));
   }
 
-  async #stand(watch: Watch): Promise<void> {
-    const call = watch.isStanding ? undefined : watch.call(watch.client);
+  async #block(watch: Watch): Promise<void> {
+    const call = watch.isBlocking ? undefined : watch.call(watch.client);
     if (call === undefined) return;
-    watch.isStanding = true;
+    watch.isBlocking = true;
     let hasFound = false;
     try {
       hasFound = (await call) !== null;
     } catch {
       // The connection broke, or a key has another type. The poll every second still finds messages.
-      await new Promise((resolve) => setTimeout(resolve, AFTER_A_BREAK_MS).unref());
+      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS).unref());
     }
-    watch.isStanding = false;
+    watch.isBlocking = false;
     if (hasFound) this.#wake?.();
-    else if (this.#wake !== undefined && !this.#isClosed) void this.#stand(watch);
+    else if (this.#wake !== undefined && !this.#isClosed) void this.#block(watch);
   }
 
   async #poll(): Promise<void> {
     const { client, keys, lists, podUid } = this.#options;
-    const watched = lists.listsOfAll(this.#open());
+    const watched = lists.listsOfAll(this.#unthrottledQueues());
     try {
       if ((await client.exists(...watched, keys.cordon(podUid))) > 0) this.#wake?.();
     } catch {

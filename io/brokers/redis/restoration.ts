@@ -7,7 +7,7 @@ import { messagePriority } from '../message-text.ts';
 import type { QueueLists } from './queue-lists.ts';
 
 /** The list that a message goes to, the wake-up list to push to, and the message's text. */
-export type Move = readonly [list: string, bell: string, text: string];
+export type RequeueMove = readonly [list: string, bell: string, text: string];
 
 /** A message that a dead worker had claimed. */
 export interface LostMessage {
@@ -22,27 +22,27 @@ export interface LostMessage {
  * A message goes back to the list of its priority, with the loss recorded. A text that is not a message goes to the
  * dead letters, since it would fail forever.
  */
-export function restoration(
+export function requeueMoveOf(
   { entry, queue, loss }: LostMessage,
   { keys, lists }: { readonly keys: BrokerKeys; readonly lists: QueueLists },
-): Move {
-  const held = heldText(entry);
-  const text = loss === undefined ? held : markLost(held, loss);
+): RequeueMove {
+  const original = messageInEntry(entry);
+  const text = loss === undefined ? original : markLost(original, loss);
   if (text !== undefined) return [lists.listFor(queue, messagePriority(text)), keys.wakeList(queue), text];
   return [
-    keys.dead(queue),
+    keys.deadLetters(queue),
     '',
     JSON.stringify({
       reason: 'NotJson',
       message: 'the message is no JSON object',
       at: new Date().toISOString(),
-      text: held,
+      text: original,
     }),
   ];
 }
 
 /** The message in an entry of kombu's key `unacked`. A text that is not a JSON object is stored there as a string. */
-export function heldText(entry: string): string {
-  const held = elements(entry)?.[0];
-  return held === undefined ? entry : (decodeString(held) ?? held);
+export function messageInEntry(entry: string): string {
+  const original = elements(entry)?.[0];
+  return original === undefined ? entry : (decodeString(original) ?? original);
 }

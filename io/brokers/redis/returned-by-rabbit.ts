@@ -4,27 +4,27 @@
 import { entries, objectOf } from '#core/base/json-span.ts';
 import { markLost } from '#core/celery/redelivery.ts';
 import { parseTag } from '../delivery-tag.ts';
-import type { HandBackPorts } from './hand-back-held.ts';
-import { heldText, restoration, type LostMessage, type Move } from './restoration.ts';
+import type { RequeuePorts } from './hand-back-held.ts';
+import { messageInEntry, requeueMoveOf, type LostMessage, type RequeueMove } from './restoration.ts';
 
 /** The suffix of a tag whose message the worker has acknowledged, so that RabbitMQ no longer has it. */
-const RELEASED = '!';
+const ACKNOWLEDGED_SUFFIX = '!';
 
 /**
  * A message that RabbitMQ no longer has must be republished. One from a per-key queue has a tag as on Redis, and is
  * requeued as it would be there.
  */
-export function returnedByRabbit({ keys, lists }: HandBackPorts): (lost: LostMessage, tag: string) => Move {
+export function requeueMovesOnRabbit({ keys, lists }: RequeuePorts): (lost: LostMessage, tag: string) => RequeueMove {
   return (lost, tag) => {
-    if (parseTag(tag) !== undefined) return restoration(lost, { keys, lists });
+    if (parseTag(tag) !== undefined) return requeueMoveOf(lost, { keys, lists });
     const { entry, loss } = lost;
-    const held = heldText(entry);
-    const text = (loss === undefined ? undefined : markLost(held, loss)) ?? held;
-    return tag.endsWith(RELEASED) ? [keys.back, '', text] : [keys.lost(tag), '', ownHeaders(text)];
+    const original = messageInEntry(entry);
+    const text = (loss === undefined ? undefined : markLost(original, loss)) ?? original;
+    return tag.endsWith(ACKNOWLEDGED_SUFFIX) ? [keys.toRepublish, '', text] : [keys.lost(tag), '', arpeggioHeaders(text)];
   };
 }
 
-function ownHeaders(text: string): string {
+function arpeggioHeaders(text: string): string {
   const headers = entries(entries(text)?.get('headers') ?? '') ?? new Map<string, string>();
   return objectOf(new Map([...headers].filter(([name]) => name.startsWith('arpeggio_'))));
 }

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { sampleLimits } from '../schedule.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 
 /**
  * Reads messages at even intervals, so that each list counts by its length. The body cannot match the pattern, since
@@ -30,5 +30,5 @@ return etas
 
 /** Implements `OperatorSchedule.sampleEtas` for these lists. Changes nothing. */
 export async function sampleEtasIn(client: Redis, lists: readonly string[]): Promise<readonly string[]> {
-  return lists.length === 0 ? [] : ((await answered(sample.run(client, lists, []))) as readonly string[]);
+  return lists.length === 0 ? [] : ((await withBrokerErrors(sample.run(client, lists, []))) as readonly string[]);
 }

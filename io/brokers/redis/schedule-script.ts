@@ -1,6 +1,6 @@
 // The Lua script of the schedule, where messages wait in Redis for their countdown or eta. Its operations store,
 // release, revoke, find and count them. The operator, the TypeScript worker and the launcher all run it.
-import { BrokerKeys, MAX_REVOKE_AGE_MS, MESSAGES_A_CALL, ORPHANED_SECONDS } from '../broker-keys.ts';
+import { BrokerKeys, MAX_REVOKE_AGE_MS, MESSAGE_BATCH_SIZE, ORPHANED_SECONDS } from '../broker-keys.ts';
 import {
   boundedWritesLua,
   discardsLua,
@@ -10,20 +10,20 @@ import {
 } from '../lua-scripts.ts';
 
 /** One call stops after about this many bytes. */
-const BYTES_A_CALL = 2 * 1024 * 1024;
+const BATCH_BYTES = 2 * 1024 * 1024;
 /**
  * A message that was leased for publishing and not confirmed is due again after this time. RabbitMQ confirms within
  * half of it.
  */
-const LENT_MS = 30_000;
+const LEASE_TIMEOUT_MS = 30_000;
 /** How soon a message that its queue refused is due again. */
-const REFUSED_MS = 1_000;
+const REFUSED_RETRY_MS = 1_000;
 /** Celery's workers remember the same number of revoked ids. */
 const MAX_REVOKED = 50_000;
 /**
  * All workers handle one request of a client within this time. A lock of this length lets only one of them do the work.
  */
-const SPEAKER_MS = 1_000;
+const REQUEST_LOCK_MS = 1_000;
 /** Maximum number of messages in one reply to `celery inspect scheduled`. */
 const MAX_INSPECTED = 1_000;
 
@@ -87,12 +87,12 @@ end
 -- and for each lent message: queue, mark, text, 1 if it was lent before.
 function operations.release()
   local wanted = #ARGV > 2 and {unpack(ARGV, 3)} or redis.call('ZRANGEBYSCORE', queues, '-inf', now, 'LIMIT', 0, 20)
-  local left, bytes, receipt, loans, first = ${MESSAGES_A_CALL}, 0, whole(now + ${LENT_MS}), {}, math.huge
+  local left, bytes, receipt, loans, first = ${MESSAGE_BATCH_SIZE}, 0, whole(now + ${LEASE_TIMEOUT_MS}), {}, math.huge
   local function move(queue, from, upTo)
     local _, due, lent = keysOf(queue)
     local hasRevokes = redis.call('EXISTS', revoked) == 1
     for _, mark in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, left)) do
-      if bytes > ${BYTES_A_CALL} then return end
+      if bytes > ${BATCH_BYTES} then return end
       local text, name, list, cutoffMs = read(queue, mark)
       if text and hasRevokes then markIfRevoked(queue, text, cutoffMs) end
       left, bytes = left - 1, bytes + #(text or '')
@@ -102,7 +102,7 @@ function operations.release()
         loans[#loans + 1] = {queue, mark, text, from == lent and 1 or 0}
       elseif list and type(redis.pcall('LLEN', list)) ~= 'number' then
         redis.call('ZREM', due, mark)
-        redis.call('ZADD', lent, whole(now + ${REFUSED_MS}), mark)
+        redis.call('ZADD', lent, whole(now + ${REFUSED_RETRY_MS}), mark)
       else
         remove(queue, mark, name)
         if list then redis.call('LPUSH', list, text) end
@@ -136,7 +136,7 @@ function operations.confirm()
         drop(queue, mark)
       else
         redis.call('ZREM', lent, mark)
-        redis.call('ZADD', due, whole(now + ${REFUSED_MS}), mark)
+        redis.call('ZADD', due, whole(now + ${REFUSED_RETRY_MS}), mark)
       end
       noteFirst(queue)
     end
@@ -149,7 +149,7 @@ function operations.revoke()
   removeOldRevokes()
   -- The operator and every worker hear the same request. If it is long, one of them does the work.
   local request = base .. 'revoking:' .. redis.sha1hex(table.concat(ARGV, '\\n', 3))
-  if #ARGV > 12 and not redis.call('SET', request, '', 'NX', 'PX', ${SPEAKER_MS}) then return end
+  if #ARGV > 12 and not redis.call('SET', request, '', 'NX', 'PX', ${REQUEST_LOCK_MS}) then return end
   for i = 3, #ARGV do
     redis.call('ZADD', revoked, whole(now), ARGV[i])
     for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
@@ -204,8 +204,8 @@ function operations.drop()
   local queue, dropped, bytes = ARGV[3], 0, 0
   local entries, due, lent = keysOf(queue)
   local from = redis.call('EXISTS', due) == 1 and due or lent
-  for _, mark in ipairs(redis.call('ZRANGE', from, 0, ${MESSAGES_A_CALL - 1})) do
-    if bytes > ${BYTES_A_CALL} then break end
+  for _, mark in ipairs(redis.call('ZRANGE', from, 0, ${MESSAGE_BATCH_SIZE - 1})) do
+    if bytes > ${BATCH_BYTES} then break end
     bytes = bytes + redis.call('HSTRLEN', entries, mark)
     dropped = dropped + drop(queue, mark)
   end
@@ -236,9 +236,9 @@ end
 -- The queue, how many messages to skip, the most messages. Returns (mark, text) of the next ones.
 function operations.read()
   local queue, found, bytes = ARGV[3], {}, 0
-  local last = ARGV[4] + math.min(ARGV[5], ${MESSAGES_A_CALL}) - 1
+  local last = ARGV[4] + math.min(ARGV[5], ${MESSAGE_BATCH_SIZE}) - 1
   for _, mark in ipairs(redis.call('ZRANGE', (select(2, keysOf(queue))), ARGV[4], last)) do
-    if bytes > ${BYTES_A_CALL} then break end
+    if bytes > ${BATCH_BYTES} then break end
     local text = read(queue, mark) or ''
     found[#found + 1], bytes = {mark, text}, bytes + #text
   end
@@ -252,9 +252,9 @@ function operations.inspect()
     local speaker = base .. 'speaker:' .. ARGV[i]
     local marks = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, ${MAX_INSPECTED - 1})
     if marks[1] and (redis.call('GET', speaker) or ARGV[3]) == ARGV[3] then
-      redis.call('SET', speaker, ARGV[3], 'PX', ${SPEAKER_MS})
+      redis.call('SET', speaker, ARGV[3], 'PX', ${REQUEST_LOCK_MS})
       for _, mark in ipairs(marks) do
-        if #texts == ${MAX_INSPECTED} or bytes > ${BYTES_A_CALL} then return texts end
+        if #texts == ${MAX_INSPECTED} or bytes > ${BATCH_BYTES} then return texts end
         texts[#texts + 1] = read(ARGV[i], mark) or ''
         bytes = bytes + #texts[#texts]
       end

@@ -2,7 +2,7 @@
 // ids, counting messages, and broadcasting remote control commands.
 import { withBoundedWrites, withReserve } from '../../redis/full-redis.ts';
 import { storeFunction } from '../../results/redis/store-script.ts';
-import { DEAD_LETTERS } from '../broker-keys.ts';
+import { MAX_DEAD_LETTERS } from '../broker-keys.ts';
 import { reserveLua, ringLua } from '../lua-scripts.ts';
 
 /** The approximate memory that Redis needs for a key with an expiry, besides its name and its value. */
@@ -62,7 +62,7 @@ local function forAll(first, count, command, key)
 end
 local kept = {}
 for i = firstDead, firstDead + dead * 3 - 1, 3 do
-  local default = string.sub(ARGV[i + 2], 1, 1) == '!' and ${DEAD_LETTERS} or 0
+  local default = string.sub(ARGV[i + 2], 1, 1) == '!' and ${MAX_DEAD_LETTERS} or 0
   kept[i] = tonumber(redis.call('HGET', KEYS[3], string.sub(ARGV[i + 2], 2)) or default)
   if kept[i] > 0 then redis.call('LLEN', ARGV[i]) end
 end
@@ -132,7 +132,7 @@ return gone
 /**
  * Raises a pod's incarnation counter to this number, unless it is already higher. KEYS: the counter. ARGV: the number.
  */
-export const raiseScript = withBoundedWrites(`
+export const raiseCounterScript = withBoundedWrites(`
 if tonumber(redis.call('GET', KEYS[1]) or '0') < tonumber(ARGV[1]) then redis.call('SET', KEYS[1], ARGV[1]) end
 return 1
 `);
@@ -141,7 +141,7 @@ return 1
  * Clears suspects whose tasks ended without killing the worker. A death with no suspects left is deleted. KEYS: the
  * deaths. ARGV: for each cleared suspect its death.
  */
-export const clearScript = withBoundedWrites(`
+export const clearSuspectsScript = withBoundedWrites(`
 for i = 1, #ARGV do
   if redis.call('HINCRBY', KEYS[1], ARGV[i], -1) <= 0 then redis.call('HDEL', KEYS[1], ARGV[i]) end
 end
@@ -151,7 +151,7 @@ return #ARGV
 /**
  * Marks ids as withdrawn, and removes marks that have expired. KEYS: the marks. ARGV: seconds to live, then the ids.
  */
-export const markScript = `
+export const markWithdrawnScript = `
 local now = tonumber(redis.call('TIME')[1])
 redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', now - tonumber(ARGV[1]))
 for i = 2, #ARGV do redis.call('ZADD', KEYS[1], now, ARGV[i]) end
@@ -180,7 +180,7 @@ return counts
  * key of ours. ARGV: the binding's member, the exchange, the binding's deadline in ms, the seconds for which replies
  * are retained, the channel, then the commands.
  */
-export const askScript = withBoundedWrites(
+export const broadcastScript = withBoundedWrites(
   `
 redis.call('SADD', KEYS[1], ARGV[1])
 redis.pcall('ZADD', KEYS[2], 'GT', ARGV[3], ARGV[2])

@@ -16,7 +16,7 @@ export interface ScriptResultsLocation {
   readonly expiresSeconds: number;
 }
 
-export const nowhere: ScriptResultsLocation = { isHere: false, db: 0, prefix: '', expiresSeconds: 0 };
+export const noResultsLocation: ScriptResultsLocation = { isHere: false, db: 0, prefix: '', expiresSeconds: 0 };
 
 export interface SettlementPorts {
   readonly keys: BrokerKeys;
@@ -44,17 +44,17 @@ export function settlementArguments(
   for (const { id } of results) args.push(keyPrefix + id);
   for (const { text } of results) args.push(text);
   for (const each of dead)
-    args.push(keys.dead(each.queue), deadText(each), (each.needsKeepFailed === true ? '?' : '!') + each.queue);
+    args.push(keys.deadLetters(each.queue), encodeDeadLetter(each), (each.needsKeepFailed === true ? '?' : '!') + each.queue);
   args.push(...tags);
   return args;
 }
 
 /** The same settlement with only the publications that are in `wanted`. */
-export function onlyKept(settlement: Settlement, kept: ReadonlySet<object>): Settlement {
-  return { ...settlement, publications: settlement.publications.filter((each) => kept.has(each)) };
+export function withOnlyPublications(settlement: Settlement, wanted: ReadonlySet<object>): Settlement {
+  return { ...settlement, publications: settlement.publications.filter((each) => wanted.has(each)) };
 }
 
-function deadText({ reason, message, text }: DeadLetter): string {
+function encodeDeadLetter({ reason, message, text }: DeadLetter): string {
   return JSON.stringify({ reason, message, at: new Date().toISOString(), text });
 }
 
@@ -62,7 +62,7 @@ function deadText({ reason, message, text }: DeadLetter): string {
  * Distinguishes a result that is refused permanently from a store that is unreachable. A refused one must not delay
  * others.
  */
-export function notStored(error: unknown): never {
+export function rethrowStoreError(error: unknown): never {
   const isRefusal = error instanceof ResultStoreUnavailable && error.isRefusal;
   throw new BrokerUnavailable((error as Error).message, { cause: error, isRefusal });
 }

@@ -1,17 +1,17 @@
 // Merges the in-flight messages of Celery workers into a reading of queue depths, so that the scaler can treat them
 // like Arpeggio's own workers.
-import type { TakenMessages, WorkerLease } from '../broker-depths.ts';
+import type { InFlightCount, WorkerLease } from '../broker-depths.ts';
 import type { RedisDepths } from './depths/read-depths.ts';
 
 /**
  * A Celery worker's running tasks are the messages that it holds. It counts as cordoned only once it reports that
  * itself.
  */
-export function withCelery(
+export function mergeCeleryDepths(
   { books, ...depths }: RedisDepths,
-  held: readonly TakenMessages[],
+  held: readonly InFlightCount[],
 ): Omit<RedisDepths, 'books'> {
-  const taken = [...held, ...depths.leases.flatMap((lease) => earlyTasks(lease, books))];
+  const taken = [...held, ...depths.leases.flatMap((lease) => earlyAckedTasks(lease, books))];
   const running = new Map(books.map(({ name }) => [podUidOf(name), 0]));
   for (const { podUid, count, isOver } of taken) {
     if (isOver !== true) running.set(podUid, (running.get(podUid) ?? 0) + count);
@@ -20,12 +20,12 @@ export function withCelery(
     const busy = running.get(lease.podUid);
     return busy === undefined ? lease : { ...lease, busy: Math.min(busy, lease.slots) };
   });
-  const awake = new Set(leases.flatMap(({ podUid, isResting }) => (isResting === false ? [podUid] : [])));
+  const stillConsuming = new Set(leases.flatMap(({ podUid, isResting }) => (isResting === false ? [podUid] : [])));
   return {
     ...depths,
     leases,
     ...(depths.taken === undefined ? {} : { taken: [...depths.taken, ...taken] }),
-    resting: new Map([...depths.resting].filter(([podUid]) => !awake.has(podUid))),
+    resting: new Map([...depths.resting].filter(([podUid]) => !stillConsuming.has(podUid))),
   };
 }
 
@@ -33,7 +33,7 @@ export function withCelery(
  * Tasks that were acknowledged early, and so are in no unacked set. They count as in flight, so that their pod is not
  * removed while they run.
  */
-function earlyTasks({ podUid, early = [] }: WorkerLease, books: RedisDepths['books']): readonly TakenMessages[] {
+function earlyAckedTasks({ podUid, early = [] }: WorkerLease, books: RedisDepths['books']): readonly InFlightCount[] {
   const incarnation = Math.max(...books.flatMap(({ name }) => (podUidOf(name) === podUid ? numberOf(name) : [])));
   return [...Map.groupBy(early, (queue) => queue)].map(([queue, tasks]) => {
     return { podUid, incarnation, queue, count: tasks.length };

@@ -1,11 +1,11 @@
 // Stores the traffic rules of queues in Redis, where the workers' claim scripts enforce them. The operator calls it
 // when a TaskQueue changes.
 import type { Redis } from 'ioredis';
-import { storedText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
+import { storedRulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { withBoundedWrites } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
-import { answered } from './answered.ts';
+import { withBrokerErrors } from './answered.ts';
 import { ringLua } from '../lua-scripts.ts';
 
 /**
@@ -33,8 +33,8 @@ export async function writeRules(
   const args = [...rules].flatMap(([queue, each]) => [
     queue,
     keys.wakeList(queue),
-    storedText(each) ?? '',
+    storedRulesText(each) ?? '',
     each?.keptFailures ?? '',
   ]);
-  if (args.length > 0) await answered(writeAll.run(client, [keys.traffic, keys.keptFailures], args));
+  if (args.length > 0) await withBrokerErrors(writeAll.run(client, [keys.traffic, keys.keptFailures], args));
 }

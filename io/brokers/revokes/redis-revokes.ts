@@ -7,7 +7,7 @@ import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { RedisKeyQueues, type RedisKeyQueuesOptions } from '../key-lines/redis-lines.ts';
 import { expireRevokesLua } from '../lua-scripts.ts';
-import { answered } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/answered.ts';
 import type { RedisSchedule } from '../redis/redis-schedule.ts';
 import type { OperatorSchedule, QueueActivity } from '../schedule.ts';
 
@@ -36,7 +36,7 @@ async function expireRevokes(
   prefix: string,
   activityByQueue: ReadonlyMap<string, QueueActivity>,
 ): Promise<'NoneLeft' | 'Done' | 'Unfinished'> {
-  const answer = await answered(expire.run(client, [], [prefix, ...[...activityByQueue].flat()]));
-  if (answer === -1) return 'NoneLeft';
-  return answer === 1 ? 'Unfinished' : 'Done';
+  const reply = await withBrokerErrors(expire.run(client, [], [prefix, ...[...activityByQueue].flat()]));
+  if (reply === -1) return 'NoneLeft';
+  return reply === 1 ? 'Unfinished' : 'Done';
 }

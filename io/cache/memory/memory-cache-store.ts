@@ -1,11 +1,11 @@
 // An in-memory `CacheStore` for local runs and tests. Like the one in Redis, it evicts expired entries first and then
 // the least recently used.
-import { defaultCacheBounds, type CacheBounds, type CacheEntry, type NewEntry } from '#core/cache/cache-entry.ts';
-import { answerBytes, type CacheQuestion, type CacheStore, type Kept, type Peek, type Peeked } from '../cache-store.ts';
+import { defaultCacheLimits, type CacheLimits, type CacheEntry, type NewEntry } from '#core/cache/cache-entry.ts';
+import { maxCacheReplyBytes, type CacheQuery, type CacheStore, type CacheWriteResult, type PeekQuery, type PeekResult } from '../cache-store.ts';
 
 export interface MemoryCacheOptions {
   readonly nowMs: () => number;
-  readonly bounds?: CacheBounds;
+  readonly bounds?: CacheLimits;
   /**
    * The entries by key, least recently used first. A caller passes its own map to keep them after this store is gone.
    */
@@ -15,25 +15,25 @@ export interface MemoryCacheOptions {
 /** A task result cache within one process. */
 export class MemoryCacheStore implements CacheStore {
   readonly #nowMs: () => number;
-  readonly #bounds: CacheBounds;
+  readonly #limits: CacheLimits;
   readonly #entries: Map<string, CacheEntry>;
   /** How many entries refer to each large value. */
-  readonly #sharers = new Map<string, number>();
+  readonly #valueRefCounts = new Map<string, number>();
   #bytes = 0;
   #largeBytes = 0;
 
-  constructor({ nowMs, bounds = defaultCacheBounds, entries = new Map() }: MemoryCacheOptions) {
+  constructor({ nowMs, bounds = defaultCacheLimits, entries = new Map() }: MemoryCacheOptions) {
     this.#nowMs = nowMs;
-    this.#bounds = bounds;
+    this.#limits = bounds;
     this.#entries = entries;
     for (const entry of entries.values()) this.#add(entry);
   }
 
-  find(questions: readonly CacheQuestion[]): Promise<readonly (CacheEntry | undefined)[]> {
+  find(queries: readonly CacheQuery[]): Promise<readonly (CacheEntry | undefined)[]> {
     const found: (CacheEntry | undefined)[] = [];
     const nowMs = this.#nowMs();
     let bytes = 0;
-    for (const { key, maxAgeMs } of questions) {
+    for (const { key, maxAgeMs } of queries) {
       const entry = this.#entries.get(key);
       const isFresh = entry !== undefined && nowMs < Math.min(entry.expiresAtMs, entry.storedAtMs + maxAgeMs);
       found.push(isFresh ? entry : undefined);
@@ -41,24 +41,24 @@ export class MemoryCacheStore implements CacheStore {
       this.#entries.delete(key);
       this.#entries.set(key, entry);
       bytes += entry.bytes;
-      if (bytes > answerBytes) break;
+      if (bytes > maxCacheReplyBytes) break;
     }
     return Promise.resolve(found);
   }
 
-  peek(questions: readonly Peek[]): Promise<readonly Peeked[]> {
-    const newestOf = ({ task, version }: Peek): Peeked =>
+  peek(queries: readonly PeekQuery[]): Promise<readonly PeekResult[]> {
+    const newestOf = ({ task, version }: PeekQuery): PeekResult =>
       [...this.#entries.values()]
         .filter(({ origin }) => origin.task === task && origin.version === version)
         .toSorted((one, other) => one.storedAtMs - other.storedAtMs)
         .at(-1);
     return Promise.resolve(
-      questions.map((each) => (each.key === undefined ? newestOf(each) : this.#entries.get(each.key))),
+      queries.map((each) => (each.key === undefined ? newestOf(each) : this.#entries.get(each.key))),
     );
   }
 
-  keep(entries: readonly NewEntry[]): Promise<Kept> {
-    const { maxEntries, maxBytes, maxLargeBytes } = this.#bounds;
+  put(entries: readonly NewEntry[]): Promise<CacheWriteResult> {
+    const { maxEntries, maxBytes, maxLargeBytes } = this.#limits;
     const storedAtMs = this.#nowMs();
     let refused = 0;
     for (const { ttlMs, ...entry } of entries) {
@@ -87,15 +87,15 @@ export class MemoryCacheStore implements CacheStore {
 
   #count({ bytes, largeBytes, folder }: CacheEntry, change: 1 | -1): void {
     const value = `${folder} ${largeBytes}`;
-    const before = this.#sharers.get(value) ?? 0;
-    if (before + change === 0) this.#sharers.delete(value);
-    else this.#sharers.set(value, before + change);
+    const before = this.#valueRefCounts.get(value) ?? 0;
+    if (before + change === 0) this.#valueRefCounts.delete(value);
+    else this.#valueRefCounts.set(value, before + change);
     this.#bytes += change * bytes;
     if (before === 0 || before + change === 0) this.#largeBytes += change * largeBytes;
   }
 
   #evict(nowMs: number): number {
-    const { maxEntries, maxBytes, maxLargeBytes } = this.#bounds;
+    const { maxEntries, maxBytes, maxLargeBytes } = this.#limits;
     const isFull = (): boolean => this.#entries.size > maxEntries || this.#bytes > maxBytes;
     const fits = (): boolean => !isFull() && this.#largeBytes <= maxLargeBytes;
     if (fits()) return 0;

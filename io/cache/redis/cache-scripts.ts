@@ -4,7 +4,7 @@ import { reserveLua } from '#io/brokers/lua-scripts.ts';
 import { withReserve } from '#io/redis/full-redis.ts';
 import { redisScript } from '#io/redis/redis-script.ts';
 import { valueRunsKey } from '#io/values/redis/value-books.ts';
-import { answerBytes } from '../cache-store.ts';
+import { maxCacheReplyBytes } from '../cache-store.ts';
 
 /**
  * The keys of a namespace's cache, in the order in which every script gets them. They must never change. Like the index
@@ -111,7 +111,7 @@ for i = 3, #ARGV, 2 do
     use(ARGV[i], entry.folder)
     if entry.folder ~= '' then redis.call('SADD', ARGV[2] .. entry.folder, ARGV[1]) end
     bytes = bytes + entry.bytes
-    if bytes > ${answerBytes} then break end
+    if bytes > ${maxCacheReplyBytes} then break end
   end
 end
 return found
@@ -123,7 +123,7 @@ return found
  * result of each entry. Returns how many were refused and evicted. All keys of the namespace expire with its last
  * entry.
  */
-export const keepScript = redisScript(`${reserveLua}
+export const putScript = redisScript(`${reserveLua}
 ${entriesLua}
 -- A full Redis keeps no new entry. The old one still goes, since it is outdated.
 local isServerFull = isRedisFull(sums)

@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { cachedFoldersKey, dropUsersScript, folderUsersPrefix, usersScript } from './cache-scripts.ts';
 
-const [foldersPerCall, runsPerCall] = [500, 5_000];
+const [folderBatchSize, runBatchSize] = [500, 5_000];
 
 /** The references to cached large values, for all namespaces that share a prefix. */
 export class CachedValues {
@@ -20,11 +20,11 @@ export class CachedValues {
   /** Returns those folders that have no cache entry, each with the runs that got its value from the cache. */
   async withoutEntry(folders: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
     const found = new Map<string, readonly string[]>();
-    for (const part of chunksOf(folders, foldersPerCall)) {
+    for (const part of chunksOf(folders, folderBatchSize)) {
       const args = [folderUsersPrefix(this.#prefix), ...part];
-      const answers = (await usersScript.run(this.#redis, [cachedFoldersKey(this.#prefix)], args)) as unknown[];
+      const replies = (await usersScript.run(this.#redis, [cachedFoldersKey(this.#prefix)], args)) as unknown[];
       for (const [index, folder] of part.entries()) {
-        const users = answers[index];
+        const users = replies[index];
         if (Array.isArray(users)) found.set(folder, users as string[]);
       }
     }
@@ -40,15 +40,15 @@ export class CachedValues {
     staleAmong: (runs: readonly string[]) => Promise<readonly string[]>,
   ): Promise<void> {
     const parts: { readonly keys: string[]; readonly users: readonly string[] }[] = [];
-    for (const part of chunksOf(folders, foldersPerCall)) {
+    for (const part of chunksOf(folders, folderBatchSize)) {
       const keys = part.map((folder) => folderUsersPrefix(this.#prefix) + folder);
       parts.push({ keys, users: await this.#redis.sunion(keys) });
     }
     const all = [...new Set(parts.flatMap(({ users }) => users))];
     const stale = new Set(all.length === 0 ? [] : await staleAmong(all));
     for (const { keys, users } of parts) {
-      const gone = users.filter((run) => stale.has(run));
-      for (const part of chunksOf(gone, runsPerCall)) await dropUsersScript.run(this.#redis, keys, part);
+      const staleUsers = users.filter((run) => stale.has(run));
+      for (const part of chunksOf(staleUsers, runBatchSize)) await dropUsersScript.run(this.#redis, keys, part);
     }
   }
 

@@ -4,23 +4,23 @@ import type { Redis } from 'ioredis';
 import { errorText } from '#core/base/error-text.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import {
-  defaultCacheBounds,
-  type CacheBounds,
+  defaultCacheLimits,
+  type CacheLimits,
   type CacheEntry,
   type CacheOrigin,
-  type EntryFacts,
+  type CacheEntryMetadata,
   type NewEntry,
 } from '#core/cache/cache-entry.ts';
 import type { RedisScript, ScriptArgument } from '#io/redis/redis-script.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
-import type { CacheQuestion, CacheStore, Kept, Peek, Peeked } from '../cache-store.ts';
+import type { CacheQuery, CacheStore, CacheWriteResult, PeekQuery, PeekResult } from '../cache-store.ts';
 import {
   cacheKeys,
   dropScript,
   dropValuesScript,
   findScript,
   folderUsersPrefix,
-  keepScript,
+  putScript,
   peekScript,
 } from './cache-scripts.ts';
 
@@ -30,7 +30,7 @@ export interface RedisCacheOptions {
   readonly prefix: string;
   /** A new namespace of the same name has another UID, so it gets none of the old one's entries. */
   readonly namespaceUid: string;
-  readonly bounds?: CacheBounds | undefined;
+  readonly bounds?: CacheLimits | undefined;
 }
 
 /** The cache of one namespace, in a connection's results Redis. */
@@ -43,34 +43,34 @@ export class RedisCacheStore implements CacheStore {
     this.#keys = cacheKeys(options.prefix, options.namespaceUid);
   }
 
-  async find(questions: readonly CacheQuestion[], run: string): Promise<readonly (CacheEntry | undefined)[]> {
-    const asked = questions.flatMap(({ key, maxAgeMs }) => [key, maxAgeMs]);
-    const texts = (await this.#run(findScript, [run, folderUsersPrefix(this.#options.prefix), ...asked])) as string[];
-    return questions.slice(0, texts.length / 2).map(({ key }, at) => {
-      const facts = factsIn(key, texts[at * 2]);
-      return facts && { ...facts, result: texts[at * 2 + 1] as JsonText };
+  async find(queries: readonly CacheQuery[], run: string): Promise<readonly (CacheEntry | undefined)[]> {
+    const args = queries.flatMap(({ key, maxAgeMs }) => [key, maxAgeMs]);
+    const texts = (await this.#run(findScript, [run, folderUsersPrefix(this.#options.prefix), ...args])) as string[];
+    return queries.slice(0, texts.length / 2).map(({ key }, at) => {
+      const metadata = parseMetadata(key, texts[at * 2]);
+      return metadata && { ...metadata, result: texts[at * 2 + 1] as JsonText };
     });
   }
 
-  async peek(questions: readonly Peek[]): Promise<readonly Peeked[]> {
-    const asked = questions.flatMap(({ key = '', task, version }) => [
+  async peek(queries: readonly PeekQuery[]): Promise<readonly PeekResult[]> {
+    const args = queries.flatMap(({ key = '', task, version }) => [
       key,
       originText({ task, version, workflow: '' }),
     ]);
-    const texts = (await this.#run(peekScript, asked)) as string[];
-    return questions.map((_, at) =>
-      texts[at * 2] === '?' ? 'Unknown' : factsIn(texts[at * 2] ?? '', texts[at * 2 + 1]),
+    const texts = (await this.#run(peekScript, args)) as string[];
+    return queries.map((_, at) =>
+      texts[at * 2] === '?' ? 'Unknown' : parseMetadata(texts[at * 2] ?? '', texts[at * 2 + 1]),
     );
   }
 
-  async keep(entries: readonly NewEntry[]): Promise<Kept> {
-    const { maxEntries, maxBytes, maxLargeBytes } = this.#options.bounds ?? defaultCacheBounds;
+  async put(entries: readonly NewEntry[]): Promise<CacheWriteResult> {
+    const { maxEntries, maxBytes, maxLargeBytes } = this.#options.bounds ?? defaultCacheLimits;
     const fields = entries.flatMap(({ key, ttlMs, bytes, largeBytes, folder, origin, result }) => [
       ...[key, ttlMs, bytes, largeBytes, folder],
       ...[originText(origin), result],
     ]);
-    const answer = await this.#run(keepScript, [maxEntries, maxBytes, maxLargeBytes, ...fields]);
-    const [refused = 0, evicted = 0] = answer as number[];
+    const reply = await this.#run(putScript, [maxEntries, maxBytes, maxLargeBytes, ...fields]);
+    const [refused = 0, evicted = 0] = reply as number[];
     return { refused, evicted };
   }
 
@@ -84,23 +84,23 @@ export class RedisCacheStore implements CacheStore {
   }
 
   /** Returns an entry's metadata, unless it has expired by `nowMs`. This does not count as a use. */
-  async get(key: string, nowMs: number): Promise<EntryFacts | undefined> {
-    const facts = factsIn(key, await answered(this.#options.client.hget(this.#keys.entries, key)));
-    return facts !== undefined && nowMs < facts.expiresAtMs ? facts : undefined;
+  async get(key: string, nowMs: number): Promise<CacheEntryMetadata | undefined> {
+    const metadata = parseMetadata(key, await wrapCacheErrors(this.#options.client.hget(this.#keys.entries, key)));
+    return metadata !== undefined && nowMs < metadata.expiresAtMs ? metadata : undefined;
   }
 
   /**
    * Returns a page of entries, unordered, without those that have expired by `nowMs`. The first cursor is `0`, and so
    * is `next` of the last page. While entries are being added, one may appear on two pages.
    */
-  async page(cursor: string, nowMs: number): Promise<{ readonly entries: EntryFacts[]; readonly next: string }> {
-    const [next, texts] = await answered(this.#options.client.hscan(this.#keys.entries, cursor, 'COUNT', 500));
-    const all = texts.flatMap((key, at) => (at % 2 === 0 ? (factsIn(key, texts[at + 1]) ?? []) : []));
+  async page(cursor: string, nowMs: number): Promise<{ readonly entries: CacheEntryMetadata[]; readonly next: string }> {
+    const [next, texts] = await wrapCacheErrors(this.#options.client.hscan(this.#keys.entries, cursor, 'COUNT', 500));
+    const all = texts.flatMap((key, at) => (at % 2 === 0 ? (parseMetadata(key, texts[at + 1]) ?? []) : []));
     return { entries: all.filter(({ expiresAtMs }) => nowMs < expiresAtMs), next };
   }
 
   #run(script: RedisScript, args: readonly ScriptArgument[]): Promise<unknown> {
-    return answered(script.run(this.#options.client, Object.values(this.#keys), args));
+    return wrapCacheErrors(script.run(this.#options.client, Object.values(this.#keys), args));
   }
 }
 
@@ -109,7 +109,7 @@ function originText({ task, version, workflow, images }: CacheOrigin): string {
   return JSON.stringify({ task, version, workflow, images });
 }
 
-function factsIn(key: string, text: string | null | undefined): EntryFacts | undefined {
+function parseMetadata(key: string, text: string | null | undefined): CacheEntryMetadata | undefined {
   const [, at, expires, bytes, large, folder = '', origin] =
     /^(\d+) (\d+) (\d+) (\d+) (\S*) (.*)$/s.exec(text ?? '') ?? [];
   if (origin === undefined) return undefined;
@@ -119,7 +119,7 @@ function factsIn(key: string, text: string | null | undefined): EntryFacts | und
   };
 }
 
-async function answered<T>(call: Promise<T>): Promise<T> {
+async function wrapCacheErrors<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
   } catch (error) {

@@ -9,8 +9,8 @@ export interface SecretFiles {
 }
 
 /** Returns the URL for a new connection. Falls back to `first` if the Secret has no valid URL. */
-export function urlNow(first: string, { historyUrlFile, historyCaFile }: SecretFiles): string {
-  const url = urlIn(historyUrlFile) ?? first;
+export function currentPostgresUrl(initialUrl: string, { historyUrlFile, historyCaFile }: SecretFiles): string {
+  const url = readUrlFile(historyUrlFile) ?? initialUrl;
   const parsed = URL.parse(url);
   if (parsed === null || historyCaFile === undefined || !existsSync(historyCaFile)) return url;
   parsed.searchParams.set('sslrootcert', historyCaFile);
@@ -24,7 +24,7 @@ export function isPostgresUrl(text: string): boolean {
   return /^postgres(ql)?:$/.test(URL.parse(text)?.protocol ?? '');
 }
 
-function urlIn(file: string | undefined): string | undefined {
+function readUrlFile(file: string | undefined): string | undefined {
   try {
     const text = file === undefined ? '' : readFileSync(file, 'utf8').trim();
     return isPostgresUrl(text) ? text : undefined;

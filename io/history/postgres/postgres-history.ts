@@ -3,7 +3,7 @@
 import { Client, Pool, type ClientConfig, type QueryResultRow } from 'pg';
 import { parseDetails, parseSummary } from '#core/history/past-run.ts';
 import type { HistoryStore, PastRunKey } from '../history-store.ts';
-import { isPostgresUrl, urlNow, type SecretFiles } from './mounted-secret.ts';
+import { isPostgresUrl, currentPostgresUrl, type SecretFiles } from './mounted-secret.ts';
 
 /** A run as it is copied to PostgreSQL. Summary and details are JSON text. */
 export interface CopiedRun extends PastRunKey {
@@ -54,7 +54,7 @@ const endOfTime = '9223372036854775807';
 export class PostgresHistory {
   readonly #pool: Pool;
   /** Set if the URL is missing or invalid. */
-  readonly #problem: string | undefined;
+  readonly #urlError: string | undefined;
 
   /**
    * `url`: `postgres://user:password@host/database?sslmode=verify-full`. Connects on first use. An invalid URL makes
@@ -62,11 +62,11 @@ export class PostgresHistory {
    * running.
    */
   constructor(url: string, files: SecretFiles = {}) {
-    this.#problem = problemOf(url);
+    this.#urlError = urlErrorOf(url);
     const limits = { max: 4, connectionTimeoutMillis: 10_000, query_timeout: 20_000, idleTimeoutMillis: 30_000 };
     class ClientOfSecret extends Client {
       constructor(settings?: ClientConfig) {
-        super({ ...settings, connectionString: urlNow(url, files) });
+        super({ ...settings, connectionString: currentPostgresUrl(url, files) });
       }
     }
     this.#pool = new Pool({ Client: ClientOfSecret, application_name: 'arpeggio', ...limits });
@@ -88,8 +88,8 @@ export class PostgresHistory {
       runs.map(({ namespaceUid }) => namespaceUid),
       runs.map(({ uid }) => uid),
       runs.map(({ endedAtMs }) => endedAtMs),
-      named.map((summary) => plainText(summary?.workflow)),
-      named.map((summary) => plainText(summary?.state)),
+      named.map((summary) => withoutNul(summary?.workflow)),
+      named.map((summary) => withoutNul(summary?.state)),
       runs.map(({ summary }) => summary),
       runs.map(({ details }) => details),
     ]);
@@ -127,8 +127,8 @@ export class PostgresHistory {
   }
 
   get #openPool(): Pool {
-    if (this.#problem === undefined) return this.#pool;
-    throw new Error(this.#problem);
+    if (this.#urlError === undefined) return this.#pool;
+    throw new Error(this.#urlError);
   }
 
   async #rows<Row extends QueryResultRow>(text: string, values: readonly unknown[] = []): Promise<readonly Row[]> {
@@ -142,7 +142,7 @@ export class PostgresHistory {
 }
 
 /** The message never includes the URL, because that contains a password. */
-function problemOf(url: string): string | undefined {
+function urlErrorOf(url: string): string | undefined {
   if (url === '')
     return 'the Secret that history.postgresSecret of the chart names is missing or has no key url; create it, and restart the pods of Arpeggio';
   if (isPostgresUrl(url)) return undefined;
@@ -150,6 +150,6 @@ function problemOf(url: string): string | undefined {
 }
 
 /** PostgreSQL rejects the NUL character. */
-function plainText(text: unknown): string {
+function withoutNul(text: unknown): string {
   return typeof text === 'string' ? text.replaceAll('\0', '') : '';
 }

@@ -1,6 +1,6 @@
 // Compresses the details of an ended run for the history in Redis, and decompresses them with a size limit.
 import { inflateRawSync } from 'node:zlib';
-import { encodePast, parseDetails, type PastDetails } from '#core/history/past-run.ts';
+import { encodePastRunPart, parseDetails, type PastDetails } from '#core/history/past-run.ts';
 import { deflate, storedBlock } from '../../compression/deflate.ts';
 
 /**
@@ -13,11 +13,11 @@ const MAX_UNPACKED_BYTES = 1024 ** 2;
  * Shorter details are stored uncompressed: compression would save half a kilobyte, and cost a tenth as much as the run
  * itself.
  */
-const shortText = 1_500;
+const minCompressedLength = 1_500;
 
 export function packDetails(details: PastDetails): Buffer {
-  const text = encodePast(details);
-  return text.length < shortText ? storedBlock(text) : deflate(text);
+  const text = encodePastRunPart(details);
+  return text.length < minCompressedLength ? storedBlock(text) : deflate(text);
 }
 
 /** Returns empty details for anything that `packDetails` did not produce. */

@@ -2,11 +2,11 @@
 // through them. Step times are also stored by shape (the structure of a run), to estimate when similar runs will end.
 import type { Redis } from 'ioredis';
 import { parsePastTimes, type PastTimes } from '#core/history/expected-end.ts';
-import { encodePast, parseSummary, type PastDetails, type PastSummary } from '#core/history/past-run.ts';
+import { encodePastRunPart, parseSummary, type PastDetails, type PastSummary } from '#core/history/past-run.ts';
 import { addPastRunsLua } from '../../brokers/lua-scripts.ts';
-import { answered } from '../../brokers/redis/answered.ts';
-import { KeptCosts } from '../../cost/kept-costs.ts';
-import { pastWithCosts } from '../../cost/with-costs.ts';
+import { withBrokerErrors } from '../../brokers/redis/answered.ts';
+import { CostStore } from '../../cost/kept-costs.ts';
+import { pastRunsWithCosts } from '../../cost/with-costs.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { latestFirst, type HistoryStore, type PastRunKey } from '../history-store.ts';
 import { historyKeys, uncopiedName } from './history-keys.ts';
@@ -21,7 +21,7 @@ export interface HistoryLocation {
   readonly namespaceUid: string;
 }
 
-export interface HistoryBounds {
+export interface HistoryLimits {
   /** Maximum number of runs per namespace. */
   readonly maxRuns: number;
   readonly maxAgeMs: number;
@@ -46,16 +46,16 @@ const script = redisScript(addPastRunsLua);
 export async function addPastRuns(
   { client, prefix, namespaceUid }: HistoryLocation,
   runs: readonly NewPastRun[],
-  { maxRuns, maxAgeMs }: HistoryBounds,
+  { maxRuns, maxAgeMs }: HistoryLimits,
 ): Promise<void> {
   const keys = historyKeys(prefix, namespaceUid);
   const oldestMs = Math.max(...runs.map(({ endedAtMs }) => endedAtMs)) - maxAgeMs;
   const texts = runs.flatMap(({ summary, details, endedAtMs, timed, isCopied = false }) => [
-    ...[summary.uid, endedAtMs, encodePast(summary), packDetails(details)],
+    ...[summary.uid, endedAtMs, encodePastRunPart(summary), packDetails(details)],
     ...[timed?.shape ?? '', timed === undefined ? '' : JSON.stringify(timed.times)],
     isCopied ? uncopiedName({ uid: summary.uid, endedAtMs }) : '',
   ]);
-  await answered(
+  await withBrokerErrors(
     script.run(
       client,
       [keys.ended, keys.runs, keys.details, keys.times, keys.shapes, keys.uncopied],
@@ -67,7 +67,7 @@ export async function addPastRuns(
 /** How long earlier runs of a shape took. Throws `BrokerUnavailable`. */
 export async function readPastTimes(location: HistoryLocation, shape: string): Promise<readonly PastTimes[]> {
   const keys = historyKeys(location.prefix, location.namespaceUid);
-  const text = (await answered(location.client.hget(keys.times, shape))) ?? '';
+  const text = (await withBrokerErrors(location.client.hget(keys.times, shape))) ?? '';
   const times = text.split('\n').map((line) => parsePastTimes(line.slice(line.indexOf(' ') + 1)));
   return times.filter((each) => each !== undefined);
 }
@@ -80,7 +80,7 @@ export function redisHistoryStore({ client, prefix, namespaceUid }: HistoryLocat
   const keys = historyKeys(prefix, namespaceUid);
   let order: Promise<readonly PastRunKey[]> | undefined;
   const readOrder = async (): Promise<readonly PastRunKey[]> => {
-    const found = await answered(client.zrevrange(keys.ended, 0, -1, 'WITHSCORES'));
+    const found = await withBrokerErrors(client.zrevrange(keys.ended, 0, -1, 'WITHSCORES'));
     const runs = found.flatMap((uid, at) => (at % 2 === 0 ? [{ uid, endedAtMs: Number(found[at + 1]) }] : []));
     return runs.sort(latestFirst);
   };
@@ -91,17 +91,17 @@ export function redisHistoryStore({ client, prefix, namespaceUid }: HistoryLocat
       const page = from === -1 ? [] : runs.slice(from, from + limit);
       if (page.length === 0) return [];
       const uids = page.map(({ uid }) => uid);
-      const texts = await answered(client.hmget(keys.runs, ...uids));
+      const texts = await withBrokerErrors(client.hmget(keys.runs, ...uids));
       const found = page.flatMap((run, at) => {
         const summary = parseSummary(texts[at] ?? '');
         return summary === undefined ? [] : [{ ...run, summary }];
       });
       // An empty page would look like the end.
       if (found.length === 0) return this.pageAfter(page.at(-1), limit);
-      return pastWithCosts(new KeptCosts({ client, prefix, namespaceUid }), found);
+      return pastRunsWithCosts(new CostStore({ client, prefix, namespaceUid }), found);
     },
     async details(uid) {
-      const packed = await answered(client.hgetBuffer(keys.details, uid));
+      const packed = await withBrokerErrors(client.hgetBuffer(keys.details, uid));
       return unpackDetails(packed ?? Buffer.alloc(0));
     },
   };

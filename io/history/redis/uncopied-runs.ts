@@ -1,8 +1,8 @@
 // The backlog of ended runs that the operator still has to copy from the history in Redis to PostgreSQL.
-import { encodePast, parseSummary } from '#core/history/past-run.ts';
-import { answered } from '../../brokers/redis/answered.ts';
-import { KeptCosts } from '../../cost/kept-costs.ts';
-import { costSettlesWithinMs, pastWithCosts } from '../../cost/with-costs.ts';
+import { encodePastRunPart, parseSummary } from '#core/history/past-run.ts';
+import { withBrokerErrors } from '../../brokers/redis/answered.ts';
+import { CostStore } from '../../cost/kept-costs.ts';
+import { costSettlesWithinMs, pastRunsWithCosts } from '../../cost/with-costs.ts';
 import type { CopiedRun } from '../postgres/postgres-history.ts';
 import { historyKeys } from './history-keys.ts';
 import { unpackDetails } from './packed-details.ts';
@@ -25,7 +25,7 @@ export async function readUncopied(location: HistoryLocation, limit: number): Pr
   const keys = historyKeys(prefix, namespaceUid);
   // A run that has just ended is left until its cost is final.
   const isFresh = (name: string): boolean => Math.abs(Date.now() - Number(name.split(' ')[1])) < costSettlesWithinMs;
-  const names = (await answered(client.srandmember(keys.uncopied, limit))).filter((name) => !isFresh(name));
+  const names = (await withBrokerErrors(client.srandmember(keys.uncopied, limit))).filter((name) => !isFresh(name));
   // If a run has ended twice, the later end is sorted last and wins.
   const ends = names
     .map((name) => name.split(' '))
@@ -34,20 +34,20 @@ export async function readUncopied(location: HistoryLocation, limit: number): Pr
     .sort(([, one], [, other]) => one - other);
   const runs = await Promise.all(
     [...new Map(ends)].map(async ([uid, endedAtMs]) => {
-      const [text, packed] = await answered(
+      const [text, packed] = await withBrokerErrors(
         Promise.all([client.hget(keys.runs, uid), client.hgetBuffer(keys.details, uid)]),
       );
       const summary = parseSummary(text ?? '');
       if (summary === undefined || packed === null) return [];
-      return [{ namespaceUid, uid, endedAtMs, summary, details: encodePast(unpackDetails(packed)) }];
+      return [{ namespaceUid, uid, endedAtMs, summary, details: encodePastRunPart(unpackDetails(packed)) }];
     }),
   );
-  const costed = await pastWithCosts(new KeptCosts(location), runs.flat());
-  return { names, runs: costed.map((run) => ({ ...run, summary: encodePast(run.summary) })) };
+  const costed = await pastRunsWithCosts(new CostStore(location), runs.flat());
+  return { names, runs: costed.map((run) => ({ ...run, summary: encodePastRunPart(run.summary) })) };
 }
 
 /** Removes copied runs from the backlog. Throws `BrokerUnavailable`. */
 export async function forgetUncopied(location: HistoryLocation, names: readonly string[]): Promise<void> {
   const { client, prefix, namespaceUid } = location;
-  if (names.length > 0) await answered(client.srem(historyKeys(prefix, namespaceUid).uncopied, ...names));
+  if (names.length > 0) await withBrokerErrors(client.srem(historyKeys(prefix, namespaceUid).uncopied, ...names));
 }

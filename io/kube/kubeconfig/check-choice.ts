@@ -1,6 +1,6 @@
 // Validates the cluster and user of the selected kubeconfig context by kubectl's rules, and throws `KubeconfigError`
 // for the first violation.
-import type { Choice } from './choose-context.ts';
+import type { SelectedContext } from './choose-context.ts';
 import { KubeconfigError } from './kubeconfig-error.ts';
 import type { ClusterEntry, ExecEntry, UserEntry } from './kubeconfig-file.ts';
 
@@ -9,48 +9,48 @@ const v1beta1 = 'client.authentication.k8s.io/v1beta1';
 const modes = ['Never', 'IfAvailable', 'Always'];
 
 /** Whether a rule is violated, and the message if it is. */
-type Fault = readonly [boolean, string];
+type Check = readonly [boolean, string];
 
 /** Only the selected cluster and user are validated: other entries may be broken. */
-export function checkChoice({ cluster, clusterName, user, userName }: Choice, isTls: boolean): void {
-  refuse(`cluster "${clusterName}"`, clusterFaults(cluster, isTls));
-  refuse(`user "${userName}"`, [...userFaults(user), ...execFaults(user.exec), ...(isTls ? loginFaults(user) : [])]);
+export function validateContext({ cluster, clusterName, user, userName }: SelectedContext, isTls: boolean): void {
+  throwFirstViolation(`cluster "${clusterName}"`, clusterChecks(cluster, isTls));
+  throwFirstViolation(`user "${userName}"`, [...userChecks(user), ...execChecks(user.exec), ...(isTls ? loginChecks(user) : [])]);
 }
 
-function refuse(whose: string, faults: readonly Fault[]): void {
-  const found = faults.find(([isWrong]) => isWrong);
-  if (found !== undefined) throw new KubeconfigError(`${whose} of the kubeconfig ${found[1]}`);
+function throwFirstViolation(subject: string, checks: readonly Check[]): void {
+  const found = checks.find(([isWrong]) => isWrong);
+  if (found !== undefined) throw new KubeconfigError(`${subject} of the kubeconfig ${found[1]}`);
 }
 
 function has<Entry extends object>(entry: Entry, ...fields: readonly (keyof Entry)[]): boolean {
   return fields.some((field) => entry[field] !== undefined);
 }
 
-function both<Entry extends object>(entry: Entry, one: keyof Entry & string, other: keyof Entry & string): Fault {
+function mutuallyExclusive<Entry extends object>(entry: Entry, one: keyof Entry & string, other: keyof Entry & string): Check {
   return [has(entry, one) && has(entry, other), `has both ${one} and ${other}; remove one of them`];
 }
 
-function clusterFaults(cluster: ClusterEntry, isTls: boolean): Fault[] {
+function clusterChecks(cluster: ClusterEntry, isTls: boolean): Check[] {
   const proxy = cluster['proxy-url'];
   const isProxy = proxy === undefined || (/^(https?|socks5):\/\//i.test(proxy) && URL.canParse(proxy));
   const authorities = ['certificate-authority', 'certificate-authority-data'] as const;
   return [
-    both(cluster, ...authorities),
-    ...(isTls ? authorities.map((field) => both(cluster, field, 'insecure-skip-tls-verify')) : []),
+    mutuallyExclusive(cluster, ...authorities),
+    ...(isTls ? authorities.map((field) => mutuallyExclusive(cluster, field, 'insecure-skip-tls-verify')) : []),
     // The message omits the value, which may contain a password.
     [!isProxy, 'has a proxy-url that is not a URL with http://, https:// or socks5://'],
   ];
 }
 
-function userFaults(user: UserEntry): Fault[] {
+function userChecks(user: UserEntry): Check[] {
   const hasCertificate = has(user, 'client-certificate', 'client-certificate-data');
   const hasExtra = Object.keys(user['as-user-extra'] ?? {}).length > 0;
   return [
-    both(user, 'token', 'username'),
-    both(user, 'token', 'password'),
-    both(user, 'exec', 'auth-provider'),
+    mutuallyExclusive(user, 'token', 'username'),
+    mutuallyExclusive(user, 'token', 'password'),
+    mutuallyExclusive(user, 'exec', 'auth-provider'),
     ...(hasCertificate
-      ? [both(user, 'client-certificate', 'client-certificate-data'), both(user, 'client-key', 'client-key-data')]
+      ? [mutuallyExclusive(user, 'client-certificate', 'client-certificate-data'), mutuallyExclusive(user, 'client-key', 'client-key-data')]
       : []),
     [
       hasCertificate && !has(user, 'client-key', 'client-key-data'),
@@ -63,7 +63,7 @@ function userFaults(user: UserEntry): Fault[] {
   ];
 }
 
-function execFaults(exec: ExecEntry | undefined): Fault[] {
+function execChecks(exec: ExecEntry | undefined): Check[] {
   if (exec === undefined) return [];
   const { apiVersion = '', interactiveMode = apiVersion === v1beta1 ? 'IfAvailable' : '' } = exec;
   return [
@@ -74,11 +74,11 @@ function execFaults(exec: ExecEntry | undefined): Fault[] {
   ];
 }
 
-function loginFaults(user: UserEntry): Fault[] {
+function loginChecks(user: UserEntry): Check[] {
   const provider = user['auth-provider']?.name ?? 'oidc';
   const ways = ['token', 'tokenFile', 'username', 'client-certificate', 'client-certificate-data'] as const;
   return [
-    both(user, 'tokenFile', 'username'),
+    mutuallyExclusive(user, 'tokenFile', 'username'),
     [provider !== 'oidc', `has the auth-provider ${provider}, which kubectl no longer has; use a login helper (exec)`],
     // kubectl prompts for a user name and password here, which no API server accepts any more.
     [

@@ -25,7 +25,7 @@ export interface KubectlFlags {
 }
 
 /** One context with its cluster and user, after the flags have overridden them. A name is empty if there is none. */
-export interface Choice {
+export interface SelectedContext {
   readonly contextName: string;
   readonly clusterName: string;
   readonly userName: string;
@@ -35,15 +35,15 @@ export interface Choice {
 }
 
 /** `flags` has no empty values. An entry that a flag names must exist; one that a context names need not. */
-export function chooseContext(entries: KubeconfigEntries, flags: KubectlFlags): Choice {
+export function chooseContext(entries: KubeconfigEntries, flags: KubectlFlags): SelectedContext {
   const contextName = flags.context ?? entries.currentContext;
   const context = {
-    ...named('context', entries.contexts, contextName),
+    ...requireEntry('context', entries.contexts, contextName),
     ...pick(flags, 'cluster', 'user', 'namespace'),
   };
   const { cluster: clusterName = '', user: userName = '', namespace } = context;
-  const cluster = named('cluster', entries.clusters, flags.cluster) ?? entries.clusters.get(clusterName);
-  const user = named('user', entries.users, flags.user) ?? entries.users.get(userName);
+  const cluster = requireEntry('cluster', entries.clusters, flags.cluster) ?? entries.clusters.get(clusterName);
+  const user = requireEntry('user', entries.users, flags.user) ?? entries.users.get(userName);
   return {
     contextName: contextName ?? '',
     clusterName,
@@ -54,7 +54,7 @@ export function chooseContext(entries: KubeconfigEntries, flags: KubectlFlags): 
   };
 }
 
-function named<Entry>(what: string, entries: ReadonlyMap<string, Entry>, name: string | undefined): Entry | undefined {
+function requireEntry<Entry>(what: string, entries: ReadonlyMap<string, Entry>, name: string | undefined): Entry | undefined {
   if (name === undefined) return undefined;
   if (entries.has(name)) return entries.get(name);
   const names = [...entries.keys()].toSorted().join(', ');

@@ -20,20 +20,20 @@ export function environmentProxy(server: URL, env: NodeJS.ProcessEnv): string | 
 function matches(rule: string, host: string, port: string): boolean {
   if (rule === '*') return true;
   const [, network, bits] = /^(.+)\/(\d+)$/.exec(rule) ?? [];
-  if (network !== undefined) return isWithin(host, network, Number(bits));
+  if (network !== undefined) return isInSubnet(host, network, Number(bits));
   const [, named = rule, onlyPort = port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(rule) ?? [];
-  return onlyPort === port && isHost(host, withoutBrackets(named));
+  return onlyPort === port && matchesHost(host, withoutBrackets(named));
 }
 
 /** `example.com` matches that host and its subdomains. `.example.com` and `*.example.com` match only the subdomains. */
-function isHost(host: string, named: string): boolean {
+function matchesHost(host: string, named: string): boolean {
   if (named === '') return false;
-  if (isIP(host) !== 0) return isWithin(host, named);
+  if (isIP(host) !== 0) return isInSubnet(host, named);
   const domain = named.replace(/^\*\./, '.');
   return domain.startsWith('.') ? host.endsWith(domain) : host === domain || host.endsWith(`.${domain}`);
 }
 
-function isWithin(host: string, network: string, bits?: number): boolean {
+function isInSubnet(host: string, network: string, bits?: number): boolean {
   const version = isIP(network);
   const [family, allBits] = version === 4 ? (['ipv4', 32] as const) : (['ipv6', 128] as const);
   if (version === 0 || isIP(host) !== version || (bits ?? 0) > allBits) return false;

@@ -2,14 +2,14 @@
 // from the ExecCredential that it prints.
 import { z } from 'zod';
 import { errorText } from '#core/base/error-text.ts';
-import { checkHelperPolicy } from './helper-policy.ts';
+import { checkCredentialPluginPolicy } from './helper-policy.ts';
 import { KubeconfigError } from './kubeconfig-error.ts';
 import type { ClusterEntry, ExecEntry } from './kubeconfig-file.ts';
-import { runLoginProgram, type Login, type LoginSurroundings } from './login.ts';
+import { runLoginProgram, type Login, type LoginContext } from './login.ts';
 import { pemOf } from './pem.ts';
 import { parseAsKubectl } from './yaml-file.ts';
 
-const answer = z.object({
+const execCredentialSchema = z.object({
   apiVersion: z.string(),
   status: z.object({
     token: z.string().nullish(),
@@ -20,22 +20,22 @@ const answer = z.object({
 });
 
 /** Runs the plugin that a user's `exec` names, by the `client.authentication.k8s.io` protocol. */
-export async function execLogin(exec: ExecEntry, cluster: ClusterEntry, around: LoginSurroundings): Promise<Login> {
+export async function execLogin(exec: ExecEntry, cluster: ClusterEntry, context: LoginContext): Promise<Login> {
   const { command = '', args = [], interactiveMode, installHint } = exec;
-  const refusal = (why: string): Error => new KubeconfigError(`the login helper ${command} ${why}`);
-  checkHelperPolicy(command, around.env);
-  const hasTerminal = around.hasTerminal === true && interactiveMode !== 'Never';
+  const pluginError = (why: string): Error => new KubeconfigError(`the login helper ${command} ${why}`);
+  checkCredentialPluginPolicy(command, context.env);
+  const hasTerminal = context.hasTerminal === true && interactiveMode !== 'Never';
   if (interactiveMode === 'Always' && !hasTerminal)
-    throw refusal('has interactiveMode Always, and stdin is not a terminal');
-  const env = { ...around.env, ...(await environmentOf(exec, cluster, hasTerminal)) };
-  const { failure, output } = await runLoginProgram(command, args, { ...around, env, hasTerminal }).catch(
+    throw pluginError('has interactiveMode Always, and stdin is not a terminal');
+  const env = { ...context.env, ...(await environmentOf(exec, cluster, hasTerminal)) };
+  const { failure, output } = await runLoginProgram(command, args, { ...context, env, hasTerminal }).catch(
     (error: unknown) => {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw refusal(`did not run: ${errorText(error)}`);
-      throw refusal(`is not installed. ${installHint ?? 'Install it, or correct exec.command in the kubeconfig'}`);
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw pluginError(`did not run: ${errorText(error)}`);
+      throw pluginError(`is not installed. ${installHint ?? 'Install it, or correct exec.command in the kubeconfig'}`);
     },
   );
-  if (failure !== undefined) throw refusal(`failed with ${failure}`);
-  return loginIn(output, exec, refusal);
+  if (failure !== undefined) throw pluginError(`failed with ${failure}`);
+  return parseExecCredential(output, exec, pluginError);
 }
 
 async function environmentOf(exec: ExecEntry, cluster: ClusterEntry, interactive: boolean): Promise<NodeJS.ProcessEnv> {
@@ -57,19 +57,19 @@ async function clusterInfo(cluster: ClusterEntry): Promise<object> {
 }
 
 /** No error message quotes the output, which may contain a token. */
-function loginIn(output: string, { apiVersion }: ExecEntry, refusal: (why: string) => Error): Login {
-  const said = answer.safeParse(documentIn(output)).data;
-  if (said === undefined) throw refusal('printed no ExecCredential with a status, in JSON or YAML');
-  if (said.apiVersion !== apiVersion)
-    throw refusal(`answered in ${said.apiVersion}; write that as exec.apiVersion in the kubeconfig`);
-  const { token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp } = said.status;
+function parseExecCredential(output: string, { apiVersion }: ExecEntry, pluginError: (why: string) => Error): Login {
+  const credential = execCredentialSchema.safeParse(tryParseDocument(output)).data;
+  if (credential === undefined) throw pluginError('printed no ExecCredential with a status, in JSON or YAML');
+  if (credential.apiVersion !== apiVersion)
+    throw pluginError(`answered in ${credential.apiVersion}; write that as exec.apiVersion in the kubeconfig`);
+  const { token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp } = credential.status;
   const expiresAtMs = expirationTimestamp ? Date.parse(expirationTimestamp) : Infinity;
   if (cert && key) return { token: token ?? undefined, certificate: { cert, key }, expiresAtMs };
-  if (!token || [cert, key].some(Boolean)) throw refusal('must give a token, or a certificate together with its key');
+  if (!token || [cert, key].some(Boolean)) throw pluginError('must give a token, or a certificate together with its key');
   return { token, expiresAtMs };
 }
 
-function documentIn(output: string): unknown {
+function tryParseDocument(output: string): unknown {
   try {
     return parseAsKubectl(output);
   } catch {

@@ -13,7 +13,7 @@ const kuberc = z.object({
 });
 
 /** Throws `KubeconfigError` if the policy forbids this command. */
-export function checkHelperPolicy(command: string, env: NodeJS.ProcessEnv): void {
+export function checkCredentialPluginPolicy(command: string, env: NodeJS.ProcessEnv): void {
   if (env['KUBERC'] === 'off') return;
   const path = [env['KUBERC']].find(Boolean) ?? inKubeFolder('kuberc', env);
   const { credentialPluginPolicy: policy, credentialPluginAllowlist: list } =

@@ -25,8 +25,8 @@ function fieldsOf<Shape extends z.ZodRawShape>(shape: Shape) {
 
 function namedList<Item extends { name?: string | undefined }>(item: z.ZodType<Item>) {
   return z.array(item).superRefine((items, check) => {
-    const twice = items.find(({ name }, at) => items.findIndex((other) => other.name === name) < at);
-    if (twice !== undefined) check.addIssue(`the name "${twice.name ?? ''}" is there twice; remove one of them`);
+    const duplicate = items.find(({ name }, at) => items.findIndex((other) => other.name === name) < at);
+    if (duplicate !== undefined) check.addIssue(`the name "${duplicate.name ?? ''}" is there twice; remove one of them`);
   });
 }
 
@@ -103,22 +103,22 @@ export function readKubeconfigFile(path: string): KubeconfigEntries | undefined 
   const folder = dirname(resolve(path));
   return {
     currentContext: found['current-context'],
-    clusters: new Map(clusters.map((each) => [each.name ?? '', below(folder, each.cluster ?? {}, clusterPaths)])),
-    users: new Map(users.map((each) => [each.name ?? '', userBelow(folder, each.user ?? {})])),
+    clusters: new Map(clusters.map((each) => [each.name ?? '', resolvePaths(folder, each.cluster ?? {}, clusterPaths)])),
+    users: new Map(users.map((each) => [each.name ?? '', resolveUserPaths(folder, each.user ?? {})])),
     contexts: new Map(contexts.map((each) => [each.name ?? '', each.context ?? {}])),
   };
 }
 
 const clusterPaths = ['certificate-authority'] as const;
 
-function userBelow(folder: string, entry: UserEntry): UserEntry {
-  const resolved = below(folder, entry, ['client-certificate', 'client-key', 'tokenFile']);
+function resolveUserPaths(folder: string, entry: UserEntry): UserEntry {
+  const resolved = resolvePaths(folder, entry, ['client-certificate', 'client-key', 'tokenFile']);
   // A command without a folder is looked up in the PATH.
   if (entry.exec?.command?.includes(sep) !== true) return resolved;
-  return { ...resolved, exec: below(folder, entry.exec, ['command']) };
+  return { ...resolved, exec: resolvePaths(folder, entry.exec, ['command']) };
 }
 
-function below<Entry extends object>(folder: string, entry: Entry, paths: readonly (keyof Entry)[]): Entry {
+function resolvePaths<Entry extends object>(folder: string, entry: Entry, paths: readonly (keyof Entry)[]): Entry {
   const resolved = paths.flatMap((key) => (typeof entry[key] === 'string' ? [[key, resolve(folder, entry[key])]] : []));
   return { ...entry, ...(Object.fromEntries(resolved) as Partial<Entry>) };
 }

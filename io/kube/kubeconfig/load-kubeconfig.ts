@@ -2,16 +2,16 @@
 // ServiceAccount. This is the entry point of the folder, for the kubectl plugin, the SDK and the programs in the
 // cluster.
 import type { CredentialSource } from '../credentials.ts';
-import { checkChoice } from './check-choice.ts';
-import { chooseContext, type Choice, type KubectlFlags } from './choose-context.ts';
+import { validateContext } from './check-choice.ts';
+import { chooseContext, type SelectedContext, type KubectlFlags } from './choose-context.ts';
 import { environmentProxy } from './environment-proxy.ts';
 import { execLogin } from './exec-login.ts';
 import { KubeconfigError } from './kubeconfig-error.ts';
 import { withoutEmpty } from './kubeconfig-file.ts';
-import type { Login, LoginSurroundings } from './login.ts';
+import type { Login, LoginContext } from './login.ts';
 import { mergeFiles } from './merge-files.ts';
 import { oidcLogin } from './oidc-login.ts';
-import { ownPod, type OwnPod } from './own-pod.ts';
+import { inClusterConfig, type InClusterConfig } from './own-pod.ts';
 import { UserCredentials } from './user-credentials.ts';
 
 /** The cluster and user that kubectl would use with the same flags and environment. */
@@ -26,7 +26,7 @@ export interface Kubeconfig {
   readonly kubectlArguments: readonly string[];
 }
 
-export interface Surroundings extends LoginSurroundings {
+export interface KubeconfigContext extends LoginContext {
   /** Whether a pod connects directly to its own cluster's API server, ignoring `HTTPS_PROXY`. */
   readonly isDirectInPod?: boolean;
   /** Overrides the folder in which a pod has the files of its ServiceAccount. */
@@ -37,25 +37,25 @@ export interface Surroundings extends LoginSurroundings {
  * Loads the kubeconfig by the rules of client-go's `tools/clientcmd`. Does not connect or log in yet. Throws
  * `KubeconfigError`.
  */
-export function loadKubeconfig(rawFlags: KubectlFlags, around: Surroundings): Kubeconfig {
+export function loadKubeconfig(rawFlags: KubectlFlags, options: KubeconfigContext): Kubeconfig {
   const flags = withoutEmpty(rawFlags);
-  const files = mergeFiles(flags.kubeconfig, around.env);
+  const files = mergeFiles(flags.kubeconfig, options.env);
   const chosen = chooseContext(files, flags);
-  const pod = ownPod(around.env, around.accountFolder);
+  const pod = inClusterConfig(options.env, options.accountFolder);
   // A context that names a cluster never falls back to the pod's cluster, even if that entry is missing.
-  const isOwnCluster = pod !== undefined && chosen.clusterName === '' && chosen.cluster.server === undefined;
-  const choice = isOwnCluster ? inOwnCluster(chosen, pod, flags) : chosen;
-  const url = serverOf(choice, around.env, files.missing);
-  checkChoice(choice, url.protocol === 'https:');
+  const isInCluster = pod !== undefined && chosen.clusterName === '' && chosen.cluster.server === undefined;
+  const choice = isInCluster ? withInClusterConfig(chosen, pod, flags) : chosen;
+  const url = serverOf(choice, options.env, files.missing);
+  validateContext(choice, url.protocol === 'https:');
   const { cluster, user, contextName: context } = choice;
   const pinned = withoutEmpty({ ...flags, context, namespace: '' });
   return {
     credentials: new UserCredentials({
       cluster,
-      user: { ...accountIn(url), ...user },
+      user: { ...basicAuthOf(url), ...user },
       server: `${url.origin}${url.pathname}`.replace(/\/+$/, ''),
-      proxy: isOwnCluster && around.isDirectInPod === true ? undefined : proxyOf(choice, url, around.env),
-      logIn: loginOf(choice, pinned, around),
+      proxy: isInCluster && options.isDirectInPod === true ? undefined : proxyOf(choice, url, options.env),
+      logIn: loginOf(choice, pinned, options),
     }),
     context,
     namespace: choice.namespace ?? pod?.namespace ?? 'default',
@@ -79,11 +79,11 @@ export function credentialsIn(kubeconfig: string): CredentialSource {
 }
 
 /** Go sends the user name and password of a URL if the request has no other authorization. */
-function accountIn({ username, password }: URL): { username?: string; password?: string } {
+function basicAuthOf({ username, password }: URL): { username?: string; password?: string } {
   return username === '' ? {} : { username: decodeURIComponent(username), password: decodeURIComponent(password) };
 }
 
-function inOwnCluster(choice: Choice, pod: OwnPod, flags: KubectlFlags): Choice {
+function withInClusterConfig(choice: SelectedContext, pod: InClusterConfig, flags: KubectlFlags): SelectedContext {
   const entries = {
     currentContext: 'pod',
     contexts: new Map([['pod', { cluster: 'pod', user: 'pod' }]]),
@@ -99,20 +99,20 @@ function inOwnCluster(choice: Choice, pod: OwnPod, flags: KubectlFlags): Choice 
  * Throws if no server is configured. kubectl would try `localhost:8080`, where no cluster listens any more, but other
  * programs do.
  */
-function serverOf({ cluster, clusterName }: Choice, env: NodeJS.ProcessEnv, missing: readonly string[]): URL {
+function serverOf({ cluster, clusterName }: SelectedContext, env: NodeJS.ProcessEnv, missing: readonly string[]): URL {
   const server = cluster.server ?? env['KUBERNETES_MASTER'];
   if (!server) {
-    const lacks = missing.map((path) => `${path} does not exist`);
-    if (clusterName !== '') lacks.push(`the kubeconfig has no server for cluster "${clusterName}"`);
-    const wayOut = 'set KUBECONFIG or --kubeconfig, or run kubectl config use-context';
-    throw new KubeconfigError(`no cluster is configured: ${[...lacks, wayOut].join('; ')}`);
+    const problems = missing.map((path) => `${path} does not exist`);
+    if (clusterName !== '') problems.push(`the kubeconfig has no server for cluster "${clusterName}"`);
+    const advice = 'set KUBECONFIG or --kubeconfig, or run kubectl config use-context';
+    throw new KubeconfigError(`no cluster is configured: ${[...problems, advice].join('; ')}`);
   }
   const url = URL.parse(server.includes('://') ? server : `http://${server}`);
   if (url !== null && /^https?:$/.test(url.protocol)) return url;
   throw new KubeconfigError(`the server of cluster "${clusterName}" is "${server}"; write it as https://HOST:PORT`);
 }
 
-function proxyOf({ cluster }: Choice, server: URL, env: NodeJS.ProcessEnv): string | undefined {
+function proxyOf({ cluster }: SelectedContext, server: URL, env: NodeJS.ProcessEnv): string | undefined {
   const proxy = cluster['proxy-url'] ?? environmentProxy(server, env);
   if (proxy === undefined || /^(https?|socks5h?):$/.test(URL.parse(proxy)?.protocol ?? '')) return proxy;
   const name = server.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
@@ -120,17 +120,17 @@ function proxyOf({ cluster }: Choice, server: URL, env: NodeJS.ProcessEnv): stri
 }
 
 /** Credentials in the kubeconfig or in flags take precedence over a login. */
-function loginOf(choice: Choice, pinned: KubectlFlags, around: Surroundings): (() => Promise<Login>) | undefined {
+function loginOf(choice: SelectedContext, pinned: KubectlFlags, options: KubeconfigContext): (() => Promise<Login>) | undefined {
   const { user, cluster } = choice;
   const { exec } = user;
   if ([user.token, user.tokenFile, user.username].some(Boolean)) return undefined;
   if (user['auth-provider'] !== undefined) {
-    const readUser = (): Choice['user'] => chooseContext(mergeFiles(pinned.kubeconfig, around.env), pinned).user;
-    return () => oidcLogin(readUser, argumentsOf(pinned), around);
+    const readUser = (): SelectedContext['user'] => chooseContext(mergeFiles(pinned.kubeconfig, options.env), pinned).user;
+    return () => oidcLogin(readUser, argumentsOf(pinned), options);
   }
   if (exec === undefined || [user['client-certificate'], user['client-certificate-data']].some(Boolean))
     return undefined;
-  return () => execLogin(exec, cluster, around);
+  return () => execLogin(exec, cluster, options);
 }
 
 function argumentsOf(flags: KubectlFlags): readonly string[] {

@@ -13,7 +13,7 @@ export interface Login {
 }
 
 /** What the login program inherits from this process. */
-export interface LoginSurroundings {
+export interface LoginContext {
   readonly env: NodeJS.ProcessEnv;
   /** Whether stdin is a terminal on which the user may be prompted. */
   readonly hasTerminal?: boolean;
@@ -27,7 +27,7 @@ export interface LoginSurroundings {
 export async function runLoginProgram(
   command: string,
   args: readonly string[],
-  { env, hasTerminal, signal }: LoginSurroundings,
+  { env, hasTerminal, signal }: LoginContext,
 ): Promise<{ readonly failure: string | undefined; readonly output: string }> {
   const child = spawn(command, args, { env, signal, stdio: [hasTerminal ? 'inherit' : 'ignore', 'pipe', 'inherit'] });
   const [output] = await Promise.all([text(child.stdout), once(child, 'close')]);

@@ -14,10 +14,10 @@ export interface MergedFiles extends KubeconfigEntries {
  * entry comes from the first file that has it, and so does the current context.
  */
 export function mergeFiles(explicit: string | undefined, env: NodeJS.ProcessEnv): MergedFiles {
-  const usual = inKubeFolder('config', env);
-  const listed = env['KUBECONFIG'] ? env['KUBECONFIG'].split(delimiter).filter(Boolean) : [usual];
+  const defaultPath = inKubeFolder('config', env);
+  const listed = env['KUBECONFIG'] ? env['KUBECONFIG'].split(delimiter).filter(Boolean) : [defaultPath];
   // A pod's user may have a home directory that it cannot access. That must not be an error.
-  const readFile = (path: string) => (path === usual && !existsSync(path) ? undefined : readKubeconfigFile(path));
+  const readFile = (path: string) => (path === defaultPath && !existsSync(path) ? undefined : readKubeconfigFile(path));
   const read = (explicit === undefined ? listed : [explicit]).map((path) => ({ path, file: readFile(path) }));
   const files = read.flatMap(({ file }) => file ?? []);
   if (explicit !== undefined && files.length === 0)

@@ -6,17 +6,17 @@ import { join } from 'node:path';
 import type { ClusterEntry, UserEntry } from './kubeconfig-file.ts';
 
 /** The configuration in the form of kubeconfig entries. */
-export interface OwnPod {
+export interface InClusterConfig {
   readonly cluster: ClusterEntry;
   readonly user: UserEntry;
   readonly namespace: string | undefined;
 }
 
 /** Returns undefined outside a pod, and in a pod without a ServiceAccount token. */
-export function ownPod(
+export function inClusterConfig(
   env: NodeJS.ProcessEnv,
   folder = '/var/run/secrets/kubernetes.io/serviceaccount',
-): OwnPod | undefined {
+): InClusterConfig | undefined {
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port, POD_NAMESPACE: namespace } = env;
   const [tokenFile, namespaceFile] = [join(folder, 'token'), join(folder, 'namespace')];
   if (!host || !port || !existsSync(tokenFile)) return undefined;

@@ -12,11 +12,11 @@ export async function pemOf(
 ): Promise<string | undefined> {
   const [path, data] = [entry[field], entry[`${field}-data`]];
   if (data !== undefined) return Buffer.from(data, 'base64').toString();
-  return path === undefined ? undefined : await namedFile(field, path);
+  return path === undefined ? undefined : await readReferencedFile(field, path);
 }
 
 /** Reads the file that a field of the kubeconfig names. */
-export async function namedFile(field: string, path: string): Promise<string> {
+export async function readReferencedFile(field: string, path: string): Promise<string> {
   try {
     return await readFile(path, 'utf8');
   } catch (error) {

@@ -4,15 +4,15 @@ import { getCACertificates } from 'node:tls';
 import type { Credentials, CredentialSource, TlsSettings } from '../credentials.ts';
 import type { ClusterEntry, UserEntry } from './kubeconfig-file.ts';
 import type { Login } from './login.ts';
-import { namedFile, pemOf } from './pem.ts';
+import { readReferencedFile, pemOf } from './pem.ts';
 
 /**
  * How long credentials are cached before their files are read again. ServiceAccount tokens are rotated well before they
  * expire, so this is often enough.
  */
-const freshMs = 10_000;
+const cacheTtlMs = 10_000;
 
-export interface UserAtCluster extends Pick<Credentials, 'server' | 'proxy'> {
+export interface UserCredentialsOptions extends Pick<Credentials, 'server' | 'proxy'> {
   readonly cluster: ClusterEntry;
   readonly user: UserEntry;
   /** Undefined if the kubeconfig contains the credentials itself. */
@@ -24,22 +24,22 @@ export interface UserAtCluster extends Pick<Credentials, 'server' | 'proxy'> {
  * or the server has rejected it, and concurrent calls share one login.
  */
 export class UserCredentials implements CredentialSource {
-  readonly #of: UserAtCluster;
+  readonly #options: UserCredentialsOptions;
   readonly #loginOf = new WeakMap<Credentials, Login | undefined>();
   #login: Login | undefined;
   #current: Promise<Credentials> | undefined;
   #staleAtMs = 0;
 
-  constructor(of: UserAtCluster) {
-    this.#of = of;
+  constructor(options: UserCredentialsOptions) {
+    this.#options = options;
   }
 
   read(): Promise<Credentials> {
     if (this.#current !== undefined && Date.now() < this.#staleAtMs) return this.#current;
     this.#staleAtMs = Infinity;
-    this.#current = this.#readAnew().then(
+    this.#current = this.#reload().then(
       (credentials) => {
-        this.#staleAtMs = Math.min(Date.now() + freshMs, this.#login?.expiresAtMs ?? Infinity);
+        this.#staleAtMs = Math.min(Date.now() + cacheTtlMs, this.#login?.expiresAtMs ?? Infinity);
         return credentials;
       },
       (error: unknown) => {
@@ -60,23 +60,23 @@ export class UserCredentials implements CredentialSource {
   /** The user's bearer token, if there is one. */
   async token(): Promise<string | undefined> {
     await this.read();
-    return tokenOf(this.#of.user, this.#login);
+    return tokenOf(this.#options.user, this.#login);
   }
 
-  async #readAnew(): Promise<Credentials> {
-    const { server, proxy, cluster, user, logIn } = this.#of;
-    const headers = impersonation(user);
+  async #reload(): Promise<Credentials> {
+    const { server, proxy, cluster, user, logIn } = this.#options;
+    const headers = impersonationHeaders(user);
     // kubectl sends no credentials without TLS.
     if (server.startsWith('http:')) return { server, proxy, headers, tls: {} };
     if (this.#login === undefined || this.#login.expiresAtMs <= Date.now()) this.#login = await logIn?.();
-    const tls = { ...(await trustOf(cluster)), ...(this.#login?.certificate ?? (await certificateOf(user))) };
+    const tls = { ...(await serverTrustOf(cluster)), ...(this.#login?.certificate ?? (await certificateOf(user))) };
     const credentials = { server, proxy, tls, headers: { ...headers, ...(await authorization(user, this.#login)) } };
     this.#loginOf.set(credentials, this.#login);
     return credentials;
   }
 }
 
-async function trustOf(cluster: ClusterEntry): Promise<TlsSettings> {
+async function serverTrustOf(cluster: ClusterEntry): Promise<TlsSettings> {
   const servername = cluster['tls-server-name'];
   const named = servername === undefined ? {} : { servername };
   if (cluster['insecure-skip-tls-verify'] === true) return { ...named, rejectUnauthorized: false };
@@ -103,14 +103,14 @@ async function authorization(user: UserEntry, login: Login | undefined): Promise
 async function tokenOf({ token, tokenFile }: UserEntry, login: Login | undefined): Promise<string | undefined> {
   if (tokenFile === undefined) return token ?? login?.token;
   try {
-    return (await namedFile('tokenFile', tokenFile)).trim() || token;
+    return (await readReferencedFile('tokenFile', tokenFile)).trim() || token;
   } catch (error) {
     if (token === undefined) throw error;
     return token;
   }
 }
 
-function impersonation(user: UserEntry): Credentials['headers'] {
+function impersonationHeaders(user: UserEntry): Credentials['headers'] {
   if (user.as === undefined) return {};
   const extras = Object.entries(user['as-user-extra'] ?? {});
   const headers: (readonly [string, readonly string[]])[] = [

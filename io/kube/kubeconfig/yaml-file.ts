@@ -13,11 +13,11 @@ const binaryTag = textTag('binary', (source) => Buffer.from(source, 'base64').to
 const timestampTag = textTag('timestamp', (source) => source);
 
 /** For kubectl `yes` is true, `<<` merges, and the last of two equal keys wins. */
-const asKubectl = { schema: CORE_SCHEMA.withTags(boolYaml11Tag, mergeTag, binaryTag, timestampTag), json: true };
+const kubectlYamlOptions = { schema: CORE_SCHEMA.withTags(boolYaml11Tag, mergeTag, binaryTag, timestampTag), json: true };
 
 /** Parses the first document of a YAML or JSON text. Throws `YAMLException`, whose message quotes the text. */
 export function parseAsKubectl(text: string): unknown {
-  return loadAll(text, asKubectl)[0];
+  return loadAll(text, kubectlYamlOptions)[0];
 }
 
 /** PowerShell writes UTF-16 with a byte order mark. */
@@ -27,18 +27,18 @@ function textOf(bytes: Buffer): string {
 }
 
 /** Reads one of kubectl's files, in YAML or JSON. Undefined if it does not exist. An empty file is an empty object. */
-export function readYamlFile<T>(path: string, what: string, schema: z.ZodType<T>): T | undefined {
-  const refusal = (why: string): Error => new KubeconfigError(`the ${what} cannot be read: ${path}: ${why}`);
+export function readYamlFile<T>(path: string, fileKind: string, schema: z.ZodType<T>): T | undefined {
+  const readError = (why: string): Error => new KubeconfigError(`the ${fileKind} cannot be read: ${path}: ${why}`);
   let document: unknown;
   try {
     document = parseAsKubectl(textOf(readFileSync(path)));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     // The exception's full message quotes lines of the file, which may contain a token.
-    if (error instanceof YAMLException) throw refusal(`line ${(error.mark?.line ?? 0) + 1}: ${error.reason}`);
-    throw refusal(errorText(error));
+    if (error instanceof YAMLException) throw readError(`line ${(error.mark?.line ?? 0) + 1}: ${error.reason}`);
+    throw readError(errorText(error));
   }
   const parsed = schema.safeParse(document ?? {});
   if (parsed.success) return parsed.data;
-  throw refusal(parsed.error.issues.map(({ path: at, message }) => `${at.join('.')}: ${message}`).join('; '));
+  throw readError(parsed.error.issues.map(({ path: at, message }) => `${at.join('.')}: ${message}`).join('; '));
 }

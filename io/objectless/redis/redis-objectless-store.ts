@@ -5,16 +5,16 @@ import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import * as lua from '../../brokers/lua-scripts.ts';
-import { answered } from '../../brokers/redis/answered.ts';
+import { withBrokerErrors } from '../../brokers/redis/answered.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
-import { afterlifeSeconds, RunKeys } from '../../runs/run-keys.ts';
+import { endedRunTtlSeconds, RunKeys } from '../../runs/run-keys.ts';
 import { RedisRecordStore, type RuleLocation } from '../../sent-canvases/redis/redis-record-store.ts';
 import {
   trimBatchSize,
   endListOf,
   promisedBatchSize,
-  rememberedMs,
-  rememberedNames,
+  recentNameTtlMs,
+  maxRecentNames,
   type CanvasRunTransaction,
   type CanvasRunStore,
   type CanvasRunWrite,
@@ -29,9 +29,9 @@ import {
   type RunListCursor,
   type RunListQuery,
 } from '../run-queries.ts';
-import { abridged, headText, parseRun, specText } from '../objectless-text.ts';
-import { shownSmallRun, smallMark, type ReleasedSmallStore, type SmallRecord } from '../released-small-runs.ts';
-import { readMarks } from './read-marks.ts';
+import { withMutableSpecOnly, headText, parseCanvasRun, specText } from '../objectless-text.ts';
+import { legacyRunAsCanvasRun, legacyHeadPrefix, type LegacyRunStore, type LegacyRunRecord } from '../released-small-runs.ts';
+import { readListPage } from './read-marks.ts';
 
 /** The suffixes of the store's keys, in the order in which each script gets them. They must never change. */
 const keyNames = [
@@ -86,16 +86,16 @@ export function canvasRunKey(
 
 /** Stops deduplicating the runs that were added before this time, unless they are still stored. */
 export async function forgetRunNames(location: CanvasRunStoreLocation, beforeMs: number): Promise<void> {
-  await answered(location.client.zremrangebyscore(canvasRunKey(location, 'taken'), '-inf', `(${beforeMs}`));
+  await withBrokerErrors(location.client.zremrangebyscore(canvasRunKey(location, 'taken'), '-inf', `(${beforeMs}`));
 }
 
 /** Stores CanvasRuns in the results Redis. */
 export class RedisCanvasRunStore implements CanvasRunStore {
   readonly namespaceUid: string;
   readonly records: RedisRecordStore;
-  readonly released: ReleasedSmallStore = {
+  readonly released: LegacyRunStore = {
     scanSmall: (offset, count) => this.#scanSmall(offset, count),
-    readSmall: async (name) => (await this.#readSome([name])).map(smallIn)[0],
+    readSmall: async (name) => (await this.#readBatch([name])).map(asLegacyRecord)[0],
     clearSmallLedger: () => this.#clearSmallLedger(),
   };
   readonly #client: Redis;
@@ -115,37 +115,37 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     this.records = new RedisRecordStore({ client, prefix, indexPrefix: canvasRunKey(location, '') }, rules);
   }
 
-  async list(list: CanvasRunList, asked: RunListQuery): Promise<readonly ListedCanvasRun[]> {
-    const [usual, small] = await Promise.all([
-      this.#names(list, asked),
-      list === 'Live' && asked.skipsSmall !== true ? this.#names('small', asked) : [],
+  async list(list: CanvasRunList, query: RunListQuery): Promise<readonly ListedCanvasRun[]> {
+    const [engineRuns, small] = await Promise.all([
+      this.#names(list, query),
+      list === 'Live' && query.skipsSmall !== true ? this.#names('small', query) : [],
     ]);
-    const page = [...usual, ...small].sort((one, other) => oldestFirst(other, one)).slice(0, asked.most);
+    const page = [...engineRuns, ...small].sort((one, other) => oldestFirst(other, one)).slice(0, query.most);
     if (page.length === 0) return [];
-    const runs = await this.#listed(
+    const runs = await this.#readListed(
       page.map(({ name }) => name),
-      asked,
+      query,
     );
     const listed = page.flatMap(({ atMs }, at) => (runs[at] === undefined ? [] : [{ atMs, run: runs[at] }]));
     // A short page would look like the end.
-    if (listed.length === page.length || page.length < asked.most) return listed;
-    return [...listed, ...(await this.list(list, { ...asked, after: page.at(-1) }))].slice(0, asked.most);
+    if (listed.length === page.length || page.length < query.most) return listed;
+    return [...listed, ...(await this.list(list, { ...query, after: page.at(-1) }))].slice(0, query.most);
   }
 
   async counts(): Promise<Readonly<Record<CanvasRunList, number>>> {
-    const count = (list: CanvasRunList | 'small'): Promise<number> => answered(this.#client.zcard(this.#key(list)));
+    const count = (list: CanvasRunList | 'small'): Promise<number> => withBrokerErrors(this.#client.zcard(this.#key(list)));
     const counts = [count('Live'), count('small'), count('Succeeded'), count('Failed')] as const;
     const [live, small, Succeeded, Failed] = await Promise.all(counts);
     return { Live: live + small, Succeeded, Failed };
   }
 
   async read(name: string): Promise<StoredCanvasRun | undefined> {
-    const [record] = await this.#readSome([name]);
-    return record && runIn(record);
+    const [record] = await this.#readBatch([name]);
+    return record && parseRecord(record);
   }
 
   async apart(uid: string): Promise<string | undefined> {
-    return (await answered(this.#client.hget(this.#key('apart'), uid))) ?? undefined;
+    return (await withBrokerErrors(this.#client.hget(this.#key('apart'), uid))) ?? undefined;
   }
 
   async ask(name: string, request: CanvasRunRequest): Promise<boolean> {
@@ -154,25 +154,25 @@ export class RedisCanvasRunStore implements CanvasRunStore {
 
   async load(): ReturnType<CanvasRunStore['load']> {
     const revision = await this.#revision();
-    const names = await answered(this.#client.zrange(this.#key('Live'), 0, '-1'));
+    const names = await withBrokerErrors(this.#client.zrange(this.#key('Live'), 0, '-1'));
     const runs: (StoredCanvasRun | undefined)[] = [];
     while (runs.length < names.length)
-      runs.push(...(await this.#readSome(names.slice(runs.length))).map(({ head, spec }) => parseRun(head, spec)));
+      runs.push(...(await this.#readBatch(names.slice(runs.length))).map(({ head, spec }) => parseCanvasRun(head, spec)));
     return { revision, runs: runs.filter((run) => run !== undefined) };
   }
 
   async write({ from, to, nowMs, writes }: CanvasRunTransaction): ReturnType<CanvasRunStore['write']> {
-    const args = [from, to, nowMs, rememberedNames, nowMs - rememberedMs, this.#prefix, ...writes.flatMap(argumentsOf)];
+    const args = [from, to, nowMs, maxRecentNames, nowMs - recentNameTtlMs, this.#prefix, ...writes.flatMap(argumentsOf)];
     const reply = await this.#run(scripts.write, args);
     return reply === 'Outdated' ? reply : { refused: reply as number[] };
   }
 
   async poll(): ReturnType<CanvasRunStore['poll']> {
-    const open = answered(this.#client.zrange(this.#key('asked'), 0, String(requestBatchSize - 1)));
-    const unpaid = answered(this.#client.zrange(this.#key('owed'), 0, String(promisedBatchSize - 1)));
-    const exists = async (key: string): Promise<boolean> => (await answered(this.#client.exists(key))) > 0;
+    const pendingRequests = withBrokerErrors(this.#client.zrange(this.#key('asked'), 0, String(requestBatchSize - 1)));
+    const promised = withBrokerErrors(this.#client.zrange(this.#key('owed'), 0, String(promisedBatchSize - 1)));
+    const exists = async (key: string): Promise<boolean> => (await withBrokerErrors(this.#client.exists(key))) > 0;
     const others = [this.#revision(), exists(this.#key('records')), exists(this.#key('small'))] as const;
-    const [texts, owed, revision, hasRecords, hasReleased] = await Promise.all([open, unpaid, ...others]);
+    const [texts, owed, revision, hasRecords, hasReleased] = await Promise.all([pendingRequests, promised, ...others]);
     const asked = texts.flatMap((text) => {
       const request = canvasRunRequests.find((each) => text.startsWith(`${each} `));
       return request === undefined ? [] : [{ request, name: text.slice(request.length + 1) }];
@@ -183,84 +183,84 @@ export class RedisCanvasRunStore implements CanvasRunStore {
   async trim({ nowMs, succeeded, failed, bytes }: CanvasRunRetention): Promise<number> {
     const keys = this.#runKeys;
     const ofRun = [keys.head('*'), keys.slots('*'), keys.kept('*'), keys.outbox('*')];
-    const args = [nowMs, succeeded, failed, bytes, trimBatchSize, afterlifeSeconds, ...ofRun];
+    const args = [nowMs, succeeded, failed, bytes, trimBatchSize, endedRunTtlSeconds, ...ofRun];
     return Number(await this.#run(scripts.trim, args));
   }
 
   uids(): Promise<readonly string[]> {
-    return answered(this.#client.hvals(this.#key('uids')));
+    return withBrokerErrors(this.#client.hvals(this.#key('uids')));
   }
 
-  apartUids(): Promise<readonly string[]> {
-    return answered(this.#client.hkeys(this.#key('apart')));
+  offloadedUids(): Promise<readonly string[]> {
+    return withBrokerErrors(this.#client.hkeys(this.#key('apart')));
   }
 
-  async removeApart(uid: string): Promise<void> {
-    await answered(this.#client.hdel(this.#key('apart'), uid));
+  async removeOffloadedCanvas(uid: string): Promise<void> {
+    await withBrokerErrors(this.#client.hdel(this.#key('apart'), uid));
   }
 
   async #revision(): Promise<string> {
-    return (await answered(this.#client.get(this.#key('revision')))) ?? '';
+    return (await withBrokerErrors(this.#client.get(this.#key('revision')))) ?? '';
   }
 
   #names(order: CanvasRunList | 'small', page: RunListQuery): Promise<readonly RunListCursor[]> {
-    return readMarks(this.#client, this.#key(order), page);
+    return readListPage(this.#client, this.#key(order), page);
   }
 
-  async #scanSmall(offset: number, count: number): Promise<readonly SmallRecord[]> {
-    const names = await answered(this.#client.zrange(this.#key('small'), offset, String(offset + count - 1)));
-    return (await this.#readSome(names)).flatMap((texts) => smallIn(texts) ?? []);
+  async #scanSmall(offset: number, count: number): Promise<readonly LegacyRunRecord[]> {
+    const names = await withBrokerErrors(this.#client.zrange(this.#key('small'), offset, String(offset + count - 1)));
+    return (await this.#readBatch(names)).flatMap((texts) => asLegacyRecord(texts) ?? []);
   }
 
   async #clearSmallLedger(): Promise<void> {
     const [client, ledger] = [this.#client, this.#key('small-ledger')];
-    const queues = await answered(client.hkeys(ledger));
-    await answered(Promise.all(queues.map((queue) => client.hdel(this.#runKeys.backlogCounts(0, queue), this.#key('small')))));
-    await answered(client.del(ledger));
+    const queues = await withBrokerErrors(client.hkeys(ledger));
+    await withBrokerErrors(Promise.all(queues.map((queue) => client.hdel(this.#runKeys.backlogCounts(0, queue), this.#key('small')))));
+    await withBrokerErrors(client.del(ledger));
   }
 
   /**
    * Reads runs for a list. The head is enough, except for a legacy small run, whose status is computed from its canvas.
    */
-  async #listed(
+  async #readListed(
     names: readonly string[],
     { smallWith = '' }: RunListQuery,
   ): Promise<readonly (StoredCanvasRun | undefined)[]> {
-    const heads = await answered(this.#client.hmget(this.#key('heads'), ...names));
+    const heads = await withBrokerErrors(this.#client.hmget(this.#key('heads'), ...names));
     const small = names.filter(
-      (_, at) => heads[at]?.startsWith(smallMark) && heads[at].toLowerCase().includes(smallWith),
+      (_, at) => heads[at]?.startsWith(legacyHeadPrefix) && heads[at].toLowerCase().includes(smallWith),
     );
     const read = new Map<string, StoredCanvasRun | undefined>();
     while (read.size < small.length)
-      for (const record of await this.#readSome(small.slice(read.size))) read.set(record.name, runIn(record));
+      for (const record of await this.#readBatch(small.slice(read.size))) read.set(record.name, parseRecord(record));
     return names.map((name, at) => {
       const run = read.get(name);
-      return run === undefined ? parseRun(heads[at]) : abridged(run);
+      return run === undefined ? parseCanvasRun(heads[at]) : withMutableSpecOnly(run);
     });
   }
 
   /** Reads the texts of as many of these names as fit one call, from the start, and at least one. */
-  async #readSome(names: readonly string[]): Promise<readonly SmallRecord[]> {
-    const asked = names.slice(0, readBatchSize);
-    const texts = (await this.#run(scripts.read, [limits.fetchedBytes, ...asked])) as readonly string[];
-    return asked.slice(0, texts.length / 5).map((name, at) => {
+  async #readBatch(names: readonly string[]): Promise<readonly LegacyRunRecord[]> {
+    const batch = names.slice(0, readBatchSize);
+    const texts = (await this.#run(scripts.read, [limits.fetchedBytes, ...batch])) as readonly string[];
+    return batch.slice(0, texts.length / 5).map((name, at) => {
       const [head = '', spec = '', state = '', uid = '', apart = ''] = texts.slice(at * 5, at * 5 + 5);
       return { name, head, spec, state, uid, apart };
     });
   }
 
   #run(script: RedisScript, args: readonly ScriptArgument[]): Promise<unknown> {
-    return answered(script.run(this.#client, this.#keys, args));
+    return withBrokerErrors(script.run(this.#client, this.#keys, args));
   }
 }
 
-function smallIn(texts: SmallRecord): SmallRecord | undefined {
-  return texts.head.startsWith(smallMark) ? { ...texts, head: texts.head.slice(smallMark.length) } : undefined;
+function asLegacyRecord(texts: LegacyRunRecord): LegacyRunRecord | undefined {
+  return texts.head.startsWith(legacyHeadPrefix) ? { ...texts, head: texts.head.slice(legacyHeadPrefix.length) } : undefined;
 }
 
-function runIn(texts: SmallRecord): StoredCanvasRun | undefined {
-  const small = smallIn(texts);
-  return small === undefined ? parseRun(texts.head, texts.spec) : shownSmallRun(small, Date.now());
+function parseRecord(texts: LegacyRunRecord): StoredCanvasRun | undefined {
+  const small = asLegacyRecord(texts);
+  return small === undefined ? parseCanvasRun(texts.head, texts.spec) : legacyRunAsCanvasRun(small, Date.now());
 }
 
 /** The six values of a write, as `write.lua` reads them. */

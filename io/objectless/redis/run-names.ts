@@ -1,13 +1,13 @@
 // Finds the names of CanvasRuns in Redis without loading the runs: those that are live, or those with a given `run48`,
 // the start of a run's UID that its task ids contain.
 import { run48Of } from '#core/base/task-id.ts';
-import { answered } from '../../brokers/redis/answered.ts';
+import { withBrokerErrors } from '../../brokers/redis/answered.ts';
 import { canvasRunKey, RedisCanvasRunStore, type CanvasRunStoreLocation } from './redis-objectless-store.ts';
 
 const scanBatchSize = 2_000;
 
 /** Covers the runs of one connection. Methods throw `BrokerUnavailable`. */
-export class RunNames {
+export class CanvasRunNames {
   readonly #location: CanvasRunStoreLocation;
 
   constructor(location: CanvasRunStoreLocation) {
@@ -19,7 +19,7 @@ export class RunNames {
     const { client } = this.#location;
     const newest = async (order: 'Live' | 'small' | 'driven', count: number) => {
       const key = canvasRunKey(this.#location, order);
-      const [names, all] = await answered(Promise.all([client.zrevrange(key, 0, count - 1), client.zcard(key)]));
+      const [names, all] = await withBrokerErrors(Promise.all([client.zrevrange(key, 0, count - 1), client.zcard(key)]));
       return { names, others: Math.max(0, all - count) };
     };
     // Read in this order, so that a run that the engine takes over meanwhile is not missed.
@@ -37,7 +37,7 @@ export class RunNames {
     for (const record of await new RedisCanvasRunStore(this.#location).records.read([...run48s]))
       if (record !== undefined) found.set(run48Of(record.uid), record.name);
     for (let cursor = '0'; found.size < run48s.size;) {
-      const [next, texts] = await answered(client.hscan(key, cursor, 'COUNT', scanBatchSize));
+      const [next, texts] = await withBrokerErrors(client.hscan(key, cursor, 'COUNT', scanBatchSize));
       for (let at = 0; at < texts.length; at += 2) {
         const run48 = run48Of(texts[at + 1] ?? '');
         if (run48s.has(run48)) found.set(run48, texts[at] ?? '');

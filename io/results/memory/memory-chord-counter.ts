@@ -41,8 +41,8 @@ export class MemoryChordCounter {
     const chord = this.#chord(report.groupId);
     const member = `${report.taskId}:${String(report.index)}`;
     if (!chord.reports.has(member)) chord.reports.set(member, report);
-    const isWhole = chord.members !== undefined && chord.reports.size === chord.members + chord.added;
-    if (!isWhole || chord.isClaimed) return Promise.resolve(undefined);
+    const isComplete = chord.members !== undefined && chord.reports.size === chord.members + chord.added;
+    if (!isComplete || chord.isClaimed) return Promise.resolve(undefined);
     chord.isClaimed = true;
     return Promise.resolve(member);
   }

@@ -4,19 +4,19 @@ import { utf8Length } from '#core/base/utf8-length.ts';
 import { endNumberOf } from '#core/celery/end-number.ts';
 import { mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
 import {
-  engineIds,
+  engineIdPattern,
   tailBytes,
-  tailFromBytes,
+  minBytesForTail,
   type ForgetOptions,
-  type Hearing,
-  type HearingOptions,
-  type ResultGlance,
+  type ResultSubscription,
+  type ResultSubscriptionOptions,
+  type ResultPreview,
   type ResultListener,
   type ResultStore,
   type ResultWrite,
 } from '../result-store.ts';
 
-interface Listening {
+interface Subscriber {
   readonly listener: ResultListener;
   readonly patterns: readonly RegExp[];
 }
@@ -24,7 +24,7 @@ interface Listening {
 /** A result store within one process. Nothing expires. */
 export class MemoryResultStore implements ResultStore {
   readonly #texts: Map<string, string>;
-  readonly #listening = new Set<Listening>();
+  readonly #subscribers = new Set<Subscriber>();
 
   /** `texts`: the stored results by id, for callers that want to read them or to simulate their loss. */
   constructor(texts: Map<string, string> = new Map()) {
@@ -39,11 +39,11 @@ export class MemoryResultStore implements ResultStore {
     return Promise.resolve(ids.map((id) => this.#texts.get(id)));
   }
 
-  glance(ids: readonly string[]): Promise<readonly (ResultGlance | undefined)[]> {
+  preview(ids: readonly string[]): Promise<readonly (ResultPreview | undefined)[]> {
     return Promise.resolve(
       ids.map((id) => {
         const text = this.#texts.get(id);
-        return text === undefined ? undefined : glanceAt(text);
+        return text === undefined ? undefined : previewOf(text);
       }),
     );
   }
@@ -53,13 +53,13 @@ export class MemoryResultStore implements ResultStore {
     return Promise.resolve();
   }
 
-  subscribe(listener: ResultListener, { ids = [engineIds] }: HearingOptions = {}): Hearing {
-    const listening = { listener, patterns: ids.map(globOf) };
+  subscribe(listener: ResultListener, { ids = [engineIdPattern] }: ResultSubscriptionOptions = {}): ResultSubscription {
+    const subscriber = { listener, patterns: ids.map(globOf) };
     queueMicrotask(() => {
-      this.#listening.add(listening);
+      this.#subscribers.add(subscriber);
       listener.missed();
     });
-    return { close: () => queueMicrotask(() => this.#listening.delete(listening)) };
+    return { close: () => queueMicrotask(() => this.#subscribers.delete(subscriber)) };
   }
 
   #storeOne({ id, text, keepsEndsFrom = Infinity }: ResultWrite): boolean {
@@ -69,7 +69,7 @@ export class MemoryResultStore implements ResultStore {
     if ((state === 'FAILURE' || state === 'REVOKED') && endNumberOf(old) >= keepsEndsFrom) return false;
     this.#texts.set(id, text);
     queueMicrotask(() => {
-      for (const { listener, patterns } of this.#listening) {
+      for (const { listener, patterns } of this.#subscribers) {
         if (patterns.some((pattern) => pattern.test(id))) listener.onResult(id, text);
       }
     });
@@ -77,9 +77,9 @@ export class MemoryResultStore implements ResultStore {
   }
 }
 
-function glanceAt(text: string): ResultGlance {
+function previewOf(text: string): ResultPreview {
   const bytes = utf8Length(text);
-  return { bytes, head: text.slice(0, 32), tail: bytes < tailFromBytes ? undefined : text.slice(-tailBytes) };
+  return { bytes, head: text.slice(0, 32), tail: bytes < minBytesForTail ? undefined : text.slice(-tailBytes) };
 }
 
 function globOf(pattern: string): RegExp {

@@ -1,14 +1,14 @@
 // Lists and reads the task results that are stored in Redis under Celery's keys, so that the data API can show them to
 // users.
 import type { Redis } from 'ioredis';
-import type { KeptResult } from '#core/queue-contents/show-task-result.ts';
+import type { RawResult } from '#core/queue-contents/show-task-result.ts';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
-import { answered } from '../../brokers/redis/answered.ts';
-import { storedText } from './stored-text.ts';
+import { withBrokerErrors } from '../../brokers/redis/answered.ts';
+import { decodeResultBytes } from './stored-text.ts';
 
 /** The COUNT of one SCAN call, and the maximum number of calls. */
-const [KEYS_A_CALL, MAX_SCAN_CALLS] = [1_000, 200];
+const [SCAN_BATCH_SIZE, MAX_SCAN_CALLS] = [1_000, 200];
 
 /** Where the results of one connection are stored. */
 export interface ResultStoreLocation {
@@ -28,12 +28,12 @@ function keyPrefixes(prefix: string): readonly string[] {
 }
 
 /** Reads results by id, each truncated to `mostBytes`. Throws `BrokerUnavailable`. */
-export async function readKept(
+export async function readStoredResults(
   { client, prefix }: ResultStoreLocation,
   ids: readonly string[],
   maxBytes: number,
-): Promise<readonly KeptResult[]> {
-  const found = new Map<string, KeptResult>();
+): Promise<readonly RawResult[]> {
+  const found = new Map<string, RawResult>();
   for (const keyPrefix of keyPrefixes(prefix)) {
     const calls = client.pipeline();
     for (const id of ids) {
@@ -43,13 +43,13 @@ export async function readKept(
         .pttl(key)
         .getrangeBuffer(key, 0, maxBytes - 1);
     }
-    const answers = (await answered(calls.exec())) ?? [];
+    const replies = (await withBrokerErrors(calls.exec())) ?? [];
     ids.forEach((id, at) => {
-      const [length, lifeMs, text] = answers.slice(at * 3, at * 3 + 3).map(([, answer]) => answer);
+      const [length, ttlMs, text] = replies.slice(at * 3, at * 3 + 3).map(([, reply]) => reply);
       // A key of another type replies with an error. It holds no result.
       if (typeof length !== 'number' || length === 0 || !Buffer.isBuffer(text) || found.has(id)) return;
-      const expiresAtMs = Number(lifeMs) > 0 ? Date.now() + Number(lifeMs) : undefined;
-      found.set(id, { id, bytes: length, text: storedText(text), isWhole: length <= maxBytes, expiresAtMs });
+      const expiresAtMs = Number(ttlMs) > 0 ? Date.now() + Number(ttlMs) : undefined;
+      found.set(id, { id, bytes: length, text: decodeResultBytes(text), isWhole: length <= maxBytes, expiresAtMs });
     });
   }
   return [...found.values()];
@@ -59,13 +59,13 @@ export async function readKept(
  * Scans for the ids of results, unordered. In a large Redis it may not find them all. Throws `BrokerUnavailable`, with
  * `isForbidden` if the account may not list keys.
  */
-export async function findKept({ client, prefix }: ResultStoreLocation, limit: number): Promise<readonly string[]> {
+export async function scanResultIds({ client, prefix }: ResultStoreLocation, limit: number): Promise<readonly string[]> {
   const [keyPrefix = resultKeyPrefix] = keyPrefixes(prefix);
   const pattern = `${keyPrefix.replace(/[\\*?[\]]/g, '\\$&')}*`;
   const ids = new Set<string>();
   let cursor = '0';
   for (let calls = 0; calls < MAX_SCAN_CALLS && ids.size < limit; calls += 1) {
-    const [next, keys] = await answered(client.scan(cursor, 'MATCH', pattern, 'COUNT', KEYS_A_CALL));
+    const [next, keys] = await withBrokerErrors(client.scan(cursor, 'MATCH', pattern, 'COUNT', SCAN_BATCH_SIZE));
     for (const key of keys) ids.add(key.slice(keyPrefix.length));
     cursor = next;
     if (cursor === '0') break;

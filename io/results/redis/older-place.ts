@@ -19,7 +19,7 @@ export class LegacyKeyPrefix {
   }
 
   /** Returns what `call` returns, or undefined if the account lacks the right. */
-  async ask<T>(call: (keyPrefix: string) => Promise<T>): Promise<T | undefined> {
+  async tryAccess<T>(call: (keyPrefix: string) => Promise<T>): Promise<T | undefined> {
     if (this.#isRefused) return undefined;
     try {
       return await call(this.keyPrefix);

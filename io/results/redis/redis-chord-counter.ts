@@ -69,27 +69,27 @@ const groupKeyPrefix = 'celery-taskset-meta-';
 export class RedisChordCounter {
   readonly #client: Redis;
   readonly #keyPrefix: string;
-  readonly #older: readonly LegacyKeyPrefix[];
+  readonly #legacyPrefixes: readonly LegacyKeyPrefix[];
 
   /** `prefix` is the connection's `resultKeyPrefix`. */
   constructor(client: Redis, prefix: string) {
     this.#client = client;
-    const [own, ...older] = resultKeyPrefixesOf(prefix);
-    this.#keyPrefix = own + groupKeyPrefix;
+    const [current, ...older] = resultKeyPrefixesOf(prefix);
+    this.#keyPrefix = current + groupKeyPrefix;
     // Nothing is written outside the connection's prefix. Celery 5.2 supports no prefix for results, so its members are
     // not counted together with others.
-    this.#older = older.filter((legacy) => legacy !== '').map((legacy) => new LegacyKeyPrefix(legacy + groupKeyPrefix, true));
+    this.#legacyPrefixes = older.filter((legacy) => legacy !== '').map((legacy) => new LegacyKeyPrefix(legacy + groupKeyPrefix, true));
   }
 
   async expect(groupId: string, members: number, nesting?: string): Promise<void> {
-    await this.#everywhere(async (keyPrefix) => {
+    await this.#forEachPrefix(async (keyPrefix) => {
       const key = keyPrefix + groupId;
       const writes: RedisCommand[] = [
         ['SET', `${key}.s`, members, 'EX', RESULT_EXPIRES_SECONDS],
         ['DEL', `${key}.c`],
       ];
       if (nesting !== undefined) writes.push(['SET', key, `{"result": ${nesting}}`, 'EX', RESULT_EXPIRES_SECONDS]);
-      await answered(writeWithReserve(this.#client, writes));
+      await wrapResultStoreErrors(writeWithReserve(this.#client, writes));
     });
   }
 
@@ -100,66 +100,66 @@ export class RedisChordCounter {
   async report(part: ChordReport, { takesOver = false } = {}): Promise<string | undefined> {
     const token = randomUUID();
     for (;;) {
-      const answer = await this.#report(part, token);
-      if (answer !== CLAIMED || !takesOver) return answer === 1 ? token : undefined;
+      const reply = await this.#report(part, token);
+      if (reply !== CLAIMED || !takesOver) return reply === 1 ? token : undefined;
       await after(POLL_INTERVAL_MS);
     }
   }
 
   async entries(groupId: string, token: string): Promise<readonly string[]> {
     const keyPrefix = (await this.#claimedPrefixOf(groupId, token)) ?? this.#keyPrefix;
-    return answered(this.#client.zrange(`${keyPrefix}${groupId}.j`, '0', '-1'));
+    return wrapResultStoreErrors(this.#client.zrange(`${keyPrefix}${groupId}.j`, '0', '-1'));
   }
 
   async nesting(groupId: string): Promise<string | undefined> {
     let found: string | null | undefined;
-    await this.#everywhere(async (keyPrefix) => {
-      found ??= await answered(this.#client.get(keyPrefix + groupId));
+    await this.#forEachPrefix(async (keyPrefix) => {
+      found ??= await wrapResultStoreErrors(this.#client.get(keyPrefix + groupId));
     });
     return entries(found ?? '')?.get('result');
   }
 
   async finish(groupId: string, token: string): Promise<void> {
     if ((await this.#claimedPrefixOf(groupId, token)) === undefined) return;
-    await this.#everywhere(async (keyPrefix) => {
+    await this.#forEachPrefix(async (keyPrefix) => {
       const keys = ['.c', '.j', '.t', '.s', '.d'].map((suffix) => keyPrefix + groupId + suffix);
-      await answered(finishChord.run(this.#client, keys, [token, DONE_SECONDS]));
+      await wrapResultStoreErrors(finishChord.run(this.#client, keys, [token, DONE_SECONDS]));
     });
   }
 
   async #report(part: ChordReport, token: string): Promise<unknown> {
-    let answer = await this.#reportAt(this.#keyPrefix, part, token);
-    for (const legacy of this.#older) {
-      if (answer !== 0) break;
-      answer = (await legacy.ask((keyPrefix) => this.#reportAt(keyPrefix, part, token))) ?? 0;
+    let reply = await this.#reportAt(this.#keyPrefix, part, token);
+    for (const legacy of this.#legacyPrefixes) {
+      if (reply !== 0) break;
+      reply = (await legacy.tryAccess((keyPrefix) => this.#reportAt(keyPrefix, part, token))) ?? 0;
     }
-    return answer;
+    return reply;
   }
 
   async #reportAt(keyPrefix: string, { groupId, taskId, index, entry }: ChordReport, token: string): Promise<unknown> {
     const keys = ['.j', '.t', '.s', '.d', '', '.c'].map((suffix) => keyPrefix + groupId + suffix);
     const member = `${taskId}:${index ?? 'inf'}`;
     const args = [member, entry, index ?? '+inf', RESULT_EXPIRES_SECONDS, CLAIM_SECONDS, token];
-    return answered(reportChord.run(this.#client, keys, args));
+    return wrapResultStoreErrors(reportChord.run(this.#client, keys, args));
   }
 
   /** The prefix under which the body was claimed. Undefined if the claim has expired and another reporter has it. */
   async #claimedPrefixOf(groupId: string, token: string): Promise<string | undefined> {
     let found: string | undefined;
-    await this.#everywhere(async (keyPrefix) => {
-      if (found === undefined && (await answered(this.#client.get(`${keyPrefix}${groupId}.c`))) === token)
+    await this.#forEachPrefix(async (keyPrefix) => {
+      if (found === undefined && (await wrapResultStoreErrors(this.#client.get(`${keyPrefix}${groupId}.c`))) === token)
         found = keyPrefix;
     });
     return found;
   }
 
-  async #everywhere(call: (keyPrefix: string) => Promise<void>): Promise<void> {
+  async #forEachPrefix(call: (keyPrefix: string) => Promise<void>): Promise<void> {
     await call(this.#keyPrefix);
-    for (const legacy of this.#older) await legacy.ask(call);
+    for (const legacy of this.#legacyPrefixes) await legacy.tryAccess(call);
   }
 }
 
-async function answered<T>(call: Promise<T>): Promise<T> {
+async function wrapResultStoreErrors<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
   } catch (error) {

@@ -10,27 +10,27 @@ import { isNotPermitted } from '../../redis/not-permitted.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { isWrongType } from '../../redis/wrong-type.ts';
 import {
-  engineIds,
+  engineIdPattern,
   ResultStoreUnavailable,
   tailBytes,
-  tailFromBytes,
+  minBytesForTail,
   type ForgetOptions,
-  type Hearing,
-  type HearingOptions,
-  type ResultGlance,
+  type ResultSubscription,
+  type ResultSubscriptionOptions,
+  type ResultPreview,
   type ResultListener,
   type ResultStore,
   type ResultWrite,
 } from '../result-store.ts';
 import { LegacyKeyPrefix } from './older-place.ts';
-import { glanceScript, storeScript } from './store-script.ts';
-import { storedText } from './stored-text.ts';
+import { previewScript, storeScript } from './store-script.ts';
+import { decodeResultBytes } from './stored-text.ts';
 
 /** Celery's default for `result_expires`. */
 export const RESULT_EXPIRES_SECONDS = 86_400;
 
 /** Maximum number of keys in one call. A script blocks all other clients, so a long one would make them wait. */
-const KEYS_A_CALL = 500;
+const KEY_BATCH_SIZE = 500;
 
 export interface RedisResultStoreOptions {
   /** A client that is never used for blocking commands. */
@@ -44,7 +44,7 @@ export interface RedisResultStoreOptions {
 }
 
 const storeResults = redisScript(withReserve(storeScript));
-const glanceAtResults = redisScript(glanceScript);
+const previewResults = redisScript(previewScript);
 const readSmallHash = redisScript(
   `return redis.call('HLEN', KEYS[1]) <= 10000 and redis.call('HGETALL', KEYS[1]) or {}`,
 );
@@ -65,7 +65,7 @@ type ReadAtPrefix<Found> = (keyPrefix: string, ids: readonly string[]) => Promis
 export class RedisResultStore implements ResultStore {
   readonly #options: RedisResultStoreOptions;
   readonly #keyPrefix: string;
-  readonly #older: readonly LegacyKeyPrefix[];
+  readonly #legacyPrefixes: readonly LegacyKeyPrefix[];
   readonly #ttl: string;
   /**
    * The legacy key prefixes in use. One that other connections share is added only once a result was found under it.
@@ -75,38 +75,38 @@ export class RedisResultStore implements ResultStore {
 
   constructor(options: RedisResultStoreOptions) {
     this.#options = options;
-    const [own, ...older] = resultKeyPrefixesOf(options.prefix);
-    this.#keyPrefix = own + resultKeyPrefix;
-    this.#older = older.map((legacy) => new LegacyKeyPrefix(legacy + resultKeyPrefix, legacy !== ''));
-    this.#activeLegacyPrefixes = new Set(this.#older.filter(({ isOwn }) => isOwn));
+    const [current, ...older] = resultKeyPrefixesOf(options.prefix);
+    this.#keyPrefix = current + resultKeyPrefix;
+    this.#legacyPrefixes = older.map((legacy) => new LegacyKeyPrefix(legacy + resultKeyPrefix, legacy !== ''));
+    this.#activeLegacyPrefixes = new Set(this.#legacyPrefixes.filter(({ isOwn }) => isOwn));
     this.#ttl = String(options.expiresSeconds ?? RESULT_EXPIRES_SECONDS);
   }
 
   async store(writes: readonly ResultWrite[]): Promise<readonly boolean[]> {
-    const answers = await this.#storeAt(this.#keyPrefix, writes);
+    const replies = await this.#storeAt(this.#keyPrefix, writes);
     const forWorkers = writes.filter(({ isForWorkers }) => isForWorkers === true);
     for (const legacy of forWorkers.length === 0 ? [] : this.#activeLegacyPrefixes) {
-      await legacy.ask((keyPrefix) => this.#storeAt(keyPrefix, forWorkers));
+      await legacy.tryAccess((keyPrefix) => this.#storeAt(keyPrefix, forWorkers));
     }
-    return answers;
+    return replies;
   }
 
   read(ids: readonly string[]): Promise<readonly (string | undefined)[]> {
-    return this.#anywhere(ids, {
+    return this.#readWithFallback(ids, {
       look: async (keyPrefix, some) => {
-        const found = await this.#inParts(some, (part) =>
+        const found = await this.#inBatches(some, (part) =>
           this.#options.client.mgetBuffer(part.map((id) => keyPrefix + id)),
         );
-        return found.map((bytes) => (Buffer.isBuffer(bytes) ? storedText(bytes) : undefined));
+        return found.map((bytes) => (Buffer.isBuffer(bytes) ? decodeResultBytes(bytes) : undefined));
       },
       headOf: (text: string) => text,
     });
   }
 
-  glance(ids: readonly string[]): Promise<readonly (ResultGlance | undefined)[]> {
-    return this.#anywhere(ids, {
-      look: (keyPrefix, some) => this.#glanceAt(keyPrefix, some),
-      headOf: ({ head }: ResultGlance) => head,
+  preview(ids: readonly string[]): Promise<readonly (ResultPreview | undefined)[]> {
+    return this.#readWithFallback(ids, {
+      look: (keyPrefix, some) => this.#previewAt(keyPrefix, some),
+      headOf: ({ head }: ResultPreview) => head,
     });
   }
 
@@ -115,8 +115,8 @@ export class RedisResultStore implements ResultStore {
     const remove = (keys: string[]): Promise<unknown> =>
       onlyEnded ? deleteEnded.run(client, keys, []) : client.del(keys);
     const forgetAt = (keyPrefix: string): Promise<unknown> =>
-      this.#inParts(ids, (part) => remove(part.map((id) => keyPrefix + id)));
-    await Promise.all([forgetAt(this.#keyPrefix), ...[...this.#activeLegacyPrefixes].map((legacy) => legacy.ask(forgetAt))]);
+      this.#inBatches(ids, (part) => remove(part.map((id) => keyPrefix + id)));
+    await Promise.all([forgetAt(this.#keyPrefix), ...[...this.#activeLegacyPrefixes].map((legacy) => legacy.tryAccess(forgetAt))]);
   }
 
   async openParts(ids: readonly string[]): Promise<readonly ReadonlyMap<string, string>[]> {
@@ -125,16 +125,16 @@ export class RedisResultStore implements ResultStore {
       const flat = (await readSmallHash.run(client, [prefix + openPartsKey + id], [])) as string[];
       return new Map(flat.flatMap((field, at) => (at % 2 === 0 ? [[field, flat[at + 1] ?? ''] as const] : [])));
     };
-    return (await this.#inParts(ids, (part) => Promise.all(part.map(read)))) as ReadonlyMap<string, string>[];
+    return (await this.#inBatches(ids, (part) => Promise.all(part.map(read)))) as ReadonlyMap<string, string>[];
   }
 
-  subscribe(listener: ResultListener, { ids = [engineIds] }: HearingOptions = {}): Hearing {
+  subscribe(listener: ResultListener, { ids = [engineIdPattern] }: ResultSubscriptionOptions = {}): ResultSubscription {
     const subscriber = this.#options.openSubscriber();
-    const prefixes = [this.#keyPrefix, ...this.#older.map(({ keyPrefix }) => keyPrefix)];
+    const prefixes = [this.#keyPrefix, ...this.#legacyPrefixes.map(({ keyPrefix }) => keyPrefix)];
     subscriber.on('pmessageBuffer', (_pattern: unknown, channelBytes: Buffer, bytes: Buffer) => {
       const channel = channelBytes.toString('utf8');
       const prefix = prefixes.find((each) => channel.startsWith(each)) ?? '';
-      listener.onResult(channel.slice(prefix.length), storedText(bytes));
+      listener.onResult(channel.slice(prefix.length), decodeResultBytes(bytes));
     });
     const subscribeTo = (keyPrefix: string): Promise<unknown> =>
       // If the account's ACL names the channels by one pattern, it may subscribe only to exactly that pattern.
@@ -142,15 +142,15 @@ export class RedisResultStore implements ResultStore {
         if (!isNotPermitted(error)) throw error;
         return subscriber.psubscribe(`${keyPrefix}*`);
       });
-    const subscribeToOlder = (legacy: LegacyKeyPrefix): Promise<unknown> => legacy.ask(subscribeTo);
+    const subscribeToLegacy = (legacy: LegacyKeyPrefix): Promise<unknown> => legacy.tryAccess(subscribeTo);
     const subscribe = (): void => {
-      Promise.all([subscribeTo(this.#keyPrefix), ...[...this.#activeLegacyPrefixes].map(subscribeToOlder)]).then(
+      Promise.all([subscribeTo(this.#keyPrefix), ...[...this.#activeLegacyPrefixes].map(subscribeToLegacy)]).then(
         () => listener.missed(),
         // The connection broke. The next `ready` subscribes again.
         () => undefined,
       );
     };
-    const subscribeLater = (legacy: LegacyKeyPrefix): void => void subscribeToOlder(legacy).catch(() => undefined);
+    const subscribeLater = (legacy: LegacyKeyPrefix): void => void subscribeToLegacy(legacy).catch(() => undefined);
     this.#subscriptions.add(subscribeLater);
     subscriber.on('ready', subscribe);
     if (subscriber.status === 'ready') subscribe();
@@ -166,17 +166,17 @@ export class RedisResultStore implements ResultStore {
    * Reads results under the current key prefix. For tasks that have not ended there, also reads the prefixes of older
    * Celery releases.
    */
-  async #anywhere<Found>(
+  async #readWithFallback<Found>(
     ids: readonly string[],
     { look, headOf }: { readonly look: ReadAtPrefix<Found>; readonly headOf: (found: Found) => string },
   ): Promise<readonly (Found | undefined)[]> {
     const hasEnded = (found: Found | undefined): boolean => found !== undefined && mayHaveEnded(headOf(found));
     let all = await look(this.#keyPrefix, ids);
-    for (const legacy of this.#older) {
-      const open = ids.filter((_id, index) => !hasEnded(all[index]));
-      if (open.length === 0) break;
-      const found = await legacy.ask((keyPrefix) => look(keyPrefix, open));
-      const byId = new Map(open.map((id, index) => [id, found?.[index]]));
+    for (const legacy of this.#legacyPrefixes) {
+      const unfinished = ids.filter((_id, index) => !hasEnded(all[index]));
+      if (unfinished.length === 0) break;
+      const found = await legacy.tryAccess((keyPrefix) => look(keyPrefix, unfinished));
+      const byId = new Map(unfinished.map((id, index) => [id, found?.[index]]));
       if (found?.some((each) => each !== undefined) === true) this.#activateLegacyPrefix(legacy);
       all = ids.map((id, index) => (hasEnded(byId.get(id)) ? byId.get(id) : (all[index] ?? byId.get(id))));
     }
@@ -190,23 +190,23 @@ export class RedisResultStore implements ResultStore {
   }
 
   async #storeAt(keyPrefix: string, writes: readonly ResultWrite[]): Promise<readonly boolean[]> {
-    const answers = await this.#inParts(writes, (part) => {
+    const replies = await this.#inBatches(writes, (part) => {
       const keys = part.map(({ id }) => keyPrefix + id);
-      const keepEnds = JSON.stringify(part.map(({ keepsEndsFrom }) => keepsEndsFrom ?? false));
+      const recordContainerEnds = JSON.stringify(part.map(({ keepsEndsFrom }) => keepsEndsFrom ?? false));
       const ttls = JSON.stringify(part.map(({ expiresSeconds }) => String(expiresSeconds ?? this.#ttl)));
-      return storeResults.run(this.#options.client, keys, [ttls, ...part.map(({ text }) => text), keepEnds]);
+      return storeResults.run(this.#options.client, keys, [ttls, ...part.map(({ text }) => text), recordContainerEnds]);
     });
-    return answers.map((answer) => answer === 1);
+    return replies.map((reply) => reply === 1);
   }
 
-  async #glanceAt(keyPrefix: string, ids: readonly string[]): Promise<readonly (ResultGlance | undefined)[]> {
-    const flat = await this.#inParts(ids, (part) => {
+  async #previewAt(keyPrefix: string, ids: readonly string[]): Promise<readonly (ResultPreview | undefined)[]> {
+    const flat = await this.#inBatches(ids, (part) => {
       const keys = part.map((id) => keyPrefix + id);
-      return glanceAtResults.run(this.#options.client, keys, [String(tailFromBytes), String(tailBytes)]);
+      return previewResults.run(this.#options.client, keys, [String(minBytesForTail), String(tailBytes)]);
     });
     return ids.map((_id, index) => {
       const bytes = Number(flat[index * 3]);
-      const tail = bytes < tailFromBytes ? undefined : String(flat[index * 3 + 2]);
+      const tail = bytes < minBytesForTail ? undefined : String(flat[index * 3 + 2]);
       return bytes === 0 ? undefined : { bytes, head: String(flat[index * 3 + 1]), tail };
     });
   }
@@ -214,8 +214,8 @@ export class RedisResultStore implements ResultStore {
   /**
    * Splits a call into batches of limited size, which are sent concurrently. Returns the replies in the order of `all`.
    */
-  async #inParts<T>(all: readonly T[], call: (part: readonly T[]) => Promise<unknown>): Promise<unknown[]> {
-    const calls = chunksOf(all, KEYS_A_CALL).map((part) => call(part));
+  async #inBatches<T>(all: readonly T[], call: (part: readonly T[]) => Promise<unknown>): Promise<unknown[]> {
+    const calls = chunksOf(all, KEY_BATCH_SIZE).map((part) => call(part));
     try {
       return (await Promise.all(calls)).flat();
     } catch (error) {

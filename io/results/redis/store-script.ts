@@ -51,7 +51,7 @@ return answers
  * Returns the length, the first 32 bytes and the tail of each result, as one flat list. KEYS: the results. ARGV: the
  * minimum length for which the tail is returned, and the size of the tail.
  */
-export const glanceScript = `
+export const previewScript = `
 local answers = {}
 for i, key in ipairs(KEYS) do
   -- A key of another type holds no result, and must not hide the others.

@@ -2,13 +2,13 @@
 // tests and the simulation use it; it can take snapshots and simulate a loss of data.
 import type { JsonText } from '#core/base/json-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
-import { advance, type AdvanceAnswer, type AdvanceRequest, type StoredRun } from '#core/workflow/state/advance.ts';
+import { advance, type AdvanceResponse, type AdvanceRequest, type StoredRun } from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
-import { restore, type RestoreAnswer, type RestoreRequest } from '#core/workflow/recovery/restore.ts';
+import { restore, type RestoreResponse, type RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import { run48Candidates } from '../run-keys.ts';
-import { OwnWriting } from './own-writing.ts';
-import { RunStoreUnavailable, type BeginAnswer, type BeginRequest, type RunKey, type RunStore } from '../run-store.ts';
+import { CopyOnWrite } from './own-writing.ts';
+import { RunStoreUnavailable, type BeginResponse, type BeginRequest, type RunKey, type RunStore } from '../run-store.ts';
 
 export interface MemoryRunStoreOptions {
   /** Sends the messages that the store dispatches. */
@@ -29,7 +29,7 @@ export interface MemorySnapshot {
 export class MemoryRunStore implements RunStore {
   readonly #options: MemoryRunStoreOptions;
   readonly #watchers = new Set<() => void>();
-  readonly #writing = new OwnWriting();
+  readonly #copyOnWrite = new CopyOnWrite();
   #runs = new Map<string, StoredRun & { readonly run48: string }>();
   #fences = new Map<number, number>();
   #registry = new Map<string, string>();
@@ -46,14 +46,14 @@ export class MemoryRunStore implements RunStore {
     return Promise.resolve(fence);
   }
 
-  begin(request: BeginRequest): Promise<BeginAnswer> {
-    return answered(() => this.#begin(request));
+  begin(request: BeginRequest): Promise<BeginResponse> {
+    return asPromise(() => this.#begin(request));
   }
 
-  advance(run: RunKey, request: AdvanceRequest): Promise<AdvanceAnswer> {
-    return answered(() => {
+  advance(run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse> {
+    return asPromise(() => {
       const stored = this.#runs.get(run.uid);
-      const { answer, next } = advance(stored, this.#fence(shardOf(run.run48)), request, this.#writing);
+      const { answer, next } = advance(stored, this.#fence(shardOf(run.run48)), request, this.#copyOnWrite);
       if (next === undefined) return this.#markShared(answer);
       this.#write(run, next, request.fence);
       this.#setBacklogCounts(run, request.ledger);
@@ -64,8 +64,8 @@ export class MemoryRunStore implements RunStore {
     });
   }
 
-  restore(run: RunKey, request: RestoreRequest): Promise<RestoreAnswer> {
-    return answered(() => {
+  restore(run: RunKey, request: RestoreRequest): Promise<RestoreResponse> {
+    return asPromise(() => {
       const { answer, next } = restore(this.#runs.get(run.uid), this.#fence(shardOf(run.run48)), request);
       if (next === undefined) return this.#markShared(answer);
       const owner = this.#registry.get(run.run48) ?? run.uid;
@@ -83,7 +83,7 @@ export class MemoryRunStore implements RunStore {
 
   read({ uid }: RunKey): Promise<StoredRun | undefined> {
     const run = this.#runs.get(uid);
-    if (run !== undefined) this.#writing.give(run);
+    if (run !== undefined) this.#copyOnWrite.markShared(run);
     return Promise.resolve(run);
   }
 
@@ -152,7 +152,7 @@ export class MemoryRunStore implements RunStore {
   }
 
   snapshot(): MemorySnapshot {
-    this.#writing.giveAll();
+    this.#copyOnWrite.markAllShared();
     return {
       runs: new Map(this.#runs),
       fences: new Map(this.#fences),
@@ -184,26 +184,26 @@ export class MemoryRunStore implements RunStore {
     return this.#backlogCounts.get(`${shardOf(run48)}/${queue}/${uid}`) ?? 0;
   }
 
-  #begin({ uid, fence, planVersion, digest, mustExist }: BeginRequest): BeginAnswer {
+  #begin({ uid, fence, planVersion, digest, mustExist }: BeginRequest): BeginResponse {
     const shard = shardOf(run48Of(uid));
     const current = this.#fence(shard);
     if (fence < current) return { ok: false, refusal: 'StaleFence', fence: current };
-    const known = this.#runs.get(uid);
-    if (known === undefined && mustExist === true) return { ok: false, refusal: 'HeadMissing' };
-    const run48 = known?.run48 ?? this.#freeBits(uid);
+    const existing = this.#runs.get(uid);
+    if (existing === undefined && mustExist === true) return { ok: false, refusal: 'HeadMissing' };
+    const run48 = existing?.run48 ?? this.#freeRun48(uid);
     if (!this.#registry.has(run48)) this.#registry.set(run48, uid);
-    const stored = known ?? newRun({ uid, planVersion, digest, begunAtMs: this.#options.nowMs() });
-    this.#writing.give(stored);
+    const stored = existing ?? newRun({ uid, planVersion, digest, begunAtMs: this.#options.nowMs() });
+    this.#copyOnWrite.markShared(stored);
     this.#write({ uid, run48 }, stored, fence);
-    return { ok: true, run: { uid, run48 }, stored, isNew: known === undefined };
+    return { ok: true, run: { uid, run48 }, stored, isNew: existing === undefined };
   }
 
-  #markShared<A extends AdvanceAnswer | RestoreAnswer>(answer: A): A {
-    if ('stored' in answer) this.#writing.give(answer.stored);
+  #markShared<A extends AdvanceResponse | RestoreResponse>(answer: A): A {
+    if ('stored' in answer) this.#copyOnWrite.markShared(answer.stored);
     return answer;
   }
 
-  #freeBits(uid: string): string {
+  #freeRun48(uid: string): string {
     const isFree = (bits: string): boolean =>
       (this.#registry.get(bits) ?? uid) === uid && (this.#ended.get(bits) ?? uid) === uid;
     const free = run48Candidates(run48Of(uid)).find(isFree);
@@ -246,8 +246,8 @@ function newRun(fields: { uid: string; planVersion: number; digest: string; begu
 }
 
 /** Turns an exception into a rejection, as with a remote store. */
-function answered<T>(answer: () => T): Promise<T> {
+function asPromise<T>(compute: () => T): Promise<T> {
   return new Promise((resolve) => {
-    resolve(answer());
+    resolve(compute());
   });
 }

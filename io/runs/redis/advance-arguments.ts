@@ -1,6 +1,6 @@
 // Encodes one state change of a run (outcomes to record, messages to publish) as the flat argument list of the Lua
 // script in `advance-script.ts`.
-import type { AdvanceRequest, Dispatch, Expansion, Publish, Recorded } from '#core/workflow/state/advance.ts';
+import type { AdvanceRequest, Dispatch, Expansion, Publish, SlotRecord } from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { slotWords, type Slot, type SlotWords } from '#core/workflow/state/slots.ts';
 import type { QueueAddress } from '../../brokers/operator-broker.ts';
@@ -21,9 +21,9 @@ export interface AdvanceContext {
  */
 export function advanceArguments(request: AdvanceRequest, { db, ledgers, addressOf }: AdvanceContext): ScriptArgument[] {
   const { expansions, ledger } = request;
-  const queues = queuesOf(request.publishes, (dispatch) => addressedTo(dispatch, { db, addressOf }));
-  const slots = stretchesOf(request.publishes, () => true);
-  const records = stretchesOf(request.records, (a, b) => (a.keep === undefined) === (b.keep === undefined));
+  const queues = groupByList(request.publishes, (dispatch) => addressedTo(dispatch, { db, addressOf }));
+  const slots = slotRangesOf(request.publishes, () => true);
+  const records = slotRangesOf(request.records, (a, b) => (a.keep === undefined) === (b.keep === undefined));
   const args = [...headArguments(request, db)];
   args.push(ledgers, queues.length, ledger.length, expansions.length, slots.length, records.length);
   for (const { db, list, bell, messages, goesFirst } of queues)
@@ -31,7 +31,7 @@ export function advanceArguments(request: AdvanceRequest, { db, ledgers, address
   for (const { queue, held } of ledger) args.push(queue, Math.max(0, held));
   for (const each of expansions) args.push(...expansionArguments(each));
   for (const { first, members, words } of slots) args.push(first, members.length, ...words);
-  for (const stretch of records) pushRecords(args, stretch);
+  for (const range of records) pushRecords(args, range);
   // Messages pushed to the front are taken in reverse order.
   for (const { messages, goesFirst } of queues) args.push(...(goesFirst ? messages.toReversed() : messages));
   return args;
@@ -49,13 +49,13 @@ function headArguments({ fence, rev, cancel, publishes, newRound }: AdvanceReque
 }
 
 /** Within one range, either all records retain a text or none does. */
-function pushRecords(args: ScriptArgument[], { first, members, words }: Stretch<Recorded>): void {
+function pushRecords(args: ScriptArgument[], { first, members, words }: SlotRange<SlotRecord>): void {
   args.push(first, members.length, ...words, members[0]?.keep === undefined ? '0' : '1');
   for (const { keep } of members) if (keep !== undefined) args.push(keep);
 }
 
 /** Changes of adjacent slots to the same value. */
-interface Stretch<T> {
+interface SlotRange<T> {
   readonly first: number;
   /**
    * The slot as two numbers. With buffers among the arguments, the client would assemble a large call piece by piece.
@@ -65,20 +65,20 @@ interface Stretch<T> {
 }
 
 /** Groups changes into ranges of slots. Changes of the same slot stay in their order. */
-function stretchesOf<T extends { readonly at: number; readonly slot: Slot }>(
+function slotRangesOf<T extends { readonly at: number; readonly slot: Slot }>(
   changes: readonly T[],
   isAlike: (one: T, other: T) => boolean,
-): readonly Stretch<T>[] {
-  const stretches: Stretch<T>[] = [];
+): readonly SlotRange<T>[] {
+  const ranges: SlotRange<T>[] = [];
   for (const change of changes.toSorted((one, other) => one.at - other.at)) {
     const words = slotWords(change.slot);
-    const last = stretches.at(-1);
+    const last = ranges.at(-1);
     const before = last?.members.at(-1);
     const continues = last !== undefined && before?.at === change.at - 1 && areEqual(last.words, words);
     if (continues && isAlike(before, change)) last.members.push(change);
-    else stretches.push({ first: change.at, words, members: [change] });
+    else ranges.push({ first: change.at, words, members: [change] });
   }
-  return stretches;
+  return ranges;
 }
 
 function areEqual(one: SlotWords, other: SlotWords): boolean {
@@ -86,15 +86,15 @@ function areEqual(one: SlotWords, other: SlotWords): boolean {
 }
 
 /** The messages for one list. The list `''` is the outbox. */
-interface Queue extends QueueAddress {
+interface ListBatch extends QueueAddress {
   readonly messages: string[];
   readonly goesFirst: boolean;
 }
 
-type Addressed = QueueAddress & { readonly message: string; readonly goesFirst: boolean };
+type AddressedMessage = QueueAddress & { readonly message: string; readonly goesFirst: boolean };
 
-function queuesOf(publishes: readonly Publish[], address: (dispatch: Dispatch) => Addressed): readonly Queue[] {
-  const queues = new Map<string, Queue>();
+function groupByList(publishes: readonly Publish[], address: (dispatch: Dispatch) => AddressedMessage): readonly ListBatch[] {
+  const queues = new Map<string, ListBatch>();
   for (const { dispatch } of publishes) {
     const { db, list, bell, message, goesFirst } = address(dispatch);
     const name = `${db}/${list.length}/${list}${bell}/${goesFirst}`;
@@ -105,7 +105,7 @@ function queuesOf(publishes: readonly Publish[], address: (dispatch: Dispatch) =
   return [...queues.values()];
 }
 
-function addressedTo(dispatch: Dispatch, { db, addressOf }: Pick<AdvanceContext, 'db' | 'addressOf'>): Addressed {
+function addressedTo(dispatch: Dispatch, { db, addressOf }: Pick<AdvanceContext, 'db' | 'addressOf'>): AddressedMessage {
   if (dispatch.by === 'Outbox') return { db, list: '', bell: '', message: dispatch.entry, goesFirst: false };
   const { destination, message, goesFirst = false } = dispatch;
   return { ...addressOf(destination), message, goesFirst };

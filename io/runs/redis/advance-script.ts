@@ -1,6 +1,6 @@
 import { ringLua } from '../../brokers/lua-scripts.ts';
-import { withGroups } from './stored-reply.ts';
-import { storedLua, expandedLua } from './stored-lua.ts';
+import { groupedPlanSuffix } from './stored-reply.ts';
+import { readRunLua, expandedMapsLua } from './stored-lua.ts';
 
 /**
  * The Lua script through which every state change of a run goes: it records task outcomes and pushes the next messages
@@ -23,8 +23,8 @@ export const advanceScript = `
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local known = redis.call('HMGET', head, 'rev', 'cancelled', 'maps')
 local expanded = known[3]
-${storedLua}
-${expandedLua}
+${readRunLua}
+${expandedMapsLua}
 if not known[1] or redis.call('EXISTS', slots) == 0 then return {'HeadMissing'} end
 local fence = tonumber(redis.call('GET', KEYS[5]) or '0')
 if tonumber(ARGV[1]) < fence then return {'StaleFence', tostring(fence)} end
@@ -97,7 +97,7 @@ for _ = 1, expansions do
   local groups = 'g' .. string.sub(ARGV[p], 2)
   if ARGV[p + 4] ~= '' then
     local version = string.match(redis.call('HGET', head, 'planVersion'), '^%d+')
-    redis.call('HSET', head, groups, ARGV[p + 4], 'planVersion', version .. '${withGroups}')
+    redis.call('HSET', head, groups, ARGV[p + 4], 'planVersion', version .. '${groupedPlanSuffix}')
   elseif #anew > 0 then
     redis.call('HDEL', head, groups)
   end

@@ -1,4 +1,4 @@
-import { indexLua, storedLua } from './stored-lua.ts';
+import { indexLua, readRunLua } from './stored-lua.ts';
 
 /**
  * The Lua script that creates the stored state of a run in Redis and claims a 48-bit run id for it, or returns the run
@@ -12,7 +12,7 @@ import { indexLua, storedLua } from './stored-lua.ts';
  */
 export const beginScript = `
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
-${storedLua}
+${readRunLua}
 ${indexLua}
 local fence = tonumber(redis.call('GET', KEYS[6]) or '0')
 if tonumber(ARGV[1]) < fence then return {'StaleFence', tostring(fence)} end

@@ -8,7 +8,7 @@ import { redisScript } from '../../redis/redis-script.ts';
  * Maximum number of queues in one call: more would block other clients for too long. All calls of one read are sent
  * together.
  */
-const queuesPerCall = 200;
+const queueBatchSize = 200;
 
 /** Returns the number of held tasks of each queue, summed over the 256 shards. ARGV: prefix, queues. */
 const backlogCountScript = redisScript(`
@@ -27,13 +27,13 @@ return held
 `);
 
 /** The number of held tasks by queue. The counts are stored with the runs, in the results Redis. */
-export async function readHeld(
+export async function readBacklogCounts(
   results: Redis,
   prefix: string,
   queues: readonly string[],
 ): Promise<ReadonlyMap<string, number>> {
   const replies = await Promise.all(
-    chunksOf(queues, queuesPerCall).map(
+    chunksOf(queues, queueBatchSize).map(
       (chunk) => backlogCountScript.run(results, [], [prefix, ...chunk]) as Promise<number[]>,
     ),
   );

@@ -5,12 +5,12 @@ import { chunksOf } from '#core/base/chunks.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
-import { keptField } from '#core/workflow/state/kept-field.ts';
-import { answered } from '../../brokers/redis/answered.ts';
+import { retainedField } from '#core/workflow/state/kept-field.ts';
+import { withBrokerErrors } from '../../brokers/redis/answered.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { RunKeys } from '../run-keys.ts';
-import { readTextsOrReferred } from './retention/references.ts';
-import { decodeRun48, decodeStored } from './stored-reply.ts';
+import { readTextsResolvingReferences } from './retention/references.ts';
+import { decodeRun48, decodeStoredRun } from './stored-reply.ts';
 
 /** Where a run is stored. */
 export interface RunLocation {
@@ -21,27 +21,27 @@ export interface RunLocation {
 }
 
 /** A run without its retained texts: about 8 bytes per task, however large the results are. */
-export interface ReadSlots extends Pick<StoredRun, 'head' | 'slots' | 'maps'> {
+export interface RunSlotsSnapshot extends Pick<StoredRun, 'head' | 'slots' | 'maps'> {
   readonly run48: string;
 }
 
-const textsPerCall = 100;
+const textBatchSize = 100;
 
 /** A script, because a full Redis refuses even a MULTI that only reads. */
 const readHeadAndSlots = redisScript(`return {redis.call('HGETALL', KEYS[1]), redis.call('GET', KEYS[2])}`);
 
 /** Reads head and slots atomically. Undefined if the run is missing. Throws `BrokerUnavailable`. */
-export async function readSlots({ client, prefix, uid }: RunLocation): Promise<ReadSlots | undefined> {
+export async function readSlots({ client, prefix, uid }: RunLocation): Promise<RunSlotsSnapshot | undefined> {
   const keys = new RunKeys(prefix);
   const reading = readHeadAndSlots.runForBytes(client, [keys.head(uid), keys.slots(uid)], []);
-  const [fields, slots] = (await answered(reading)) as unknown[];
-  const stored = decodeStored([fields, slots, [], []]);
+  const [fields, slots] = (await withBrokerErrors(reading)) as unknown[];
+  const stored = decodeStoredRun([fields, slots, [], []]);
   return stored === undefined ? undefined : { ...stored, run48: decodeRun48(fields) };
 }
 
 /** The revision of a run. Undefined if the run is missing. Throws `BrokerUnavailable`. */
 export async function readRevision({ client, prefix, uid }: RunLocation): Promise<number | undefined> {
-  const rev = await answered(client.hget(new RunKeys(prefix).head(uid), 'rev'));
+  const rev = await withBrokerErrors(client.hget(new RunKeys(prefix).head(uid), 'rev'));
   return rev === null ? undefined : Number(rev);
 }
 
@@ -52,10 +52,10 @@ export async function readTexts(
   slots: readonly number[],
 ): Promise<ReadonlyMap<number, JsonText>> {
   const texts = new Map<number, JsonText>();
-  for (const asked of chunksOf(slots, textsPerCall)) {
-    const fields = asked.map((slot) => keptField(maps, slot));
-    const found = await answered(readTextsOrReferred({ client, keys: new RunKeys(prefix), uid }, fields));
-    asked.forEach((slot, at) => {
+  for (const batch of chunksOf(slots, textBatchSize)) {
+    const fields = batch.map((slot) => retainedField(maps, slot));
+    const found = await withBrokerErrors(readTextsResolvingReferences({ client, keys: new RunKeys(prefix), uid }, fields));
+    batch.forEach((slot, at) => {
       const text = found[at];
       if (typeof text === 'string') texts.set(slot, text as JsonText);
     });

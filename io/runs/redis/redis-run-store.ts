@@ -5,16 +5,16 @@ import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { checkRequest, type AdvanceAnswer, type AdvanceRequest, type StoredRun } from '#core/workflow/state/advance.ts';
-import type { RestoreAnswer, RestoreRequest } from '#core/workflow/recovery/restore.ts';
+import { checkRequest, type AdvanceResponse, type AdvanceRequest, type StoredRun } from '#core/workflow/state/advance.ts';
+import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
-import { keptField } from '#core/workflow/state/kept-field.ts';
+import { retainedField } from '#core/workflow/state/kept-field.ts';
 import { addressesOf } from '../../brokers/redis/queue-address.ts';
 import { QueueLists } from '../../brokers/redis/queue-lists.ts';
 import { withBoundedWrites, withReserve, writeBounded } from '../../redis/full-redis.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
-import { afterlifeSeconds, run48Candidates, RunKeys } from '../run-keys.ts';
-import { RunStoreUnavailable, type BeginAnswer, type BeginRequest, type RunKey, type RunStore } from '../run-store.ts';
+import { endedRunTtlSeconds, run48Candidates, RunKeys } from '../run-keys.ts';
+import { RunStoreUnavailable, type BeginResponse, type BeginRequest, type RunKey, type RunStore } from '../run-store.ts';
 import { advanceArguments, type AdvanceContext } from './advance-arguments.ts';
 import { advanceScript } from './advance-script.ts';
 import { beginScript } from './begin-script.ts';
@@ -25,10 +25,10 @@ import { readScript } from './read-script.ts';
 import { releaseReferences } from './retention/references.ts';
 import { revisionsScript } from './revisions-script.ts';
 import { watchServer } from './watch-server.ts';
-import { decodeRun48, decodeStored, leftFailures } from './stored-reply.ts';
+import { decodeRun48, decodeStoredRun, unfetchedFailureSlots } from './stored-reply.ts';
 
-const revisionsPerCall = 1_000;
-const textsPerCall = 1_000;
+const revisionBatchSize = 1_000;
+const textBatchSize = 1_000;
 
 const scripts = {
   begin: redisScript(withReserve(beginScript)),
@@ -77,11 +77,11 @@ export class RedisRunStore implements RunStore {
   }
 
   async takeShard(shard: number): Promise<number> {
-    const [fence] = await guarded(() => writeBounded(this.#client, [['INCR', this.#keys.fence(shard)]]));
+    const [fence] = await wrapRunStoreErrors(() => writeBounded(this.#client, [['INCR', this.#keys.fence(shard)]]));
     return Number(fence);
   }
 
-  async begin(request: BeginRequest): Promise<BeginAnswer> {
+  async begin(request: BeginRequest): Promise<BeginResponse> {
     const { uid, fence, planVersion, digest, mustExist } = request;
     const shard = shardOf(run48Of(uid));
     const candidates = run48Candidates(run48Of(uid));
@@ -94,16 +94,16 @@ export class RedisRunStore implements RunStore {
     if (String(verdict) === 'StaleFence') return { ok: false, refusal: 'StaleFence', fence: Number(isNew) };
     if (String(verdict) === 'HeadMissing') return { ok: false, refusal: 'HeadMissing' };
     if (String(verdict) === 'Compacted') {
-      await guarded(() => releaseReferences({ client: this.#client, keys: this.#keys, uid }, 'Restore'));
+      await wrapRunStoreErrors(() => releaseReferences({ client: this.#client, keys: this.#keys, uid }, 'Restore'));
       return this.begin(request);
     }
     const run = { uid, run48: decodeRun48(rest[0]) };
-    const stored = await this.#whole(run, rest);
+    const stored = await this.#decodeWithFailures(run, rest);
     if (stored === undefined) throw new RunStoreUnavailable(`no free run id near ${run48Of(uid)} for Workflow ${uid}`);
     return { ok: true, run, stored, isNew: String(isNew) === '1' };
   }
 
-  async advance(run: RunKey, request: AdvanceRequest): Promise<AdvanceAnswer> {
+  async advance(run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse> {
     checkRequest(request);
     const shard = shardOf(run.run48);
     const args = advanceArguments(request, {
@@ -117,19 +117,19 @@ export class RedisRunStore implements RunStore {
     if (verdict === 'Advanced') return { ok: true, rev: Number(rest[0]) };
     if (verdict === 'HeadMissing') return { ok: false, refusal: 'HeadMissing' };
     if (verdict === 'StaleFence') return { ok: false, refusal: 'StaleFence', fence: Number(rest[0]) };
-    const stored = await this.#whole(run, rest);
+    const stored = await this.#decodeWithFailures(run, rest);
     if (stored === undefined) return { ok: false, refusal: 'HeadMissing' };
     return { ok: false, refusal: verdict === 'Cancelled' ? 'Cancelled' : 'StaleRev', stored };
   }
 
-  async restore(run: RunKey, request: RestoreRequest): Promise<RestoreAnswer> {
+  async restore(run: RunKey, request: RestoreRequest): Promise<RestoreResponse> {
     const shard = shardOf(run.run48);
     const keys = [...this.#runKeys(run.uid), this.#keys.fence(shard), this.#keys.registry(shard), this.#index];
     const args = restoreArguments(run, request, this.#keys.backlogCounts(shard, ''));
     const [verdict, ...rest] = await this.#run(scripts.restore, keys, args);
     if (String(verdict) === 'Restored') return { ok: true, rev: Number(rest[0]) };
     if (String(verdict) === 'StaleFence') return { ok: false, refusal: 'StaleFence', fence: Number(rest[0]) };
-    const stored = await this.#whole(run, rest);
+    const stored = await this.#decodeWithFailures(run, rest);
     if (stored !== undefined) return { ok: false, refusal: 'StaleRev', stored };
     throw new RunStoreUnavailable(
       `run id ${run.run48} of Workflow ${run.uid} was taken by ${String(rest[0])} meanwhile`,
@@ -137,7 +137,7 @@ export class RedisRunStore implements RunStore {
   }
 
   async read(run: RunKey): Promise<StoredRun | undefined> {
-    return this.#whole(run, await this.#run(scripts.read, this.#runKeys(run.uid), []));
+    return this.#decodeWithFailures(run, await this.#run(scripts.read, this.#runKeys(run.uid), []));
   }
 
   async texts(
@@ -146,9 +146,9 @@ export class RedisRunStore implements RunStore {
     slots: readonly number[],
   ): Promise<readonly (JsonText | undefined)[]> {
     const texts: (JsonText | undefined)[] = [];
-    for (const part of chunksOf(slots, textsPerCall)) {
-      const fields = part.map((slot) => keptField(maps, slot));
-      const found = await guarded(() => this.#client.hmget(this.#keys.kept(uid), ...fields));
+    for (const part of chunksOf(slots, textBatchSize)) {
+      const fields = part.map((slot) => retainedField(maps, slot));
+      const found = await wrapRunStoreErrors(() => this.#client.hmget(this.#keys.kept(uid), ...fields));
       for (const text of found) texts.push((text ?? undefined) as JsonText | undefined);
     }
     return texts;
@@ -157,8 +157,8 @@ export class RedisRunStore implements RunStore {
   async revisions(runs: readonly RunKey[]): Promise<readonly (number | undefined)[]> {
     const found: (number | undefined)[] = [];
     // Sequentially, so that the server can serve other clients in between.
-    for (const asked of chunksOf(runs, revisionsPerCall)) {
-      const keys = asked.flatMap(({ uid }) => [this.#keys.head(uid), this.#keys.slots(uid)]);
+    for (const batch of chunksOf(runs, revisionBatchSize)) {
+      const keys = batch.flatMap(({ uid }) => [this.#keys.head(uid), this.#keys.slots(uid)]);
       const [text] = await this.#run(scripts.revisions, keys, []);
       for (const rev of String(text).split(' ')) found.push(rev === '-' ? undefined : Number(rev));
     }
@@ -168,22 +168,22 @@ export class RedisRunStore implements RunStore {
   async end({ uid, run48 }: RunKey): Promise<void> {
     const shard = shardOf(run48);
     const keys = [...this.#runKeys(uid), this.#keys.registry(shard), this.#keys.ended(run48)];
-    await this.#run(scripts.end, keys, [uid, run48, afterlifeSeconds, this.#keys.backlogCounts(shard, '')]);
+    await this.#run(scripts.end, keys, [uid, run48, endedRunTtlSeconds, this.#keys.backlogCounts(shard, '')]);
   }
 
   async registered(shard: number): Promise<readonly RunKey[]> {
-    const found = await guarded(() => this.#client.hgetall(this.#keys.registry(shard)));
+    const found = await wrapRunStoreErrors(() => this.#client.hgetall(this.#keys.registry(shard)));
     return Object.entries(found).map(([run48, uid]) => ({ run48, uid }));
   }
 
   async clearOutbox({ uid }: RunKey, published: readonly string[]): Promise<void> {
     const pipeline = this.#client.pipeline();
     for (const entry of published) pipeline.lrem(this.#keys.outbox(uid), 1, entry);
-    await perform(pipeline);
+    await execPipeline(pipeline);
   }
 
   async nowMs(): Promise<number> {
-    const [seconds, microseconds] = await guarded(() => this.#client.time());
+    const [seconds, microseconds] = await wrapRunStoreErrors(() => this.#client.time());
     return Number(seconds) * 1000 + Math.floor(Number(microseconds) / 1000);
   }
 
@@ -193,17 +193,17 @@ export class RedisRunStore implements RunStore {
 
   /** Replies come as bytes, because slots are binary. */
   #run(script: RedisScript, keys: readonly string[], args: readonly ScriptArgument[]): Promise<unknown[]> {
-    return guarded(() => script.runForBytes(this.#client, keys, args)) as Promise<unknown[]>;
+    return wrapRunStoreErrors(() => script.runForBytes(this.#client, keys, args)) as Promise<unknown[]>;
   }
 
   /** Decodes a run from a script's reply, and fetches the failures that the reply left out. */
-  async #whole(run: RunKey, reply: readonly unknown[]): Promise<StoredRun | undefined> {
-    const stored = decodeStored(reply);
-    const left = stored === undefined ? [] : leftFailures(stored);
-    if (stored === undefined || left.length === 0) return stored;
-    const texts = await this.texts(run, stored.maps, left);
+  async #decodeWithFailures(run: RunKey, reply: readonly unknown[]): Promise<StoredRun | undefined> {
+    const stored = decodeStoredRun(reply);
+    const unfetched = stored === undefined ? [] : unfetchedFailureSlots(stored);
+    if (stored === undefined || unfetched.length === 0) return stored;
+    const texts = await this.texts(run, stored.maps, unfetched);
     const kept = new Map(stored.kept);
-    left.forEach((at, index) => {
+    unfetched.forEach((at, index) => {
       const text = texts[index];
       if (text === undefined) kept.delete(at);
       else kept.set(at, text);
@@ -217,14 +217,14 @@ export class RedisRunStore implements RunStore {
 }
 
 /** Sends a pipeline, and throws the first error among its replies. */
-async function perform(pipeline: ChainableCommander): Promise<readonly unknown[]> {
-  const replies = (await guarded(() => pipeline.exec())) ?? [];
+async function execPipeline(pipeline: ChainableCommander): Promise<readonly unknown[]> {
+  const replies = (await wrapRunStoreErrors(() => pipeline.exec())) ?? [];
   const failed = replies.find(([error]) => error !== null);
   if (failed !== undefined) throw new RunStoreUnavailable(failed[0]?.message, { cause: failed[0] });
   return replies.map(([, reply]) => reply);
 }
 
-async function guarded<T>(call: () => Promise<T>): Promise<T> {
+async function wrapRunStoreErrors<T>(call: () => Promise<T>): Promise<T> {
   try {
     return await call();
   } catch (error) {

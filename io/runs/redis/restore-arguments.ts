@@ -2,10 +2,10 @@
 // back after Redis has lost data.
 import type { RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import { isInnerMap } from '#core/workflow/state/expanded-map.ts';
-import { keptField } from '#core/workflow/state/kept-field.ts';
+import { retainedField } from '#core/workflow/state/kept-field.ts';
 import type { RunKey } from '../run-store.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
-import { groupsField, mapField, withGroups } from './stored-reply.ts';
+import { groupsField, mapField, groupedPlanSuffix } from './stored-reply.ts';
 
 export function restoreArguments(
   run: RunKey,
@@ -14,16 +14,16 @@ export function restoreArguments(
 ): ScriptArgument[] {
   const headFields = headFieldsOf(run, { head, maps, ledger });
   const texts: ScriptArgument[] = [];
-  const staying: string[] = [];
+  const unchangedFields: string[] = [];
   for (const [at, text] of kept) {
-    if (typeof text === 'string') texts.push(keptField(maps, at), text);
-    else staying.push(keptField(maps, at));
+    if (typeof text === 'string') texts.push(retainedField(maps, at), text);
+    else unchangedFields.push(retainedField(maps, at));
   }
   const args: ScriptArgument[] = [fence, head.rev, run.uid, run.run48, Buffer.from(slots), backlogKeyPrefix];
-  args.push(headFields.length, texts.length, outbox.length, ledger.size * 2, staying.length);
+  args.push(headFields.length, texts.length, outbox.length, ledger.size * 2, unchangedFields.length);
   for (const each of [headFields, texts, outbox]) for (const argument of each) args.push(argument);
   for (const [queue, held] of ledger) args.push(queue, held);
-  for (const field of staying) args.push(field);
+  for (const field of unchangedFields) args.push(field);
   return args;
 }
 
@@ -36,7 +36,7 @@ function headFieldsOf(
   const { isFinal: _, ...fields } = head;
   const headFields: ScriptArgument[] = Object.entries({
     ...fields,
-    planVersion: grouped.length === 0 ? head.planVersion : `${head.planVersion}${withGroups}`,
+    planVersion: grouped.length === 0 ? head.planVersion : `${head.planVersion}${groupedPlanSuffix}`,
     roundsAt: head.roundsAt.join(' '),
     run48: run.run48,
   })

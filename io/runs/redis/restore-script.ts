@@ -1,4 +1,4 @@
-import { indexLua, backlogCountsLua, storedLua } from './stored-lua.ts';
+import { indexLua, backlogCountsLua, readRunLua } from './stored-lua.ts';
 
 /**
  * The Lua script that writes a whole run back after Redis has lost data. It never overwrites the same or a newer
@@ -11,7 +11,7 @@ import { indexLua, backlogCountsLua, storedLua } from './stored-lua.ts';
  */
 export const restoreScript = `
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
-${storedLua}
+${readRunLua}
 ${backlogCountsLua}
 ${indexLua}
 local fence = tonumber(redis.call('GET', KEYS[5]) or '0')

@@ -1,6 +1,6 @@
 // Lua fragments that the scripts of the run store share: returning a whole run, mapping state slots to the fields of
 // retained results, adding a run to its namespace's index, and clearing its backlog counts.
-import { afterlifeSeconds } from '../run-keys.ts';
+import { endedRunTtlSeconds } from '../run-keys.ts';
 
 /**
  * Maximum size of one retained text in a reply, and of all of them together. For other texts only the length is
@@ -13,7 +13,7 @@ const maxInlineTotalBytes = 2 * 1024 * 1024;
  * Defines `stored()`, which returns a whole run in the form that `stored-reply.ts` decodes. For retained texts that are
  * too long, alone or together, it returns the length. Needs the locals `head`, `slots`, `kept` and `outbox`.
  */
-export const storedLua = `
+export const readRunLua = `
 local function texts()
   local given, asked, left = {}, {}, ${maxInlineTotalBytes}
   local function give()
@@ -51,7 +51,7 @@ end`;
  * Inner maps make the head long, so in a run with these the field then caches a list of the outermost maps, and later
  * calls read nothing else.
  */
-export const expandedLua = `
+export const expandedMapsLua = `
 local function outermostMaps()
   if expanded ~= '1' then return expanded or '' end
   local listed, hasInner = '', false
@@ -94,7 +94,7 @@ end`;
 export const indexLua = `
 local function enterIndex(index, uid)
   redis.call('HSET', index, uid, '')
-  redis.call('EXPIRE', index, ${afterlifeSeconds})
+  redis.call('EXPIRE', index, ${endedRunTtlSeconds})
 end`;
 
 /** Deletes a run's backlog count for every queue that its head names. */

@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Cancelled, StoredRun } from '#core/workflow/state/advance.ts';
-import type { KeptText } from '#core/workflow/state/left-texts.ts';
+import type { RetainedText } from '#core/workflow/state/left-texts.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
 import {
   owningMap,
@@ -14,7 +14,7 @@ import {
 } from '#core/workflow/state/expanded-map.ts';
 
 /** Decodes head, slots, kept and outbox from a script's reply. Undefined if the head or the slots are missing. */
-export function decodeStored(reply: readonly unknown[]): StoredRun | undefined {
+export function decodeStoredRun(reply: readonly unknown[]): StoredRun | undefined {
   const [head, slots, kept, outbox] = reply;
   const fields = pairs(head);
   const number = (name: string): number => Number(fields.get(name) ?? 0);
@@ -25,16 +25,16 @@ export function decodeStored(reply: readonly unknown[]): StoredRun | undefined {
       uid: fields.get('uid') ?? '',
       rev: number('rev'),
       round: number('round'),
-      roundsAt: words(fields.get('roundsAt')),
+      roundsAt: parseNumbers(fields.get('roundsAt')),
       retried: number('retried'),
-      planVersion: Number(fields.get('planVersion')?.replace(withGroups, '') ?? 0),
+      planVersion: Number(fields.get('planVersion')?.replace(groupedPlanSuffix, '') ?? 0),
       digest: fields.get('digest') ?? '',
       cancelled: (fields.get('cancelled') ?? '') as Cancelled,
       begunAtMs: number('begunAtMs'),
       ...(fields.has('final') ? { isFinal: true } : {}),
     },
     slots: new Uint8Array(slots),
-    kept: keptOf(maps, kept),
+    kept: retainedTextsOf(maps, kept),
     maps,
     ledger: backlogCountsOf(fields),
     outbox: list(outbox),
@@ -50,7 +50,7 @@ function mapsOf(fields: ReadonlyMap<string, string>): ExpandedMaps {
   const maps = new Map<number, ExpandedMap>();
   for (const [name, value] of fields) {
     if (!name.startsWith('m:') && !name.startsWith('n:')) continue;
-    const [base = 0, count = 0, width = 1] = words(value);
+    const [base = 0, count = 0, width = 1] = parseNumbers(value);
     const slot = Number(name.slice(2));
     maps.set(slot, { base, count, width, ...defined({ groups: fields.get(groupsField(slot)) }) });
   }
@@ -78,13 +78,13 @@ export function groupsField(slot: number): string {
  * Appended to `planVersion` in the head of a run that has item groups. Older releases would give its members other
  * items; they do not know this version, and so leave the run alone.
  */
-export const withGroups = '.1';
+export const groupedPlanSuffix = '.1';
 
 /**
  * The slots of failures whose texts the reply left out. These are short, and the operator that resumes the run needs
  * them for its status.
  */
-export function leftFailures({ kept, slots }: StoredRun): readonly number[] {
+export function unfetchedFailureSlots({ kept, slots }: StoredRun): readonly number[] {
   return [...kept].flatMap(([at, text]) =>
     typeof text === 'number' && slotStateAt(slots, at) !== 'Succeeded' ? [at] : [],
   );
@@ -94,9 +94,9 @@ export function leftFailures({ kept, slots }: StoredRun): readonly number[] {
  * Maps the fields `step:member` to slot indexes. There may be 100,000 fields, but of few steps, so each step is looked
  * up once.
  */
-function keptOf(maps: ExpandedMaps, reply: unknown): ReadonlyMap<number, KeptText> {
+function retainedTextsOf(maps: ExpandedMaps, reply: unknown): ReadonlyMap<number, RetainedText> {
   const owners = new Map<number, OwningMap | undefined>();
-  const kept = new Map<number, KeptText>();
+  const kept = new Map<number, RetainedText>();
   const items: readonly unknown[] = Array.isArray(reply) ? reply : [];
   for (let i = 0; i + 1 < items.length; i += 2) {
     const field = String(items[i]);
@@ -110,7 +110,7 @@ function keptOf(maps: ExpandedMaps, reply: unknown): ReadonlyMap<number, KeptTex
   return kept;
 }
 
-function words(text: string | undefined): readonly number[] {
+function parseNumbers(text: string | undefined): readonly number[] {
   return text === undefined || text === '' ? [] : text.split(' ').map(Number);
 }
 

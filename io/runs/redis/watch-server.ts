@@ -18,7 +18,7 @@ export interface WatchServerOptions {
  * intervals. Returns a function that stops watching.
  */
 export function watchServer(client: Redis, { checkIntervalMs, onChanged }: WatchServerOptions): () => void {
-  let known: string | undefined;
+  let lastIdentity: string | undefined;
   /** The first check failed, so the server may have changed before its identity was known. */
   let hasMissed = false;
   let isStopped = false;
@@ -26,12 +26,12 @@ export function watchServer(client: Redis, { checkIntervalMs, onChanged }: Watch
     const found = await identityOf(client);
     if (isStopped) return;
     if (found === undefined) {
-      hasMissed ||= known === undefined;
+      hasMissed ||= lastIdentity === undefined;
       return;
     }
-    const isOther = known === undefined ? hasMissed : known !== found;
-    known = found;
-    if (isOther) onChanged();
+    const hasChanged = lastIdentity === undefined ? hasMissed : lastIdentity !== found;
+    lastIdentity = found;
+    if (hasChanged) onChanged();
   }
   const startCheck = (): void => void check();
   const timer = setInterval(() => {

@@ -28,11 +28,11 @@ export function parseRecord(text: string | undefined): RunRecord | undefined {
 function parseMeta(text: string): RecordMeta | undefined {
   try {
     const meta = JSON.parse(text) as RecordMeta;
-    const hasTexts = [meta.uid, meta.id, meta.taskQueue].every((each) => typeof each === 'string');
+    const hasStrings = [meta.uid, meta.id, meta.taskQueue].every((each) => typeof each === 'string');
     const hasSteps = meta.steps.every(
       ({ step, queue, needs }) => Number.isInteger(step) && typeof queue === 'string' && Array.isArray(needs),
     );
-    return hasTexts && hasSteps ? meta : undefined;
+    return hasStrings && hasSteps ? meta : undefined;
   } catch {
     return undefined;
   }

@@ -5,10 +5,10 @@ import type { Redis } from 'ioredis';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { addRecordsLua, removeRecordsLua, requestOfRecordLua } from '../../brokers/lua-scripts.ts';
-import { answered } from '../../brokers/redis/answered.ts';
+import { withBrokerErrors } from '../../brokers/redis/answered.ts';
 import type { CanvasRunRequest } from '../../objectless/run-queries.ts';
 import { ADMISSION_SHARE, withReserve } from '../../redis/full-redis.ts';
-import { JoinedCalls } from '../../redis/joined-calls.ts';
+import { CallBatcher } from '../../redis/joined-calls.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { RedisChordCounter } from '../../results/redis/redis-chord-counter.ts';
 import type { AddVerdict, NewRecord } from '../record-store.ts';
@@ -31,24 +31,24 @@ export interface RecordLocation {
   readonly indexPrefix: string;
 }
 
-export function resultKeysOf(prefix: string): string {
+export function currentResultKeyPrefix(prefix: string): string {
   return resultKeyPrefixesOf(prefix)[0] + resultKeyPrefix;
 }
 
 export class RecordWriter {
   readonly #location: RecordLocation;
   readonly #chords: RedisChordCounter;
-  readonly #adds: JoinedCalls<AddVerdict[], readonly string[]>;
+  readonly #adds: CallBatcher<AddVerdict[], readonly string[]>;
 
   /** `ruleOf`: the TaskQueue under whose rule a client sends directly. Empty for the operator. */
   constructor(location: RecordLocation, ruleOf: string) {
     const { client, prefix, indexPrefix } = location;
-    const start = [prefix, indexPrefix, ruleOf, resultKeysOf(prefix)];
+    const commonArgs = [prefix, indexPrefix, ruleOf, currentResultKeyPrefix(prefix)];
     const addRecords = ruleOf === '' ? addFromQueue : addFromClient;
     this.#location = location;
     this.#chords = new RedisChordCounter(client, prefix);
-    this.#adds = new JoinedCalls(
-      (records) => answered(addRecords.run(client, [], [...start, ...records.flat()])) as Promise<AddVerdict[]>,
+    this.#adds = new CallBatcher(
+      (records) => withBrokerErrors(addRecords.run(client, [], [...commonArgs, ...records.flat()])) as Promise<AddVerdict[]>,
     );
   }
 
@@ -71,11 +71,11 @@ export class RecordWriter {
 
   async request(name: string, request: CanvasRunRequest): Promise<boolean> {
     const { client, prefix, indexPrefix } = this.#location;
-    return (await answered(requestOfRecord.run(client, [], [prefix, indexPrefix, name, request]))) === 1;
+    return (await withBrokerErrors(requestOfRecord.run(client, [], [prefix, indexPrefix, name, request]))) === 1;
   }
 
   async remove(name: string): Promise<void> {
     const { client, prefix, indexPrefix } = this.#location;
-    await answered(removeRecords.run(client, [], [prefix, indexPrefix, name]));
+    await withBrokerErrors(removeRecords.run(client, [], [prefix, indexPrefix, name]));
   }
 }

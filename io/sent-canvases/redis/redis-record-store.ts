@@ -5,24 +5,24 @@ import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
 import { BrokerKeys } from '../../brokers/broker-keys.ts';
 import * as lua from '../../brokers/lua-scripts.ts';
-import { answered } from '../../brokers/redis/answered.ts';
-import { rememberedNames } from '../../objectless/objectless-store.ts';
+import { withBrokerErrors } from '../../brokers/redis/answered.ts';
+import { maxRecentNames } from '../../objectless/objectless-store.ts';
 import type { CanvasRunRequest, RunListCursor, RunListQuery } from '../../objectless/run-queries.ts';
-import { readMarks } from '../../objectless/redis/read-marks.ts';
+import { readListPage } from '../../objectless/redis/read-marks.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
-import { afterlifeSeconds } from '../../runs/run-keys.ts';
+import { endedRunTtlSeconds } from '../../runs/run-keys.ts';
 import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '../record-store.ts';
 import type {
   AddVerdict,
   BacklogEntry,
   FinishedRun,
   NewRecord,
-  Poll,
+  RecordPoll,
   PollRequest,
   RecordStore,
 } from '../record-store.ts';
 import { backlogMember, parseBacklogMember, parseRecord } from './record-text.ts';
-import { RecordWriter, resultKeysOf, type RecordLocation } from './record-writer.ts';
+import { RecordWriter, currentResultKeyPrefix, type RecordLocation } from './record-writer.ts';
 
 const scripts = {
   read: redisScript(lua.readRecordsLua),
@@ -65,12 +65,12 @@ export class RedisRecordStore implements RecordStore {
   }
 
   list(order: 'Live' | 'Succeeded', page: Pick<RunListQuery, 'after' | 'most'>): Promise<readonly RunListCursor[]> {
-    return readMarks(this.#location.client, this.#location.indexPrefix + orders[order], page);
+    return readListPage(this.#location.client, this.#location.indexPrefix + orders[order], page);
   }
 
   async sizes(): Promise<Readonly<Record<'Live' | 'Succeeded', number>>> {
     const size = (order: string): Promise<number> => this.#location.client.zcard(this.#location.indexPrefix + order);
-    const [Live, Succeeded] = await answered(Promise.all([size(orders.Live), size(orders.Succeeded)]));
+    const [Live, Succeeded] = await withBrokerErrors(Promise.all([size(orders.Live), size(orders.Succeeded)]));
     return { Live, Succeeded };
   }
 
@@ -87,15 +87,15 @@ export class RedisRecordStore implements RecordStore {
   }
 
   async showsResults(): Promise<boolean> {
-    return (await answered(this.#location.client.get(`${this.#location.indexPrefix}shows-results`))) === 'true';
+    return (await withBrokerErrors(this.#location.client.get(`${this.#location.indexPrefix}shows-results`))) === 'true';
   }
 
   async setShowsResults(showsResults: boolean): Promise<void> {
     const { client, indexPrefix } = this.#location;
-    await answered(client.set(`${indexPrefix}shows-results`, String(showsResults), 'EX', afterlifeSeconds));
+    await withBrokerErrors(client.set(`${indexPrefix}shows-results`, String(showsResults), 'EX', endedRunTtlSeconds));
   }
 
-  async poll(request: PollRequest): Promise<Poll> {
+  async poll(request: PollRequest): Promise<RecordPoll> {
     const sizes = { attentionBatchSize: ATTENTION_BATCH_SIZE, headsBatchSize: HEADS_BATCH_SIZE };
     const reply = (await this.#run(scripts.poll, [JSON.stringify({ ...request, ...sizes })])) as PollReply;
     const [nowMs, hasMore, live, total, done, texts, backlog, owed] = reply;
@@ -117,9 +117,9 @@ export class RedisRecordStore implements RecordStore {
   }
 
   async freeze(name: string, pin: string): ReturnType<RecordStore['freeze']> {
-    const [text, kept = pin] = (await this.#run(scripts.freeze, [name, pin])) as string[];
+    const [text, storedPin = pin] = (await this.#run(scripts.freeze, [name, pin])) as string[];
     const record = parseRecord(text);
-    return record && { record, pin: kept };
+    return record && { record, pin: storedPin };
   }
 
   async defer(entry: BacklogEntry): Promise<void> {
@@ -127,7 +127,7 @@ export class RedisRecordStore implements RecordStore {
   }
 
   async finish(runs: readonly FinishedRun[], maxFinished: number): Promise<readonly string[]> {
-    const args = [resultKeysOf(this.#location.prefix), maxFinished, rememberedNames, JSON.stringify(runs)];
+    const args = [currentResultKeyPrefix(this.#location.prefix), maxFinished, maxRecentNames, JSON.stringify(runs)];
     return (await this.#run(scripts.finish, args)) as string[];
   }
 
@@ -135,19 +135,19 @@ export class RedisRecordStore implements RecordStore {
   async setRule(...[{ name, queueName }, stored]: Parameters<RecordStore['setRule']>): Promise<void> {
     const { client, prefix, indexPrefix } = this.#location;
     const [rules, key] = [this.#rules.client, new BrokerKeys(this.#rules.prefix).directRule(queueName)];
-    const open = `${indexPrefix}direct`;
+    const directKey = `${indexPrefix}direct`;
     if (stored === undefined) {
-      await answered(Promise.all([client.srem(open, name), rules.del(key)]));
+      await withBrokerErrors(Promise.all([client.srem(directKey, name), rules.del(key)]));
       return;
     }
     const rule: DirectRule = { ...stored.rule, prefix, indexPrefix };
-    await answered(Promise.all([client.sadd(open, name), client.expire(open, afterlifeSeconds)]));
+    await withBrokerErrors(Promise.all([client.sadd(directKey, name), client.expire(directKey, endedRunTtlSeconds)]));
     const fields = { rule: JSON.stringify(rule), routes: JSON.stringify(stored.routes) };
-    await answered(Promise.all([rules.hset(key, fields), rules.expire(key, afterlifeSeconds)]));
+    await withBrokerErrors(Promise.all([rules.hset(key, fields), rules.expire(key, endedRunTtlSeconds)]));
   }
 
   #run(script: RedisScript, args: readonly ScriptArgument[]): Promise<unknown> {
     const { client, prefix, indexPrefix } = this.#location;
-    return answered(script.run(client, [], [prefix, indexPrefix, ...args]));
+    return withBrokerErrors(script.run(client, [], [prefix, indexPrefix, ...args]));
   }
 }

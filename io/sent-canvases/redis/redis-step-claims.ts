@@ -4,23 +4,23 @@ import type { Redis } from 'ioredis';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
 import { claimStepsLua } from '../../brokers/lua-scripts.ts';
-import { answered } from '../../brokers/redis/answered.ts';
-import { JoinedCalls } from '../../redis/joined-calls.ts';
+import { withBrokerErrors } from '../../brokers/redis/answered.ts';
+import { CallBatcher } from '../../redis/joined-calls.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { StepClaims } from '../record-store.ts';
-import { resultKeysOf } from './record-writer.ts';
+import { currentResultKeyPrefix } from './record-writer.ts';
 
 const claimSteps = redisScript(claimStepsLua);
 
 export class RedisStepClaims implements StepClaims {
   readonly #resultKeys: string;
-  readonly #claims: JoinedCalls<ClaimVerdict[], readonly string[]>;
+  readonly #claims: CallBatcher<ClaimVerdict[], readonly string[]>;
 
   /** `client` is the results Redis, and `prefix` the connection's `resultKeyPrefix`. */
   constructor(client: Redis, prefix: string) {
-    this.#resultKeys = resultKeysOf(prefix);
-    this.#claims = new JoinedCalls(
-      (claims) => answered(claimSteps.run(client, [], [prefix, ...claims.flat()])) as Promise<ClaimVerdict[]>,
+    this.#resultKeys = currentResultKeyPrefix(prefix);
+    this.#claims = new CallBatcher(
+      (claims) => withBrokerErrors(claimSteps.run(client, [], [prefix, ...claims.flat()])) as Promise<ClaimVerdict[]>,
     );
   }
 

@@ -7,14 +7,14 @@ import { pathOf, ValueStoreFailure, type ValueLocation, type ValueStore } from '
 
 /** Two sets under the result prefix: the runs that may have values, and those whose values workers are to delete. */
 export const valueRunsKey = 'arp:values';
-export const leftValuesKey = `${valueRunsKey}:left`;
+export const deletionRequestsKey = `${valueRunsKey}:left`;
 /** The last error that a worker had with the volume. Only workers mount it, so the operator reads the error here. */
-export const volumeTroubleKey = `${valueRunsKey}:trouble`;
+export const volumeErrorKey = `${valueRunsKey}:trouble`;
 /** Longer than the longest pause between two tries to store a value. */
-export const volumeTroubleMs = 90_000;
+export const volumeErrorTtlMs = 90_000;
 
 /** The operator's request that workers delete the values of a run. */
-export interface LeftValues {
+export interface ValueDeletionRequest {
   readonly run: string;
   /** Unique to each request, so that a worker that completes an earlier one cannot remove a later one. */
   readonly request: string;
@@ -27,18 +27,18 @@ export interface LeftValues {
 export class ValueIndex {
   readonly #redis: Redis;
   readonly #key: string;
-  readonly #leftKey: string;
-  readonly #troubleKey: string;
+  readonly #deletionRequestsKey: string;
+  readonly #volumeErrorKey: string;
 
   /** `prefix` is the connection's `resultKeyPrefix`. */
   constructor(redis: Redis, prefix: string) {
     this.#redis = redis;
     this.#key = prefix + valueRunsKey;
-    this.#leftKey = prefix + leftValuesKey;
-    this.#troubleKey = prefix + volumeTroubleKey;
+    this.#deletionRequestsKey = prefix + deletionRequestsKey;
+    this.#volumeErrorKey = prefix + volumeErrorKey;
   }
 
-  async enter(run: string): Promise<void> {
+  async register(run: string): Promise<void> {
     await writeWithReserve(this.#redis, [['SADD', this.#key, run]]);
   }
 
@@ -51,32 +51,32 @@ export class ValueIndex {
   }
 
   /** Asks workers to delete the values of this run. */
-  async leaveToWorkers(run: string): Promise<void> {
+  async requestDeletion(run: string): Promise<void> {
     const entry = `${run} ${randomUUID()}`;
     await writeBounded(this.#redis, [
       ['SREM', this.#key, run],
-      ['SADD', this.#leftKey, entry],
+      ['SADD', this.#deletionRequestsKey, entry],
     ]);
   }
 
-  async anyLeft(): Promise<LeftValues | undefined> {
-    const entry = await this.#redis.srandmember(this.#leftKey);
+  async nextDeletionRequest(): Promise<ValueDeletionRequest | undefined> {
+    const entry = await this.#redis.srandmember(this.#deletionRequestsKey);
     const [run = '', request = ''] = entry?.split(' ') ?? [];
     return entry === null ? undefined : { run, request };
   }
 
-  async finish({ run, request }: LeftValues): Promise<void> {
-    await this.#redis.srem(this.#leftKey, `${run} ${request}`);
+  async finish({ run, request }: ValueDeletionRequest): Promise<void> {
+    await this.#redis.srem(this.#deletionRequestsKey, `${run} ${request}`);
   }
 
   /** Records why a value could not be written to the volume. Without a text, clears the error. */
   async setVolumeError(text?: string): Promise<void> {
-    if (text === undefined) await this.#redis.del(this.#troubleKey);
-    else await this.#redis.set(this.#troubleKey, text, 'PX', volumeTroubleMs);
+    if (text === undefined) await this.#redis.del(this.#volumeErrorKey);
+    else await this.#redis.set(this.#volumeErrorKey, text, 'PX', volumeErrorTtlMs);
   }
 
-  async trouble(): Promise<string | undefined> {
-    return (await this.#redis.get(this.#troubleKey)) ?? undefined;
+  async volumeError(): Promise<string | undefined> {
+    return (await this.#redis.get(this.#volumeErrorKey)) ?? undefined;
   }
 }
 
@@ -96,11 +96,11 @@ export class IndexedValueStore implements ValueStore {
 
   async put(location: ValueLocation, content: Buffer): Promise<void> {
     pathOf(location); // Throws before any write if the location is invalid.
-    await this.#enter(location.run);
+    await this.#register(location.run);
     await this.#store.put(location, content);
     // Storing a large value takes seconds. If the Workflow was deleted meanwhile, the operator has removed the run from
     // the index.
-    await this.#enter(location.run);
+    await this.#register(location.run);
   }
 
   get(location: ValueLocation): Promise<Buffer | undefined> {
@@ -113,9 +113,9 @@ export class IndexedValueStore implements ValueStore {
     await this.#index.remove(run);
   }
 
-  async #enter(run: string): Promise<void> {
+  async #register(run: string): Promise<void> {
     try {
-      await this.#index.enter(run);
+      await this.#index.register(run);
     } catch (error) {
       throw new ValueStoreFailure(`the Redis of the results did not answer: ${(error as Error).message}`, {
         cause: error,

@@ -10,16 +10,16 @@ import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
 import type { ObjectStoreAccount, ObjectStoreAddress } from '#core/connection/value-address.ts';
-import { judgeStoreError } from '#core/connection/value-store-refusals.ts';
+import { classifyStoreError } from '#core/connection/value-store-refusals.ts';
 import { readBody } from '../../http-body.ts';
-import { AddressNotAllowed, guardedLookup, type Guard } from '../../redis/guarded-connector.ts';
+import { AddressNotAllowed, guardedLookup, type AddressGuard } from '../../redis/guarded-connector.ts';
 import { describeConnectFailure } from '../../server-failure.ts';
-import { trusting } from '../../trusted-authorities.ts';
+import { trustedCaOptions } from '../../trusted-authorities.ts';
 import { pathOf, ValueStoreFailure, type ValueLocation, type ValueStore } from '../value-store.ts';
-import { TemporaryKeys, type Keys } from './temporary-keys.ts';
+import { TemporaryCredentials, type S3Credentials } from './temporary-keys.ts';
 
 /** A server that sends nothing for this long counts as unreachable. */
-const SILENT_MS = 30_000;
+const IDLE_TIMEOUT_MS = 30_000;
 /** The most keys that S3 lists in one response. */
 const LIST_PAGE_SIZE = 1_000;
 /** A long list has an object for each member, and deleting them sequentially would take hours. */
@@ -31,14 +31,14 @@ export interface S3ValueStoreOptions {
   readonly address: ObjectStoreAddress;
   /** PEM of a CA to trust in addition to the public ones. */
   readonly ca?: string | undefined;
-  readonly guard?: Guard;
+  readonly guard?: AddressGuard;
   /** Returns the current credentials, if they may have changed since the address was read. */
   readonly accountNow?: () => ObjectStoreAccount | undefined;
   /** Supplies credentials for an address with `isByIdentity`. Default: this pod has no identity. */
-  readonly identity?: Pick<TemporaryKeys, 'now'>;
+  readonly identity?: Pick<TemporaryCredentials, 'now'>;
 }
 
-interface Answer {
+interface S3Response {
   readonly status: number;
   readonly body: Buffer;
 }
@@ -50,7 +50,7 @@ interface Page {
   readonly next: string | undefined;
 }
 
-interface Ask {
+interface S3Request {
   readonly method: 'GET' | 'HEAD' | 'PUT' | 'DELETE';
   /** Each part is percent-encoded. */
   readonly path: string;
@@ -72,10 +72,10 @@ export class S3ValueStore implements ValueStore {
     this.#options = options;
     const settings = {
       keepAlive: true,
-      timeout: SILENT_MS,
+      timeout: IDLE_TIMEOUT_MS,
       ...(address.isGuarded ? { lookup: guardedLookup(guard) } : {}),
     };
-    this.#agent = address.tls ? new HttpsAgent({ ...settings, ...trusting(ca) }) : new HttpAgent(settings);
+    this.#agent = address.tls ? new HttpsAgent({ ...settings, ...trustedCaOptions(ca) }) : new HttpAgent(settings);
   }
 
   /**
@@ -84,22 +84,22 @@ export class S3ValueStore implements ValueStore {
    */
   async put(location: ValueLocation, content: Buffer): Promise<void> {
     const path = this.#pathOf(pathOf(location));
-    const answer = await this.#ask({ method: 'PUT', path, body: content, bodyDigest: location.digest });
-    if (answer.status === 200) return;
-    if (!THROTTLED_STATUSES.includes(answer.status) || !(await this.#exists(path))) throw this.#refusal(answer);
+    const response = await this.#request({ method: 'PUT', path, body: content, bodyDigest: location.digest });
+    if (response.status === 200) return;
+    if (!THROTTLED_STATUSES.includes(response.status) || !(await this.#exists(path))) throw this.#errorOf(response);
   }
 
   /** Also false if the request fails. */
   async #exists(path: string): Promise<boolean> {
-    const answer = await this.#ask({ method: 'HEAD', path }).catch(() => undefined);
-    return answer?.status === 200;
+    const response = await this.#request({ method: 'HEAD', path }).catch(() => undefined);
+    return response?.status === 200;
   }
 
   async get(location: ValueLocation): Promise<Buffer | undefined> {
-    const answer = await this.#ask({ method: 'GET', path: this.#pathOf(pathOf(location)) });
-    if (answer.status === 200) return answer.body;
-    if (answer.status === 404 && codeOf(answer) === 'NoSuchKey') return undefined;
-    throw this.#refusal(answer);
+    const response = await this.#request({ method: 'GET', path: this.#pathOf(pathOf(location)) });
+    if (response.status === 200) return response.body;
+    if (response.status === 404 && codeOf(response) === 'NoSuchKey') return undefined;
+    throw this.#errorOf(response);
   }
 
   /** Uses only the permission to list, which may be all that the operator has. */
@@ -118,8 +118,8 @@ export class S3ValueStore implements ValueStore {
   }
 
   async #remove(name: string): Promise<void> {
-    const answer = await this.#ask({ method: 'DELETE', path: this.#pathOf(name, '') });
-    if (answer.status >= 300 && answer.status !== 404) throw this.#refusal(answer);
+    const response = await this.#request({ method: 'DELETE', path: this.#pathOf(name, '') });
+    if (response.status >= 300 && response.status !== 404) throw this.#errorOf(response);
   }
 
   /** A page may be short, or even empty, and still not be the last one. */
@@ -131,9 +131,9 @@ export class S3ValueStore implements ValueStore {
       prefix: joined(prefix, start),
       ...(after === undefined ? {} : { 'continuation-token': after }),
     };
-    const answer = await this.#ask({ method: 'GET', path: `/${bucket}`, query });
-    if (answer.status !== 200) throw this.#refusal(answer);
-    const text = answer.body.toString('utf8');
+    const response = await this.#request({ method: 'GET', path: `/${bucket}`, query });
+    if (response.status !== 200) throw this.#errorOf(response);
+    const text = response.body.toString('utf8');
     // Names and tokens have only characters that XML does not escape.
     const names = [...text.matchAll(/<Key>([^<&]*)<\/Key>/g)].map((found) => found[1] ?? '');
     const next = /<NextContinuationToken>([^<]+)</.exec(text)?.[1];
@@ -144,24 +144,24 @@ export class S3ValueStore implements ValueStore {
     return `/${this.#options.address.bucket}/${joined(prefix, name).split('/').map(encodeURIComponent).join('/')}`;
   }
 
-  async #ask(ask: Ask): Promise<Answer> {
-    const keys = await this.#keys();
+  async #request(request: S3Request): Promise<S3Response> {
+    const credentials = await this.#credentials();
     try {
-      return await this.#send(ask, keys);
+      return await this.#send(request, credentials);
     } catch (error) {
-      throw new ValueStoreFailure(describeConnectFailure(this.#options.address, error, at), { cause: error });
+      throw new ValueStoreFailure(describeConnectFailure(this.#options.address, error, describeServer), { cause: error });
     }
   }
 
-  async #keys(): Promise<Keys> {
-    const { address, accountNow, identity = new TemporaryKeys(undefined) } = this.#options;
+  async #credentials(): Promise<S3Credentials> {
+    const { address, accountNow, identity = new TemporaryCredentials(undefined) } = this.#options;
     return accountNow?.() ?? (address.isByIdentity === true ? identity.now() : address);
   }
 
-  async #send({ method, path, query = {}, body, bodyDigest = emptyDigest }: Ask, keys: Keys): Promise<Answer> {
+  async #send({ method, path, query = {}, body, bodyDigest = emptyDigest }: S3Request, credentials: S3Credentials): Promise<S3Response> {
     const { address, guard } = this.#options;
-    if (address.isGuarded) refuseSpecial(address.host, guard);
-    const { accessKey: accessKeyId, secretKey: secretAccessKey, sessionToken } = keys;
+    if (address.isGuarded) refuseSpecialAddress(address.host, guard);
+    const { accessKey: accessKeyId, secretKey: secretAccessKey, sessionToken } = credentials;
     const url = urlOf(address, path, query);
     const headers = { 'x-amz-content-sha256': bodyDigest };
     const account = {
@@ -173,20 +173,20 @@ export class S3ValueStore implements ValueStore {
     };
     const signed = await new AwsV4Signer({ method, url: url.href, headers, ...account }).sign();
     const length = { 'content-length': String(body?.length ?? 0) };
-    const settings = { method, agent: this.#agent, timeout: SILENT_MS };
-    return answerOf(url, { ...settings, headers: { ...Object.fromEntries(signed.headers), ...length } }, body);
+    const settings = { method, agent: this.#agent, timeout: IDLE_TIMEOUT_MS };
+    return sendRequest(url, { ...settings, headers: { ...Object.fromEntries(signed.headers), ...length } }, body);
   }
 
-  #refusal(answer: Answer): ValueStoreFailure {
-    const code = codeOf(answer);
-    const { wayOut, isRefusal } = judgeStoreError(answer.status, code);
-    const said = code ?? `the status ${answer.status}`;
-    return new ValueStoreFailure(`${at(this.#options.address)} answers ${said}: ${wayOut}`, { isRefusal });
+  #errorOf(response: S3Response): ValueStoreFailure {
+    const code = codeOf(response);
+    const { wayOut, isRefusal } = classifyStoreError(response.status, code);
+    const detail = code ?? `the status ${response.status}`;
+    return new ValueStoreFailure(`${describeServer(this.#options.address)} answers ${detail}: ${wayOut}`, { isRefusal });
   }
 }
 
 /** An IP address needs no DNS lookup, where the guard normally checks it, so it is checked here. */
-function refuseSpecial(host: string, { isRefused = isSpecialAddress }: Guard = {}): void {
+function refuseSpecialAddress(host: string, { isRefused = isSpecialAddress }: AddressGuard = {}): void {
   if (isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} leads to ${host}`);
 }
 
@@ -196,14 +196,14 @@ function urlOf({ tls, host, port }: ObjectStoreAddress, path: string, query: Rea
   return url;
 }
 
-function answerOf(url: URL, settings: RequestOptions, body: Buffer | undefined): Promise<Answer> {
+function sendRequest(url: URL, settings: RequestOptions, body: Buffer | undefined): Promise<S3Response> {
   return new Promise((resolve, reject) => {
-    const answered = (response: IncomingMessage): void => {
+    const onResponse = (response: IncomingMessage): void => {
       bodyOf(response).then((content) => resolve({ status: response.statusCode ?? 0, body: content }), reject);
     };
-    const ask = url.protocol === 'https:' ? requestHttps : requestHttp;
-    const request = ask(url, settings, answered);
-    request.once('timeout', () => request.destroy(new Error(`it was silent for ${SILENT_MS / 1_000} s`)));
+    const send = url.protocol === 'https:' ? requestHttps : requestHttp;
+    const request = send(url, settings, onResponse);
+    request.once('timeout', () => request.destroy(new Error(`it was silent for ${IDLE_TIMEOUT_MS / 1_000} s`)));
     request.once('error', reject);
     request.end(body);
   });
@@ -213,7 +213,7 @@ function bodyOf(response: IncomingMessage): Promise<Buffer> {
   return readBody(response, limits.largeValueBytes, () => new Error('its answer is too long'));
 }
 
-function codeOf({ body }: Answer): string | undefined {
+function codeOf({ body }: S3Response): string | undefined {
   return /<Code>([\w.]{1,64})<\/Code>/.exec(body.toString('utf8', 0, 4_096))?.[1];
 }
 
@@ -221,6 +221,6 @@ function joined(prefix: string, name: string): string {
   return prefix === '' ? name : `${prefix}/${name}`;
 }
 
-function at({ host, port }: Pick<ObjectStoreAddress, 'host' | 'port'>): string {
+function describeServer({ host, port }: Pick<ObjectStoreAddress, 'host' | 'port'>): string {
   return `the value store at ${host}:${port}`;
 }

@@ -7,7 +7,7 @@ import type { ValueStore } from '../value-store.ts';
  * workers mount the volume. Only the worker that reported an error clears it: another worker's small value may still
  * fit.
  */
-export function reportedVolume(volume: ValueStore, index: Pick<ValueIndex, 'setVolumeError'>): ValueStore {
+export function withVolumeErrorReports(volume: ValueStore, index: Pick<ValueIndex, 'setVolumeError'>): ValueStore {
   let hasReported = false;
   const report = async (text?: string): Promise<void> => {
     hasReported = text !== undefined;

@@ -8,7 +8,7 @@ const checkIntervalMs = 15_000;
 
 export interface VolumeSweepPorts {
   readonly store: Pick<ValueStore, 'removeRun'>;
-  readonly books: Pick<ValueIndex, 'anyLeft' | 'finish'>;
+  readonly books: Pick<ValueIndex, 'nextDeletionRequest' | 'finish'>;
   readonly after: Timers['after'];
   readonly warn: (error: string) => void;
 }
@@ -32,8 +32,8 @@ export function sweepVolume(ports: VolumeSweepPorts): () => void {
 }
 
 async function deleteAll({ store, books }: VolumeSweepPorts, isClosed: () => boolean): Promise<void> {
-  for (let left = await books.anyLeft(); left !== undefined && !isClosed(); left = await books.anyLeft()) {
-    await store.removeRun(left.run);
-    await books.finish(left);
+  for (let request = await books.nextDeletionRequest(); request !== undefined && !isClosed(); request = await books.nextDeletionRequest()) {
+    await store.removeRun(request.run);
+    await books.finish(request);
   }
 }

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { access, chmod, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { volumeTroubles, type ValueVolume } from '#core/connection/value-volume.ts';
+import { volumeErrorAdvice, type ValueVolume } from '#core/connection/value-volume.ts';
 import { isRunName, pathOf, ValueStoreFailure, type ValueLocation, type ValueStore } from '../value-store.ts';
 
 export interface VolumeValueStoreOptions {
@@ -24,21 +24,21 @@ export class VolumeValueStore implements ValueStore {
   /** Writes a temporary file and renames it, so that readers never see a partial value. */
   async put(location: ValueLocation, content: Buffer): Promise<void> {
     const path = this.#pathOf(pathOf(location));
-    const unfinished = `${path}.${randomUUID()}`;
-    await this.#try(async () => {
+    const tempPath = `${path}.${randomUUID()}`;
+    await this.#wrapErrors(async () => {
       await this.#makeFolders(location.run);
       try {
-        await writeFile(unfinished, content, { flag: 'wx', flush: true });
-        await rename(unfinished, path);
+        await writeFile(tempPath, content, { flag: 'wx', flush: true });
+        await rename(tempPath, path);
       } catch (error) {
-        await rm(unfinished, { force: true }).catch(() => undefined);
+        await rm(tempPath, { force: true }).catch(() => undefined);
         throw error;
       }
     });
   }
 
   get(location: ValueLocation): Promise<Buffer | undefined> {
-    return this.#try(async () => {
+    return this.#wrapErrors(async () => {
       try {
         return await readFile(this.#pathOf(pathOf(location)));
       } catch (error) {
@@ -51,7 +51,7 @@ export class VolumeValueStore implements ValueStore {
 
   async removeRun(run: string): Promise<void> {
     if (!isRunName(run)) return;
-    await this.#try(async () => {
+    await this.#wrapErrors(async () => {
       await access(this.#options.mountPath);
       await rm(this.#pathOf(run), { recursive: true, force: true, maxRetries: 3 });
     });
@@ -81,12 +81,12 @@ export class VolumeValueStore implements ValueStore {
     return join(this.#options.mountPath, this.#options.address.folder, name);
   }
 
-  async #try<T>(call: () => Promise<T>): Promise<T> {
+  async #wrapErrors<T>(call: () => Promise<T>): Promise<T> {
     try {
       return await call();
     } catch (error) {
       if (error instanceof ValueStoreFailure) throw error;
-      const { says, isRefusal } = volumeTroubles[codeOf(error) ?? ''] ?? { says: 'does not work', isRefusal: false };
+      const { says, isRefusal } = volumeErrorAdvice[codeOf(error) ?? ''] ?? { says: 'does not work', isRefusal: false };
       const volume = `the volume of the PersistentVolumeClaim ${this.#options.address.claim}`;
       throw new ValueStoreFailure(`${volume} ${says} (${(error as Error).message})`, { isRefusal, cause: error });
     }

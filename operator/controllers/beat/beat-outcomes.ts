@@ -1,19 +1,19 @@
 // Tracks whether the tasks that a pool's Celery beat sends succeed or fail, so that `status.beat` can show the entries
 // that keep failing.
 import {
-  entryRunsOf,
-  mayBePushedOut,
-  withEnds,
+  beatEntryRunsOf,
+  mayBeEvicted,
+  withEndedRuns,
   withLatestRun,
-  type EntryRuns,
-  type OpenRun,
+  type BeatEntryRuns,
+  type PendingBeatRun,
 } from '#core/attempts/entry-runs.ts';
 import { otherTasks } from '#core/attempts/fold/kept-limits.ts';
 import { unpackAttempts, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { defined } from '#core/base/defined.ts';
 import type { BeatEntry, BeatStatus } from '#core/resources/beat-status.ts';
 import { searchRing } from '#io/attempts/find-attempts.ts';
-import type { KeptAttempts } from '#io/attempts/kept-attempts.ts';
+import type { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
 
 /** Maximum normal delay between the end of an attempt and its appearance in the aggregated attempt data. */
 const maxAggregationDelayMs = 30_000;
@@ -24,27 +24,27 @@ const maxAggregationDelayMs = 30_000;
  */
 export class BeatOutcomes {
   readonly #showsErrors: boolean;
-  #runs: ReadonlyMap<string, EntryRuns>;
-  readonly #searchedUntilMs = new WeakMap<OpenRun, number>();
+  #runs: ReadonlyMap<string, BeatEntryRuns>;
+  readonly #searchedUntilMs = new WeakMap<PendingBeatRun, number>();
 
   constructor(shown: BeatStatus | undefined, showsErrors: boolean) {
     this.#showsErrors = showsErrors;
-    this.#runs = new Map(shown?.entries.map((entry) => [entry.name, entryRunsOf(entry)]));
+    this.#runs = new Map(shown?.entries.map((entry) => [entry.name, beatEntryRunsOf(entry)]));
   }
 
   /** Looks up the outcomes of the pending runs. Throws `BrokerUnavailable`, in which case they stay pending. */
-  async refresh(entries: readonly BeatEntry[], kept: KeptAttempts, nowMs: number): Promise<void> {
+  async refresh(entries: readonly BeatEntry[], attemptStore: AttemptStatsStore, nowMs: number): Promise<void> {
     const runs = new Map(entries.map((entry) => [entry.name, withLatestRun(this.#runs.get(entry.name), entry)]));
     this.#runs = runs;
     const waiting = [...runs].filter(([, { open }]) => open.length > 0);
     if (waiting.length === 0) return;
-    const profiles = await kept.read('profiles', [...new Set(waiting.map(([, { task }]) => task)), otherTasks]);
+    const profiles = await attemptStore.read('profiles', [...new Set(waiting.map(([, { task }]) => task)), otherTasks]);
     const latest = new Map([...profiles].map(([task, profile]) => [task, unpackAttempts(profile.latest)]));
     const latestOf = (task: string): readonly EndedAttempt[] => latest.get(task) ?? latest.get(otherTasks) ?? [];
-    const hidden = waiting.flatMap(([, { task, open }]) => open.filter((run) => mayBePushedOut(run, latestOf(task))));
-    const others = await this.#search(hidden, kept, nowMs);
-    for (const [name, own] of waiting)
-      runs.set(name, withEnds(own, { latest: latestOf(own.task), others }, { nowMs, showsErrors: this.#showsErrors }));
+    const possiblyEvicted = waiting.flatMap(([, { task, open }]) => open.filter((run) => mayBeEvicted(run, latestOf(task))));
+    const others = await this.#search(possiblyEvicted, attemptStore, nowMs);
+    for (const [name, entryRuns] of waiting)
+      runs.set(name, withEndedRuns(entryRuns, { latest: latestOf(entryRuns.task), others }, { nowMs, showsErrors: this.#showsErrors }));
   }
 
   withFailing(entries: readonly BeatEntry[]): readonly BeatEntry[] {
@@ -55,12 +55,12 @@ export class BeatOutcomes {
    * Searches the ring buffer of unsuccessful attempts, from which a success never evicts a failure. Each search reads
    * only the new entries.
    */
-  async #search(runs: readonly OpenRun[], kept: KeptAttempts, nowMs: number): Promise<readonly EndedAttempt[]> {
+  async #search(runs: readonly PendingBeatRun[], attemptStore: AttemptStatsStore, nowMs: number): Promise<readonly EndedAttempt[]> {
     if (runs.length === 0) return [];
     const ids = new Set(runs.map(({ id }) => id));
     const fromMs = runs.reduce((earliest, run) => Math.min(earliest, this.#searchedUntilMs.get(run) ?? run.sentAtMs), nowMs);
     const times = { sinceMs: fromMs - maxAggregationDelayMs, untilMs: Infinity };
-    const found = await searchRing(kept, 'others', { ...times, most: Infinity, isWanted: ({ id }) => ids.has(id) });
+    const found = await searchRing(attemptStore, 'others', { ...times, most: Infinity, isWanted: ({ id }) => ids.has(id) });
     for (const run of runs) this.#searchedUntilMs.set(run, nowMs);
     return found;
   }

@@ -2,23 +2,23 @@
 // beat's state in Redis, and reports that in the pool's status.
 import { defined } from '#core/base/defined.ts';
 import { fail, type Result } from '#core/base/result.ts';
-import { beatEntriesOf, beatStatusOf, type BeatReading, type BeatStatus } from '#core/resources/beat-status.ts';
+import { beatEntriesOf, beatStatusOf, type StoredBeatState, type BeatStatus } from '#core/resources/beat-status.ts';
 import { beatNameOf } from '#core/resources/worker-labels.ts';
 import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
-import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
-import { beatCondition, judgeBeatSending, type BeatFacts } from '../../conditions/beat-sending.ts';
-import { buildConditions, secondsTime } from '../../conditions/condition-list.ts';
+import { beatConditionType, judgeBeatSending, type BeatFacts } from '../../conditions/beat-sending.ts';
+import { buildConditions, formatConditionTime } from '../../conditions/condition-list.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import { failureOf, type ConnectionState, type OpenConnection } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
 import { buildBeatDeployment } from '../../desired/beat-deployment.ts';
 import { mountsOf } from '../../desired/connection-volume.ts';
-import { refusedAnnotation, refusedLabel } from '../../desired/pod-annotations.ts';
+import { findForbiddenAnnotation, findForbiddenLabel } from '../../desired/pod-annotations.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import type { Deployment, Pod } from '../../observed/observed-objects.ts';
 import { isLivePod, podFactsOf } from '../../observed/pod-facts.ts';
@@ -32,7 +32,7 @@ const pollIntervalMs = 5_000;
 /** The poll interval is at least this long for each entry, so a long schedule is read less often. */
 const pollIntervalPerEntryMs = 5;
 /** The poll interval while no pod sends yet, or the watches have not synced. */
-const soonMs = 1_000;
+const startupPollIntervalMs = 1_000;
 
 /** The Deployments and pods of all beats, indexed by the key of their pool. */
 export interface BeatObjects {
@@ -40,7 +40,7 @@ export interface BeatObjects {
   readonly pods: Reflector<Pod>;
 }
 
-interface Followed {
+interface TrackedBeat {
   readonly poolUid: string;
   readonly outcomes: BeatOutcomes;
   namespaceUid?: string;
@@ -53,24 +53,24 @@ export class BeatController implements Controller {
   readonly #beats: BeatObjects;
   readonly #writer: StatusWriter<WorkerPool>;
   readonly #appliers = new Map<string, DeploymentApplier>();
-  readonly #followed = new Map<string, Followed>();
+  readonly #tracked = new Map<string, TrackedBeat>();
 
   constructor(deps: ControllerDeps, beats: BeatObjects) {
     const { client, reflectors, timers } = deps;
     this.#deps = deps;
     this.#beats = beats;
     const where = { resource: resources.workerPools, reflector: reflectors.workerPools };
-    this.#writer = new StatusWriter({ client, ...where, quietMs: soonMs, timers });
+    this.#writer = new StatusWriter({ client, ...where, quietMs: startupPollIntervalMs, timers });
   }
 
   async reconcile(key: string): Promise<Requeue | undefined> {
     const pool = this.#deps.reflectors.workerPools.get(key);
-    if (pool === undefined || pool.metadata.deletionTimestamp !== undefined) return this.#end(key, undefined);
+    if (pool === undefined || pool.metadata.deletionTimestamp !== undefined) return this.#removeBeat(key, undefined);
     const { celery } = pool.spec;
-    if (celery?.beat === undefined) return this.#end(key, pool);
+    if (celery?.beat === undefined) return this.#removeBeat(key, pool);
     const isWatching = Object.values({ ...this.#beats }).every(({ isSynced }) => isSynced);
-    const facts = isWatching ? await this.#keep(pool, celery.app) : undefined;
-    if (facts === undefined) return { requeueAfterMs: soonMs };
+    const facts = isWatching ? await this.#applyAndObserve(pool, celery.app) : undefined;
+    if (facts === undefined) return { requeueAfterMs: startupPollIntervalMs };
     return facts.problem?.reason === 'Deleting' ? undefined : this.#report(key, facts);
   }
 
@@ -78,14 +78,14 @@ export class BeatController implements Controller {
    * Applies the Deployment and reads the beat's state. Returns undefined while the connection is being opened, because
    * it is not yet known whether anything is wrong.
    */
-  async #keep(pool: WorkerPool, app: string): Promise<BeatFacts | undefined> {
+  async #applyAndObserve(pool: WorkerPool, app: string): Promise<BeatFacts | undefined> {
     const { reflectors, connections, config } = this.#deps;
     const { namespace, name } = pool.metadata;
     const queues = queuesOfPool(pool, (queue) => reflectors.taskQueues.get(`${namespace}/${queue}`));
     const connection = queues.ok ? connections.get(queues.value.ref) : undefined;
     if (connection?.state === 'Opening') return undefined;
     const applied = queues.ok ? await this.#apply(pool, queues.value, connection) : queues;
-    const reading = await read(connection, app);
+    const reading = await readBeatState(connection, app);
     const beat =
       reading && connection?.state === 'Ready' ? await this.#statusOf(pool, reading, connection.connection) : undefined;
     return {
@@ -98,26 +98,26 @@ export class BeatController implements Controller {
 
   async #statusOf(
     pool: WorkerPool,
-    { cursors }: BeatReading,
+    { cursors }: StoredBeatState,
     { results, settings }: OpenConnection,
   ): Promise<BeatStatus> {
     const { client, config, log, nowMs } = this.#deps;
     const { namespace, name, uid: poolUid } = pool.metadata;
-    const known = this.#followed.get(keyOf(pool));
-    const followed: Followed =
+    const known = this.#tracked.get(keyOf(pool));
+    const tracked: TrackedBeat =
       known?.poolUid === poolUid
         ? known
         : { poolUid, outcomes: new BeatOutcomes(pool.status?.beat, config.showResults) };
-    this.#followed.set(keyOf(pool), followed);
+    this.#tracked.set(keyOf(pool), tracked);
     const entries = beatEntriesOf(cursors);
     try {
-      const namespaceUid = (followed.namespaceUid ??= (await readNamespaceUid(client, namespace)) || namespace);
-      const kept = new KeptAttempts({ client: results, prefix: settings.resultKeyPrefix, namespaceUid });
-      await followed.outcomes.refresh(entries, kept, nowMs());
+      const namespaceUid = (tracked.namespaceUid ??= (await readNamespaceUid(client, namespace)) || namespace);
+      const attemptStore = new AttemptStatsStore({ client: results, prefix: settings.resultKeyPrefix, namespaceUid });
+      await tracked.outcomes.refresh(entries, attemptStore, nowMs());
     } catch (error) {
       log.debug({ namespace, name, err: error }, 'the ends of the tasks of a beat could not be read');
     }
-    return beatStatusOf(followed.outcomes.withFailing(entries));
+    return beatStatusOf(tracked.outcomes.withFailing(entries));
   }
 
   /** While the connection is not ready, an existing pod is left alone and no new one is created. */
@@ -129,8 +129,8 @@ export class BeatController implements Controller {
     const { client, config } = this.#deps;
     const { metadata, spec } = pool;
     const refused =
-      refusedAnnotation(spec.podAnnotations, config.allowedPodAnnotations) ??
-      refusedLabel(spec.podLabels, config.allowedPodLabels);
+      findForbiddenAnnotation(spec.podAnnotations, config.allowedPodAnnotations) ??
+      findForbiddenLabel(spec.podLabels, config.allowedPodLabels);
     if (refused !== undefined) return fail(refused);
     if (state?.state !== 'Ready') {
       const message = `connection ${ref.name}: ${failureOf(state)?.message ?? 'it is not open'}`;
@@ -154,23 +154,23 @@ export class BeatController implements Controller {
     const { metadata, status = {} } = pool;
     const { own, others } = conditionsOf(status);
     const verdict = judgeBeatSending(facts);
-    const judgedAt = { generation: metadata.generation, now: secondsTime(this.#deps.nowMs()) };
+    const judgedAt = { generation: metadata.generation, now: formatConditionTime(this.#deps.nowMs()) };
     const beat = facts.beat ?? status.beat;
     // The WorkerPool controller also puts its own conditions first, so the two never reorder each other's.
     const conditions = [...others, ...buildConditions(own, [verdict], judgedAt)];
     const later = await this.#writer.write(pool, { ...status, conditions, beat });
     const isStarting = verdict.reason === 'BeatStarting';
-    const usualMs = Math.max(isStarting ? soonMs : pollIntervalMs, (beat?.entryCount ?? 0) * pollIntervalPerEntryMs);
-    return later ?? { requeueAfterMs: usualMs };
+    const intervalMs = Math.max(isStarting ? startupPollIntervalMs : pollIntervalMs, (beat?.entryCount ?? 0) * pollIntervalPerEntryMs);
+    return later ?? { requeueAfterMs: intervalMs };
   }
 
   /**
    * Scales the Deployment of a removed beat to zero, because the operator has no permission to delete Deployments. It
    * is garbage-collected with its pool.
    */
-  async #end(key: string, pool: WorkerPool | undefined): Promise<Requeue | undefined> {
+  async #removeBeat(key: string, pool: WorkerPool | undefined): Promise<Requeue | undefined> {
     this.#appliers.delete(key);
-    this.#followed.delete(key);
+    this.#tracked.delete(key);
     this.#writer.forget(key);
     if (pool === undefined) return undefined;
     const { namespace, name } = pool.metadata;
@@ -193,12 +193,12 @@ function refusalOfPods({ status }: Deployment): string | undefined {
 
 function conditionsOf({ conditions = [] }: WorkerPoolStatus) {
   return {
-    own: conditions.filter(({ type }) => type === beatCondition),
-    others: conditions.filter(({ type }) => type !== beatCondition),
+    own: conditions.filter(({ type }) => type === beatConditionType),
+    others: conditions.filter(({ type }) => type !== beatConditionType),
   };
 }
 
 /** Ignores errors, because the pool's `Ready` condition reports problems with the connection. */
-async function read(state: ConnectionState | undefined, app: string): Promise<BeatReading | undefined> {
+async function readBeatState(state: ConnectionState | undefined, app: string): Promise<StoredBeatState | undefined> {
   return state?.state === 'Ready' ? state.connection.broker.readBeat(app).catch(() => undefined) : undefined;
 }

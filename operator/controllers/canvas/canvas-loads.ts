@@ -8,18 +8,18 @@ import type { Change } from '#io/kube/object-store.ts';
 import { isRunning } from '../../objectless/object-places.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { isLive } from '../workflow/workflow-settings.ts';
-import { noLoad, type Load, type Loads } from './canvas-room.ts';
+import { emptyRunCounts, type RunCounts, type QueueRunCounts } from './canvas-room.ts';
 import { largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
-import { deleteSurplus } from './delete-surplus.ts';
+import { pruneFinishedWorkflows } from './delete-surplus.ts';
 import { KnownWorkflows } from './known-workflows.ts';
 
 /** The run counts of all canvas queues. */
-export class CanvasLoads {
+export class CanvasRunCounts {
   readonly workflows: KnownWorkflows;
   readonly #deps: ControllerDeps;
   /** Cached counts of Workflow objects, by the key of the TaskQueue. They are recounted after one of them changes. */
-  readonly #ofObjects = new Map<string, Promise<Load>>();
-  readonly #canvasRunCounts = new Map<string, Load>();
+  readonly #workflowCounts = new Map<string, Promise<RunCounts>>();
+  readonly #canvasRunCounts = new Map<string, RunCounts>();
   readonly #deleting = new Map<string, 'Once' | 'Again'>();
 
   constructor(deps: ControllerDeps) {
@@ -28,21 +28,21 @@ export class CanvasLoads {
   }
 
   /** Returns the queue's counts. A recount also starts deleting the finished Workflows beyond `maxFinished`. */
-  async of(queue: TaskQueue): Promise<Loads> {
+  async of(queue: TaskQueue): Promise<QueueRunCounts> {
     const key = keyOf(queue);
-    const counting = this.#ofObjects.get(key) ?? this.#countObjects(queue);
-    this.#ofObjects.set(key, counting);
+    const counting = this.#workflowCounts.get(key) ?? this.#countWorkflows(queue);
+    this.#workflowCounts.set(key, counting);
     const objects = await counting.catch((error: unknown) => {
       this.recount(key);
       throw error;
     });
-    const objectless = { ...(this.#canvasRunCounts.get(key) ?? noLoad()) };
-    return { objects, objectless, owesRecords: this.#deps.objectless.owesRecords(queue) };
+    const objectless = { ...(this.#canvasRunCounts.get(key) ?? emptyRunCounts()) };
+    return { objects, objectless, owesRecords: this.#deps.objectless.hasPromisedRecords(queue) };
   }
 
   /** Invalidates the cached count. Call it when a TaskQueue or one of its Workflow objects has changed. */
   recount(key: string): void {
-    this.#ofObjects.delete(key);
+    this.#workflowCounts.delete(key);
   }
 
   /** Updates the counts for a change of a CanvasRun. */
@@ -53,39 +53,39 @@ export class CanvasLoads {
 
   #count(run: StoredCanvasRun, sign: number): void {
     const key = queueKeyOf(run) ?? '';
-    const load = this.#canvasRunCounts.get(key) ?? noLoad();
+    const load = this.#canvasRunCounts.get(key) ?? emptyRunCounts();
     load.running += isRunning(run) ? sign : 0;
     load.live += sign;
-    load.unadmitted += isUnadmitted(run) ? sign : 0;
-    const waitsAs = isLive(run) ? waitingFor(run) : undefined;
-    if (waitsAs !== undefined) load[waitsAs] += sign;
+    load.unadmitted += waitsForMemory(run) ? sign : 0;
+    const promotionState = isLive(run) ? promotionStateOf(run) : undefined;
+    if (promotionState !== undefined) load[promotionState] += sign;
     load.bytes += largeBytesOf(run) > 0 ? 0 : sign * (run.objectless.bytes ?? 0);
     load.largeBytes += sign * largeBytesOf(run);
     if (load.live === 0) this.#canvasRunCounts.delete(key);
     else this.#canvasRunCounts.set(key, load);
   }
 
-  async #countObjects(queue: TaskQueue): Promise<Load> {
+  async #countWorkflows(queue: TaskQueue): Promise<RunCounts> {
     const key = keyOf(queue);
-    const isOwn = (workflow: Workflow): boolean => queueKeyOf(workflow) === key;
-    void this.#deleteSurplus(queue, isOwn);
-    const live = (await this.workflows.in(queue.metadata.namespace)).filter(isOwn).filter(isLive);
+    const belongsToQueue = (workflow: Workflow): boolean => queueKeyOf(workflow) === key;
+    void this.#pruneFinished(queue, belongsToQueue);
+    const live = (await this.workflows.in(queue.metadata.namespace)).filter(belongsToQueue).filter(isLive);
     const largeBytes = live.reduce((sum, each) => sum + largeBytesOf(each), 0);
-    const [running, unadmitted] = [live.filter(isRunning).length, live.filter(isUnadmitted).length];
-    return { ...noLoad(), running, live: live.length, unadmitted, largeBytes };
+    const [running, unadmitted] = [live.filter(isRunning).length, live.filter(waitsForMemory).length];
+    return { ...emptyRunCounts(), running, live: live.length, unadmitted, largeBytes };
   }
 
   /**
    * Runs in the background, so that canvases do not wait for it. Each deletion triggers a recount, which calls it
    * again.
    */
-  async #deleteSurplus(queue: TaskQueue, isOwn: (workflow: Workflow) => boolean): Promise<void> {
+  async #pruneFinished(queue: TaskQueue, belongsToQueue: (workflow: Workflow) => boolean): Promise<void> {
     const [key, { reflectors, log, term }] = [keyOf(queue), this.#deps];
     const isBusy = this.#deleting.has(key);
     this.#deleting.set(key, 'Again');
     while (!isBusy && this.#deleting.get(key) === 'Again' && !term.aborted) {
       this.#deleting.set(key, 'Once');
-      await deleteSurplus(queue, reflectors.workflows.group(queue.metadata.namespace).filter(isOwn), this.#deps).catch(
+      await pruneFinishedWorkflows(queue, reflectors.workflows.group(queue.metadata.namespace).filter(belongsToQueue), this.#deps).catch(
         (error: unknown) =>
           term.aborted || log.warn({ taskQueue: key, err: error }, 'could not delete ended Workflows'),
       );
@@ -100,11 +100,11 @@ export function queueKeyOf(workflow: Workflow | undefined): string | undefined {
   return canvas && `${workflow.metadata.namespace}/${canvas.queue}`;
 }
 
-function waitingFor({ objectless }: StoredCanvasRun): 'wanted' | 'owed' | undefined {
+function promotionStateOf({ objectless }: StoredCanvasRun): 'wanted' | 'owed' | undefined {
   if (objectless.isWanted === true) return 'wanted';
   return objectless.isOwed === true ? 'owed' : undefined;
 }
 
-export function isUnadmitted({ status }: Workflow): boolean {
+export function waitsForMemory({ status }: Workflow): boolean {
   return status?.state === 'OperatorFull';
 }

@@ -4,18 +4,18 @@ import type { CanvasBroker } from '#io/brokers/canvas-broker.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { ConnectionRegistry } from '../../connections/connection-registry.ts';
 import type { ConnectionRef, OpenConnection } from '../../connections/connection-state.ts';
-import { AppInquiries } from './app-inquiries.ts';
+import { RoutingProbes } from './app-inquiries.ts';
 import { CanvasReader } from './canvas-reader.ts';
-import { TaskOptions } from './task-options.ts';
+import { DeclaredTaskOptions } from './task-options.ts';
 
 /** The parts of a connection that the controllers of sent canvases use. */
 export interface CanvasPorts {
   readonly connection: OpenConnection;
   readonly canvases: CanvasBroker;
   readonly reader: CanvasReader;
-  readonly taskOptions: TaskOptions;
-  readonly inquiries: AppInquiries;
-  readonly results: Pick<ResultStore, 'read' | 'store' | 'glance'>;
+  readonly taskOptions: DeclaredTaskOptions;
+  readonly inquiries: RoutingProbes;
+  readonly results: Pick<ResultStore, 'read' | 'store' | 'preview'>;
 }
 
 /** Opens the ports of each connection once, and closes those of connections that are no longer open. */
@@ -60,8 +60,8 @@ function openPorts(connection: OpenConnection, results: ResultStore): CanvasPort
     connection,
     canvases,
     reader: new CanvasReader(),
-    taskOptions: new TaskOptions(),
-    inquiries: new AppInquiries(),
+    taskOptions: new DeclaredTaskOptions(),
+    inquiries: new RoutingProbes(),
     results,
   };
 }

@@ -12,7 +12,7 @@ import { DirectRules } from '../../sent-canvases/direct-rules.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { isLive } from '../workflow/workflow-settings.ts';
 import { CanvasIntake } from './canvas-intake.ts';
-import { CanvasLoads, isUnadmitted, queueKeyOf } from './canvas-loads.ts';
+import { CanvasRunCounts, waitsForMemory, queueKeyOf } from './canvas-loads.ts';
 import { CanvasPortsRegistry } from './canvas-ports.ts';
 import { capacityOf } from './canvas-room.ts';
 
@@ -20,7 +20,7 @@ import { capacityOf } from './canvas-room.ts';
 export function createCanvasQueueController(deps: ControllerDeps): ControllerSetup {
   const { reflectors, connections, objectless } = deps;
   const ports = new CanvasPortsRegistry(connections, deps.ports.resultsOn);
-  const loads = new CanvasLoads(deps);
+  const loads = new CanvasRunCounts(deps);
   /** The keys of the queues that had reached a limit when they were last reconciled. */
   const full = new Set<string>();
   const stops: (() => void)[] = [];
@@ -45,17 +45,17 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
       reconcile: async (key, signal) => {
         full.delete(key);
         const queue = reflectors.taskQueues.get(key);
-        const again = queue !== undefined && takesCanvases(queue) ? await reconcileQueue(queue, signal) : 'Closed';
+        const requeue = queue !== undefined && takesCanvases(queue) ? await reconcileQueue(queue, signal) : 'Closed';
         if (queue === undefined || !takesCanvases(queue)) rules.remove(key);
-        if (again === 'Closed') intake.forget(key);
-        return again === 'Closed' ? undefined : again;
+        if (requeue === 'Closed') intake.forget(key);
+        return requeue === 'Closed' ? undefined : requeue;
       },
     },
     concurrency: 8,
     wire: (controllerLoop) => {
       running = controllerLoop;
       stops.push(
-        ...wakes(deps, controllerLoop, { loads, full }),
+        ...subscribeToChanges(deps, controllerLoop, { loads, full }),
         connections.subscribe(() => ports.closeUnused()),
       );
     },
@@ -69,10 +69,10 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
 }
 
 /** A queue is reconciled when its spec, depth or connection changes, and when one of its runs frees capacity. */
-function wakes(
+function subscribeToChanges(
   { reflectors, connections, depths, objectless, share }: ControllerDeps,
   running: RunningController,
-  { loads, full }: { readonly loads: CanvasLoads; readonly full: ReadonlySet<string> },
+  { loads, full }: { readonly loads: CanvasRunCounts; readonly full: ReadonlySet<string> },
 ): readonly (() => void)[] {
   const { taskQueues, workflows } = reflectors;
   const wakeAllOf = (ref: ConnectionRef): void => {
@@ -82,12 +82,12 @@ function wakes(
     for (const queue of taskQueues.group(nameOf(key).namespace))
       if (queue.spec.canvases?.workflowAfter !== undefined) running.enqueue(keyOf(queue));
   };
-  const recount = (key: string | undefined, wakes: boolean): void => {
+  const recount = (key: string | undefined, shouldEnqueue: boolean): void => {
     if (key !== undefined) loads.recount(key);
-    if (key !== undefined && wakes) running.enqueue(key);
+    if (key !== undefined && shouldEnqueue) running.enqueue(key);
   };
   return [
-    share.onGain((namespaces) => loads.workflows.doubt(namespaces)),
+    share.onGain((namespaces) => loads.workflows.invalidate(namespaces)),
     taskQueues.subscribe(({ key, object, previous }) => {
       if (object?.metadata.generation !== previous?.metadata.generation) recount(key, true);
     }),
@@ -102,14 +102,14 @@ function wakes(
         [isRunning, isLive].some((is) => is(previous) && (object === undefined || !is(object)));
       for (const each of [object, previous]) recount(queueKeyOf(each), hasEnded || changesAdmission(object, previous));
     }),
-    workflows.expected.subscribe((gone: Workflow) => recount(queueKeyOf(gone), true)),
+    workflows.expected.subscribe((deleted: Workflow) => recount(queueKeyOf(deleted), true)),
     objectless.onLoaded(wakeAllOf),
     // The rule for direct sending depends on the other queues, and on what the workers of their pools support.
     taskQueues.subscribe(({ key, object, previous }) => {
       if (object?.metadata.generation !== previous?.metadata.generation) wakeDirect(key);
     }),
     reflectors.workerPools.subscribe(({ key, object, previous }) => {
-      if (supportOf(object) !== supportOf(previous)) wakeDirect(key);
+      if (workerSupportOf(object) !== workerSupportOf(previous)) wakeDirect(key);
     }),
     objectless.subscribe((change) => {
       loads.onCanvasRunChange(change);
@@ -122,13 +122,13 @@ function wakes(
 }
 
 /** Summarizes what a pool's workers support. The first ready pod may know tasks that no worker has declared yet. */
-function supportOf(pool: WorkerPool | undefined): string {
+function workerSupportOf(pool: WorkerPool | undefined): string {
   const { observedGeneration, continuesCanvases, readyReplicas = 0 } = pool?.status ?? {};
   return [pool?.metadata.generation, observedGeneration, continuesCanvases, readyReplicas > 0].join();
 }
 
 function changesAdmission(...versions: readonly (Workflow | undefined)[]): boolean {
-  return versions.filter((each) => each !== undefined && isUnadmitted(each)).length === 1;
+  return versions.filter((each) => each !== undefined && waitsForMemory(each)).length === 1;
 }
 
 function takesCanvases({ spec, metadata }: TaskQueue): boolean {

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { Worker } from 'node:worker_threads';
 import { messageId } from '#io/brokers/message-text.ts';
-import { judgeOversized, readShortCanvas, type CanvasFacts, type CanvasReading } from './read-canvas.ts';
+import { rejectOversized, readShortCanvas, type CanvasParseContext, type ParsedCanvas } from './read-canvas.ts';
 
 /** The thread's script is next to this file, both in the sources and in the bundle. */
 const threadUrl = new URL(
@@ -25,10 +25,10 @@ export class CanvasReader {
   /**
    * The latest result of a thread. It is cached because a canvas that waits for its tasks' routes is read repeatedly.
    */
-  #last: { readonly key: string; readonly reading: CanvasReading } | undefined;
+  #last: { readonly key: string; readonly reading: ParsedCanvas } | undefined;
 
   /** Rejects if no thread can be started. */
-  async read(text: string, facts: CanvasFacts): Promise<CanvasReading> {
+  async read(text: string, facts: CanvasParseContext): Promise<ParsedCanvas> {
     const short = readShortCanvas(text, facts);
     if (short !== undefined) return short;
     const { declared, queues, queue } = facts;
@@ -48,13 +48,13 @@ export class CanvasReader {
   }
 }
 
-function readInThread(text: string, facts: CanvasFacts): Promise<CanvasReading> {
+function readInThread(text: string, facts: CanvasParseContext): Promise<ParsedCanvas> {
   const thread = new Worker(threadUrl, { workerData: { text, facts }, name: 'arpeggio-canvas', resourceLimits });
-  let reading: CanvasReading | undefined;
+  let reading: ParsedCanvas | undefined;
   return new Promise((resolve, reject) => {
-    thread.on('message', (read: CanvasReading) => (reading = read));
+    thread.on('message', (read: ParsedCanvas) => (reading = read));
     thread.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code === 'ERR_WORKER_OUT_OF_MEMORY') reading = judgeOversized(messageId(text) ?? '', 'Memory');
+      if (error.code === 'ERR_WORKER_OUT_OF_MEMORY') reading = rejectOversized(messageId(text) ?? '', 'Memory');
       else reject(error);
     });
     thread.on('exit', (code) => {

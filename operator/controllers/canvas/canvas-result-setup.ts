@@ -18,7 +18,7 @@ export function createCanvasResultController(deps: ControllerDeps): ControllerSe
   let running: RunningController | undefined;
   const revoked = new RevokedCanvases(deps, (namespace, ids) => {
     for (const key of keysOfCanvases(deps, namespace, ids)) {
-      controller.doubt(key);
+      controller.markRevoked(key);
       running?.enqueue(key);
     }
   });

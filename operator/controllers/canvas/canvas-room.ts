@@ -1,12 +1,12 @@
 // Computes how many more canvases a canvas queue may start, and how many of them may get a Workflow object immediately,
 // from its run counts, its `maxRunning` and the engine's limits.
 import { limits } from '#core/base/limits.ts';
-import type { CanvasBound } from '#core/resources/takes-canvases-reasons.ts';
+import type { CanvasLimitReason } from '#core/resources/takes-canvases-reasons.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { remainingWorkflowQuota } from '../../objectless/object-places.ts';
 
 /** Counts of one kind of live runs of a canvas queue: either Workflows or CanvasRuns. */
-export interface Load {
+export interface RunCounts {
   running: number;
   live: number;
   /**
@@ -23,10 +23,10 @@ export interface Load {
   largeBytes: number;
 }
 
-export interface Loads {
-  readonly objects: Load;
+export interface QueueRunCounts {
+  readonly objects: RunCounts;
   /** The CanvasRuns that the engine drives. */
-  readonly objectless: Load;
+  readonly objectless: RunCounts;
   /** Whether a live worker-driven run was promised a Workflow. */
   readonly owesRecords: boolean;
 }
@@ -39,12 +39,12 @@ export interface CanvasQueueCapacity {
   /** How many of the new runs may get their Workflow immediately. */
   readonly places: number;
   /** The limit that keeps canvases in the queue, if one is reached. */
-  readonly bound: CanvasBound | undefined;
+  readonly bound: CanvasLimitReason | undefined;
   /** Whether runs that have already left the queue wait for the operator's memory. */
   readonly lacksMemory: boolean;
 }
 
-export function noLoad(): Load {
+export function emptyRunCounts(): RunCounts {
   return { running: 0, live: 0, wanted: 0, owed: 0, unadmitted: 0, bytes: 0, largeBytes: 0 };
 }
 
@@ -52,7 +52,7 @@ export function noLoad(): Load {
  * Returns the queue's capacity. `Inner` is for child canvases, which use the permit of the run that sent them and may
  * use up to twice the engine's limits.
  */
-export function capacityOf(queue: TaskQueue, loads: Loads, kind: 'Any' | 'Inner'): CanvasQueueCapacity {
+export function capacityOf(queue: TaskQueue, loads: QueueRunCounts, kind: 'Any' | 'Inner'): CanvasQueueCapacity {
   const { objects, objectless } = loads;
   const { maxRunning = Infinity } = queue.spec.canvases ?? {};
   const runs = kind === 'Inner' ? Infinity : maxRunning - objects.running - objectless.running;
@@ -70,19 +70,19 @@ export function capacityOf(queue: TaskQueue, loads: Loads, kind: 'Any' | 'Inner'
   };
 }
 
-function engineCapacityOf({ objects, objectless }: Loads, times: number): Pick<CanvasQueueCapacity, 'engineRuns' | 'bound'> {
-  const engineRuns = times * limits.runningCanvases - objects.live - objectless.live;
+function engineCapacityOf({ objects, objectless }: QueueRunCounts, limitFactor: number): Pick<CanvasQueueCapacity, 'engineRuns' | 'bound'> {
+  const engineRuns = limitFactor * limits.runningCanvases - objects.live - objectless.live;
   if (engineRuns <= 0) return { engineRuns: 0, bound: 'TooManyRuns' };
-  const isHeavy =
-    objectless.bytes >= times * limits.liveCanvasRunBytes ||
-    objects.largeBytes + objectless.largeBytes >= times * limits.liveLargeCanvasBytes;
-  return isHeavy ? { engineRuns: 0, bound: 'TooManyBytes' } : { engineRuns, bound: undefined };
+  const exceedsByteLimit =
+    objectless.bytes >= limitFactor * limits.liveCanvasRunBytes ||
+    objects.largeBytes + objectless.largeBytes >= limitFactor * limits.liveLargeCanvasBytes;
+  return exceedsByteLimit ? { engineRuns: 0, bound: 'TooManyBytes' } : { engineRuns, bound: undefined };
 }
 
 /**
  * How many more Workflows may be created. An explicit `maxRunning` limits the runs themselves, so each may have one.
  */
-function workflowQuotaOf(queue: TaskQueue, { objects, objectless, owesRecords }: Loads, lacksMemory: boolean): number {
+function workflowQuotaOf(queue: TaskQueue, { objects, objectless, owesRecords }: QueueRunCounts, lacksMemory: boolean): number {
   if (queue.spec.canvases?.maxRunning !== undefined) return Infinity;
   // Runs that were promised a Workflow come first. A small run also starts while a Workflow would wait for memory.
   if (objectless.owed > 0 || owesRecords || lacksMemory) return 0;

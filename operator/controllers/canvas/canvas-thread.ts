@@ -1,12 +1,12 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { idsOfMessage, readCanvas, type CanvasFacts } from './read-canvas.ts';
+import { clientIdsOfMessage, readCanvas, type CanvasParseContext } from './read-canvas.ts';
 
 /*
  * The script of the worker thread that parses one long message of a canvas queue and posts the result back.
  * `canvas-reader.ts` starts it.
  */
 
-const { text, facts } = workerData as { readonly text: string; readonly facts: CanvasFacts };
+const { text, facts } = workerData as { readonly text: string; readonly facts: CanvasParseContext };
 const reading = readCanvas(text, facts);
-const reply = reading.is === 'End' ? { ...reading, end: { ...reading.end, given: idsOfMessage(text) } } : reading;
+const reply = reading.is === 'End' ? { ...reading, end: { ...reading.end, given: clientIdsOfMessage(text) } } : reading;
 parentPort?.postMessage(reply, []);

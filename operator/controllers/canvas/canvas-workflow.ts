@@ -60,11 +60,11 @@ export function ignoredResultsOf(workflow: KubeObject): readonly string[] {
 }
 
 /** Whether this is a child canvas: one that a task of a live run has sent, and may be waiting for. */
-export function isInner({ metadata }: KubeObject): boolean {
+export function isChildCanvas({ metadata }: KubeObject): boolean {
   return metadata.annotations?.[annotations.isInner] === 'true';
 }
 
-export function asInner(workflow: KubeObject): KubeObject {
+export function asChildCanvas(workflow: KubeObject): KubeObject {
   const { metadata } = workflow;
   return {
     ...workflow,

@@ -1,5 +1,5 @@
 // Maps the Celery queue names in a sent canvas, and the routing that the app declares for its tasks, to TaskQueues.
-import { defaultTaskQueue, taskQueueName, usualDefaultQueue } from '#core/from-celery/task-queue-name.ts';
+import { defaultTaskQueue, taskQueueName, celeryDefaultQueue } from '#core/from-celery/task-queue-name.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { matchesGlob } from '#core/routing/glob.ts';
 import { wireNameOf } from '../../observed/routed-queue.ts';
@@ -27,13 +27,13 @@ export class CeleryQueues {
    */
   optionsOf(task: string, { queue, routing_key: routingKey, isDefault, doubt, ...others }: Options): Options {
     const name = queue ?? routingKey;
-    const doubted =
+    const routeWarning =
       typeof doubt === 'string'
         ? {
             routeNote: `${task} may run in another queue than with Celery, because ${doubt}; name its queue with .set(queue=…)`,
           }
         : {};
-    const options = { ...others, ...doubted };
+    const options = { ...others, ...routeWarning };
     if (typeof name !== 'string') return options;
     const taskQueue = this.#byWireName.get(name);
     if (
@@ -42,7 +42,7 @@ export class CeleryQueues {
     )
       return options;
     if (taskQueue !== undefined) return { ...options, queue: name };
-    if (isDefault === true && name === usualDefaultQueue) return options;
+    if (isDefault === true && name === celeryDefaultQueue) return options;
     const routeNote = `the app sends ${task} to the queue ${name}, which has no TaskQueue, so the routes of the TaskQueues decide; create one with this queueName`;
     return { ...options, routeNote };
   }

@@ -12,17 +12,17 @@ import { isLive, ttlMsOf } from '../workflow/workflow-settings.ts';
  * Deletes the finished Workflows beyond `maxFinished`. Their results stay in the result store. A Workflow without
  * `ttlAfterFinished` is never deleted, because somebody wants to keep it.
  */
-export async function deleteSurplus(
+export async function pruneFinishedWorkflows(
   { spec }: TaskQueue,
   workflows: readonly Workflow[],
   { client }: Pick<ControllerDeps, 'client'>,
 ): Promise<void> {
   const { maxFinished = canvasDefaults.maxFinished } = spec.canvases ?? {};
-  for (const { metadata } of surplusOf(workflows, maxFinished)) {
+  for (const { metadata } of workflowsToPrune(workflows, maxFinished)) {
     const { namespace, name, uid, resourceVersion } = metadata;
     try {
-      const known = { uid, ...(resourceVersion && { resourceVersion }) };
-      await deleteObject(client, resources.workflows, { namespace, name }, known);
+      const preconditions = { uid, ...(resourceVersion && { resourceVersion }) };
+      await deleteObject(client, resources.workflows, { namespace, name }, preconditions);
     } catch (error) {
       // The Workflow was changed or deleted since it was read.
       if (!isKubeError(error, 'Conflict') && !isKubeError(error, 'NotFound')) throw error;
@@ -30,7 +30,7 @@ export async function deleteSurplus(
   }
 }
 
-export function surplusOf(workflows: readonly Workflow[], maxFinished: number): readonly Workflow[] {
+export function workflowsToPrune(workflows: readonly Workflow[], maxFinished: number): readonly Workflow[] {
   const endOf = ({ status }: Workflow): number => Date.parse(status?.finishedAt ?? '');
   const ended = workflows.filter(
     (each) => !isLive(each) && ttlMsOf(each) !== undefined && each.metadata.deletionTimestamp === undefined,

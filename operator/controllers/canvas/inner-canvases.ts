@@ -2,7 +2,7 @@
 // despite the limit, because a parent that waits for its child would otherwise deadlock the queue. The search is
 // throttled in time and memory.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { CANVAS_BATCH_SIZE, type CanvasBroker, type FoundMessage, type HandedOut } from '#io/brokers/canvas-broker.ts';
+import { CANVAS_BATCH_SIZE, type CanvasBroker, type FoundMessage, type PrefetchedMessages } from '#io/brokers/canvas-broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
@@ -10,7 +10,7 @@ import { isRunning } from '../../objectless/object-places.ts';
 import { wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { PermitLoans } from './lent-places.ts';
-import { sendingRunsOf } from './sending-runs.ts';
+import { parentRunsOf } from './sending-runs.ts';
 
 /**
  * A search pauses for this multiple of the time that it took, so all searches use at most a fifth of the operator's
@@ -23,43 +23,43 @@ const memoryFraction = 1 / 16;
 
 type Deps = Pick<ControllerDeps, 'engines' | 'objectless' | 'reflectors' | 'timers' | 'config'>;
 
-interface Inner {
+interface ChildCanvas {
   readonly message: FoundMessage;
   /** The names of the runs whose permit it may borrow. */
   readonly lenders: readonly string[];
 }
 
 /** The incremental search of one queue. */
-export class InnerCanvases {
+export class ChildCanvasSearch {
   readonly canvases: CanvasBroker;
   readonly wireName: string;
   readonly #deps: Deps;
-  readonly #all: ReadonlyMap<string, InnerCanvases>;
+  readonly #all: ReadonlyMap<string, ChildCanvasSearch>;
   /** The child canvases found so far, by message text, the oldest first. */
-  readonly #found = new Map<string, Inner>();
-  readonly #lent = new PermitLoans();
+  readonly #found = new Map<string, ChildCanvas>();
+  readonly #permitLoans = new PermitLoans();
   #foundBytes = 0;
   #dueMs = 0;
   /** Whether messages were examined while some runs were not loaded yet. The search must then start over. */
-  #wasUnsure = false;
+  #needsRescan = false;
   #hasSkipped = false;
   #state: 'More' | 'Done' | 'Stopped' | 'Worn' = 'Done';
 
   /** `all` has the searches of all queues, which share the time and memory budget. */
-  constructor(queue: TaskQueue, canvases: CanvasBroker, deps: Deps, all: ReadonlyMap<string, InnerCanvases>) {
+  constructor(queue: TaskQueue, canvases: CanvasBroker, deps: Deps, all: ReadonlyMap<string, ChildCanvasSearch>) {
     [this.canvases, this.wireName, this.#deps, this.#all] = [canvases, wireNameOf(queue), deps, all];
   }
 
-  get isUnsearched(): boolean {
-    return this.#hasSkipped || this.#state === 'Stopped' || this.isWorn;
+  get isSearchIncomplete(): boolean {
+    return this.#hasSkipped || this.#state === 'Stopped' || this.isNearDeliveryLimit;
   }
 
   /** Whether the broker may drop a message if it is delivered to the search again. */
-  get isWorn(): boolean {
+  get isNearDeliveryLimit(): boolean {
     return this.#state === 'Worn';
   }
 
-  get handedOut(): HandedOut {
+  get handedOut(): PrefetchedMessages {
     return this.canvases.handedOut?.(this.wireName) ?? { count: 0, bytes: 0 };
   }
 
@@ -81,16 +81,16 @@ export class InnerCanvases {
   }
 
   #choose(queue: TaskQueue, maxCount: number): readonly FoundMessage[] {
-    const isGoing = runningIn(queue.metadata.namespace, this.#deps);
-    this.#lent.collect(isGoing);
+    const isRunActive = runningIn(queue.metadata.namespace, this.#deps);
+    this.#permitLoans.releaseFinished(isRunActive);
     const chosen: FoundMessage[] = [];
     for (const [text, { message, lenders }] of this.#found) {
       if (chosen.length >= Math.min(maxCount, CANVAS_BATCH_SIZE)) break;
-      const going = lenders.filter(isGoing);
-      const lender = going.find((name) => this.#lent.isFree(name));
-      if (going.length === 0) this.forget(text);
+      const activeLenders = lenders.filter(isRunActive);
+      const lender = activeLenders.find((name) => this.#permitLoans.isFree(name));
+      if (activeLenders.length === 0) this.forget(text);
       if (lender === undefined) continue;
-      this.#lent.lend(lender, workflowNameOf(messageId(text) ?? ''));
+      this.#permitLoans.lend(lender, workflowNameOf(messageId(text) ?? ''));
       chosen.push(message);
     }
     return chosen;
@@ -107,7 +107,7 @@ export class InnerCanvases {
   }
 
   close(): void {
-    this.canvases.letGo?.(this.wireName);
+    this.canvases.endSearch?.(this.wireName);
   }
 
   #clear(): void {
@@ -117,27 +117,27 @@ export class InnerCanvases {
 
   async #search(queue: TaskQueue): Promise<void> {
     const { timers } = this.#deps;
-    const wasSure = this.#knowsAllRuns(queue);
-    const [fromStart, hasMemory] = [wasSure && this.#wasUnsure, this.#hasMemory()];
-    const page = await this.canvases.search?.(this.wireName, { fromStart, readsOn: hasMemory });
+    const knewAllRuns = this.#knowsAllRuns(queue);
+    const [fromStart, hasMemory] = [knewAllRuns && this.#needsRescan, this.#hasMemory()];
+    const page = await this.canvases.search?.(this.wireName, { fromStart, fetchesMore: hasMemory });
     if (page === undefined) return;
     const beganMs = timers.nowMs();
     if (page.isAnew) this.#clear();
-    for (const message of page.messages) this.#judge(message, queue);
-    if (fromStart) this.#wasUnsure = false;
-    if (page.messages.length > 0 && !(wasSure && this.#knowsAllRuns(queue))) this.#wasUnsure = true;
-    this.#state = stateAfter(page.messages.length > 0, hasMemory, page.isWorn === true);
+    for (const message of page.messages) this.#examine(message, queue);
+    if (fromStart) this.#needsRescan = false;
+    if (page.messages.length > 0 && !(knewAllRuns && this.#knowsAllRuns(queue))) this.#needsRescan = true;
+    this.#state = stateAfter(page.messages.length > 0, hasMemory, page.isNearDeliveryLimit === true);
     const busy = [...this.#all.values()].filter((each) => each.#state === 'More').length;
     this.#dueMs = timers.nowMs() + Math.min(maxPauseMs, (timers.nowMs() - beganMs) * pauseFactor * busy);
   }
 
-  #judge(message: FoundMessage, { metadata: { namespace, name } }: TaskQueue): void {
+  #examine(message: FoundMessage, { metadata: { namespace, name } }: TaskQueue): void {
     const { text } = message;
     const onSkipped = (): void => void (this.#hasSkipped = true);
-    const own = sendingRunsOf(text, namespace, this.#deps, onSkipped).filter(({ queue }) => queue === name);
-    if (own.length === 0) return;
+    const parents = parentRunsOf(text, namespace, this.#deps, onSkipped).filter(({ queue }) => queue === name);
+    if (parents.length === 0) return;
     this.forget(text);
-    this.#found.set(text, { message, lenders: own.map((run) => run.name) });
+    this.#found.set(text, { message, lenders: parents.map((run) => run.name) });
     this.#foundBytes += text.length;
   }
 
@@ -148,14 +148,14 @@ export class InnerCanvases {
 
   /** A search may use no more memory than remains of the shared budget. */
   #hasMemory(): boolean {
-    const bytesOf = (each: InnerCanvases): number => Math.max(each.#foundBytes, each.handedOut.bytes);
+    const bytesOf = (each: ChildCanvasSearch): number => Math.max(each.#foundBytes, each.handedOut.bytes);
     const used = [...this.#all.values()].reduce((sum, each) => sum + bytesOf(each), 0);
     return bytesOf(this) < this.#deps.config.memoryBytes * memoryFraction - used;
   }
 }
 
-function stateAfter(hasRead: boolean, hasMemory: boolean, isWorn: boolean): 'More' | 'Done' | 'Stopped' | 'Worn' {
-  if (isWorn) return 'Worn';
+function stateAfter(hasRead: boolean, hasMemory: boolean, isNearDeliveryLimit: boolean): 'More' | 'Done' | 'Stopped' | 'Worn' {
+  if (isNearDeliveryLimit) return 'Worn';
   if (hasRead) return 'More';
   return hasMemory ? 'Done' : 'Stopped';
 }

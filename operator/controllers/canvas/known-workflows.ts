@@ -6,7 +6,7 @@ import type { Reflector } from '#io/kube/reflector.ts';
 /** The watch cache of Workflows, plus the ones that it is expected to report. */
 export class KnownWorkflows {
   readonly #workflows: Reflector<Workflow>;
-  readonly #asked = new Map<string, Promise<void>>();
+  readonly #listed = new Map<string, Promise<void>>();
 
   constructor(workflows: Reflector<Workflow>) {
     this.#workflows = workflows;
@@ -16,10 +16,10 @@ export class KnownWorkflows {
    * The first call for a namespace lists from the API server, because the previous leader may have just created some.
    */
   async in(namespace: string): Promise<readonly Workflow[]> {
-    const asked = this.#asked.get(namespace) ?? this.#ask(namespace);
-    this.#asked.set(namespace, asked);
-    await asked.catch((error: unknown) => {
-      this.doubt([namespace]);
+    const listed = this.#listed.get(namespace) ?? this.#listFromApiServer(namespace);
+    this.#listed.set(namespace, listed);
+    await listed.catch((error: unknown) => {
+      this.invalidate([namespace]);
       throw error;
     });
     const expected = this.#workflows.expected.list().filter(({ metadata }) => metadata.namespace === namespace);
@@ -27,11 +27,11 @@ export class KnownWorkflows {
   }
 
   /** Forces a new list. Call it when another operator may have been the leader in these namespaces. */
-  doubt(namespaces: Iterable<string>): void {
-    for (const namespace of namespaces) this.#asked.delete(namespace);
+  invalidate(namespaces: Iterable<string>): void {
+    for (const namespace of namespaces) this.#listed.delete(namespace);
   }
 
-  async #ask(namespace: string): Promise<void> {
-    for (const workflow of await this.#workflows.listAfresh([namespace])) this.#workflows.expected.add(workflow);
+  async #listFromApiServer(namespace: string): Promise<void> {
+    for (const workflow of await this.#workflows.listUncached([namespace])) this.#workflows.expected.add(workflow);
   }
 }

@@ -16,14 +16,14 @@ export class PermitLoans {
   }
 
   /** Returns a permit to its lender once none of the runs that it was passed on to is running. */
-  collect(isRunning: (name: string) => boolean): void {
+  releaseFinished(isRunning: (name: string) => boolean): void {
     const before = new Map(this.#loans);
     this.#loans.clear();
     for (const [lender, first] of before) {
       let borrower: string | undefined = isRunning(lender) ? first : undefined;
       // Clients choose the ids, so the loans may form a cycle.
-      for (let left = before.size; borrower !== undefined && !isRunning(borrower); left -= 1)
-        borrower = left > 0 ? before.get(borrower) : undefined;
+      for (let stepsLeft = before.size; borrower !== undefined && !isRunning(borrower); stepsLeft -= 1)
+        borrower = stepsLeft > 0 ? before.get(borrower) : undefined;
       if (borrower !== undefined) this.#loans.set(lender, borrower);
     }
   }

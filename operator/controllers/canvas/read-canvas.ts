@@ -13,13 +13,13 @@ import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#cor
 import { sendersOf } from '#core/celery/senders.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
-import { hidesArguments, stepsWithoutHidden } from '#core/from-celery/hidden-arguments.ts';
+import { hidesArguments, redactHiddenSteps } from '#core/from-celery/hidden-arguments.ts';
 import { idsInCanvas, type IdsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
-import { canvasError, judgeMessage, type CanvasVerdict } from '#core/from-celery/judge-message.ts';
+import { canvasError, classifyCanvasMessage, type CanvasVerdict } from '#core/from-celery/judge-message.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import { isSmallCanvas } from '#core/sent-canvases/choose-driver.ts';
-import { declaredFor } from '#core/sent-canvases/direct-rule.ts';
+import { declaredOptionsFor } from '#core/sent-canvases/direct-rule.ts';
 import { ignoredResultsIn } from '#core/sent-canvases/step-claim.ts';
 import type { BrokerTraits } from '#io/brokers/operator-broker.ts';
 import { decompressedText } from '#io/compression/decompress.ts';
@@ -30,15 +30,15 @@ import { CeleryQueues } from './celery-queues.ts';
 import { withCaller } from './template-caller.ts';
 
 /** Messages longer than this are parsed in a thread. A shorter one takes about as long as starting the thread. */
-const longFrom = 512 * 1024;
+const longMessageLength = 512 * 1024;
 
 /** What becomes of a message: a Workflow, a final result for its client, or a dead letter. */
-export type CanvasReading =
-  | WantedWorkflow
-  | { readonly is: 'End'; readonly id: string; readonly end: CanvasEnd }
+export type ParsedCanvas =
+  | AcceptedCanvas
+  | { readonly is: 'End'; readonly id: string; readonly end: CanvasRejection }
   | { readonly is: 'Unreadable'; readonly error: DecodeError };
 
-export interface WantedWorkflow {
+export interface AcceptedCanvas {
   readonly is: 'Workflow';
   readonly id: string;
   readonly wanted: KubeObject;
@@ -67,7 +67,7 @@ export interface SmallCanvas {
   readonly ignoredResults: readonly string[];
 }
 
-export interface CanvasEnd {
+export interface CanvasRejection {
   readonly status: 'FAILURE' | 'REVOKED';
   readonly exception: CeleryException;
   /** The client ids in a long message, which only a thread may parse. */
@@ -75,7 +75,7 @@ export interface CanvasEnd {
 }
 
 /** Everything that parsing a message depends on, as plain data that can be sent to a thread. */
-export interface CanvasFacts extends Partial<Pick<BrokerTraits, 'servesHighestFirst' | 'maxHeaderBytes'>> {
+export interface CanvasParseContext extends Partial<Pick<BrokerTraits, 'servesHighestFirst' | 'maxHeaderBytes'>> {
   readonly queue: TaskQueue;
   /** The TaskQueues of the queue's connection. */
   readonly queues: readonly TaskQueue[];
@@ -87,24 +87,24 @@ export interface CanvasFacts extends Partial<Pick<BrokerTraits, 'servesHighestFi
  * Parses a message of a canvas queue. Never throws, because the same error would recur in every pass and block the
  * messages behind this one forever.
  */
-export function readCanvas(text: string, facts: CanvasFacts): CanvasReading {
+export function readCanvas(text: string, facts: CanvasParseContext): ParsedCanvas {
   return readDecoded(decodeTaskMessage(text, inflate), text, facts);
 }
 
 /** Like `readCanvas`, but returns undefined for a message that would take long to parse. */
-export function readShortCanvas(text: string, facts: CanvasFacts): CanvasReading | undefined {
-  if (text.length > longFrom) return undefined;
+export function readShortCanvas(text: string, facts: CanvasParseContext): ParsedCanvas | undefined {
+  if (text.length > longMessageLength) return undefined;
   let length = 0;
   const message = decodeTaskMessage(text, (type, body) => {
     const inflated = inflate(type, body);
     length = inflated?.length ?? 0;
-    return length > longFrom ? undefined : inflated;
+    return length > longMessageLength ? undefined : inflated;
   });
-  return length > longFrom ? undefined : readDecoded(message, text, facts);
+  return length > longMessageLength ? undefined : readDecoded(message, text, facts);
 }
 
 /** The client ids of the tasks, as far as they can be read. Never throws, because the canvas must leave its queue. */
-export function idsOfMessage(text: string): IdsInCanvas {
+export function clientIdsOfMessage(text: string): IdsInCanvas {
   try {
     const message = decodeTaskMessage(text, inflate);
     if (!message.ok) return noIds;
@@ -121,7 +121,7 @@ export function idsOfMessage(text: string): IdsInCanvas {
  */
 export function sendersOfMessage(text: string, onSkipped: () => void = () => undefined): readonly string[] {
   const inflateShort = (type: string, body: string): string => {
-    const inflated = decompressedText(type, Buffer.from(body, 'base64'), longFrom);
+    const inflated = decompressedText(type, Buffer.from(body, 'base64'), longMessageLength);
     if (inflated === undefined) onSkipped();
     return inflated ?? '[[], {}]';
   };
@@ -143,11 +143,11 @@ function inflate(type: string, body: string): string | undefined {
   return decompressedText(type, Buffer.from(body, 'base64'));
 }
 
-function readDecoded(message: Result<TaskMessage, DecodeError>, text: string, facts: CanvasFacts): CanvasReading {
+function readDecoded(message: Result<TaskMessage, DecodeError>, text: string, facts: CanvasParseContext): ParsedCanvas {
   if (!message.ok) return { is: 'Unreadable', error: message.error };
   const { id, argsText } = message.value;
   try {
-    const read = argsText.length > limits.sentCanvasBytes ? tooLong : wantedOf(message.value, text, facts);
+    const read = argsText.length > limits.sentCanvasBytes ? tooLongFailure : translateMessage(message.value, text, facts);
     return 'wanted' in read ? { is: 'Workflow', id, ...read } : { is: 'End', id, end: read };
   } catch (error) {
     const why = error instanceof RangeError ? 'it is nested too deeply or too large' : String(error);
@@ -155,12 +155,12 @@ function readDecoded(message: Result<TaskMessage, DecodeError>, text: string, fa
   }
 }
 
-function wantedOf(message: TaskMessage, text: string, { queue, queues: all, declared, ...context }: CanvasFacts) {
+function translateMessage(message: TaskMessage, text: string, { queue, queues: all, declared, ...context }: CanvasParseContext) {
   const queues = new CeleryQueues(all);
   const tasks = new Set<string>();
   const optionsOf = (task: string) =>
     Object.hasOwn(declared, task) ? queues.optionsOf(task, declared[task] ?? {}) : {};
-  const judged = judgeMessage(message, {
+  const judged = classifyCanvasMessage(message, {
     ...context,
     taskQueueOf: (name) => queues.taskQueueOf(name),
     declaredOf: (task) => {
@@ -173,52 +173,52 @@ function wantedOf(message: TaskMessage, text: string, { queue, queues: all, decl
     const wanted = withCaller(buildWorkflow(message, { spec: {}, bytes: 0 }, queue), judged.caller);
     return { wanted, call: judged.call, notes: [], tasks: [] };
   }
-  const carried = carrying(judged);
-  if ('status' in carried) return carried;
-  const { spec, bytes, ...apart } = carried;
+  const embedded = embedCanvas(judged);
+  if ('status' in embedded) return embedded;
+  const { spec, bytes, ...apart } = embedded;
   const wanted = buildWorkflow(message, { ...judged.translation, spec, bytes }, queue);
   const reading = { wanted, notes: judged.translation.notes, tasks: [...tasks], ...apart };
   if (!isSmallCanvas(judged.canvas, spec, text.length)) return reading;
   const sent = { message: text, bytes: message.argsText.length, ignoredResults: ignoredResultsIn(message.headers) };
-  return { ...reading, small: { canvas: judged.canvas, declared: declaredFor(tasks, optionsOf), ...sent } };
+  return { ...reading, small: { canvas: judged.canvas, declared: declaredOptionsFor(tasks, optionsOf), ...sent } };
 }
 
 /** Returns the spec with the packed canvas embedded, or with a reference to it if it is offloaded. */
-function carrying({ canvas, translation: { spec } }: Extract<CanvasVerdict, { verdict: 'Run' }>) {
+function embedCanvas({ canvas, translation: { spec } }: Extract<CanvasVerdict, { verdict: 'Run' }>) {
   const remainingBytes = limits.specBytes - Buffer.byteLength(stringifyJson(spec));
-  if (remainingBytes < 0) return tooLarge;
+  if (remainingBytes < 0) return objectTooLargeFailure;
   const stored = packCanvas(canvas);
-  if (stored === undefined) return tooLong;
+  if (stored === undefined) return tooLongFailure;
   const { packed, bytes } = stored;
   const [isTooLarge, hides] = [packed.length > remainingBytes, [canvas.root, ...canvas.finally].some(hidesArguments)];
   if (!isTooLarge && !hides) return { spec: { ...spec, celeryCanvas: packed }, bytes };
   const apart = hides ? salted(packed) : packed;
-  const outline = isTooLarge ? undefined : packCanvas({ ...canvas, ...stepsWithoutHidden(canvas) })?.packed;
+  const outline = isTooLarge ? undefined : packCanvas({ ...canvas, ...redactHiddenSteps(canvas) })?.packed;
   return { spec: { ...spec, celeryCanvas: referenceTo(apart, outline) }, bytes, apart, isTooLarge };
 }
 
 /** Rejects a message that is too large to parse. `id` is empty if the message has none. */
-export function judgeOversized(id: string, by: 'Length' | 'Memory' = 'Length'): CanvasReading {
-  if (id !== '') return { is: 'End', id, end: by === 'Length' ? tooLong : { ...tooManyParts, given: noIds } };
+export function rejectOversized(id: string, by: 'Length' | 'Memory' = 'Length'): ParsedCanvas {
+  if (id !== '') return { is: 'End', id, end: by === 'Length' ? tooLongFailure : { ...tooManyPartsFailure, given: noIds } };
   return { is: 'Unreadable', error: { code: 'TooLarge', message: 'the message is too large, and has no id' } };
 }
 
-export function revokedCanvas(id: string): CanvasReading {
+export function revokedCanvas(id: string): ParsedCanvas {
   return { is: 'End', id, end: { status: 'REVOKED', exception: celeryException('TaskRevokedError', 'revoked') } };
 }
 
-export function canvasFailure(sentence: string): CanvasEnd {
+export function canvasFailure(sentence: string): CanvasRejection {
   return { status: 'FAILURE', exception: canvasError(sentence) };
 }
 
-export const tooLarge = canvasFailure(
+export const objectTooLargeFailure = canvasFailure(
   `the canvas makes a larger object than Kubernetes keeps, which is about 1.5 MiB; let the calls of a large group differ only in arguments, ids and headers, or send several canvases`,
 );
 
-const tooManyParts = canvasFailure(
+const tooManyPartsFailure = canvasFailure(
   'the canvas has too many parts to be read; pass addresses of large things, or send several canvases',
 );
 
-const tooLong = canvasFailure(
+const tooLongFailure = canvasFailure(
   `the canvas is more than ${limits.sentCanvasBytes / 2 ** 20} MiB long; pass addresses of large things, or send several canvases`,
 );

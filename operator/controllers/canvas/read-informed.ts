@@ -3,7 +3,7 @@
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
-import type { DeclaredAnswer } from '#io/brokers/declared-tasks.ts';
+import type { DeclaredTasksReply } from '#io/brokers/declared-tasks.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { podFactsOf } from '../../observed/pod-facts.ts';
@@ -11,8 +11,8 @@ import { appOf, celeryPoolsOn, currentPodsOf, poolAppsOn } from '../../observed/
 import { queuesOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
-import { judgeOversized, revokedCanvas, type CanvasReading, type WantedWorkflow } from './read-canvas.ts';
-import { patienceMs } from './task-options.ts';
+import { rejectOversized, revokedCanvas, type ParsedCanvas, type AcceptedCanvas } from './read-canvas.ts';
+import { workerReplyTimeoutMs } from './task-options.ts';
 
 interface ReadContext {
   readonly queue: TaskQueue;
@@ -21,7 +21,7 @@ interface ReadContext {
 }
 
 /** Resolves to undefined if the canvas must wait until a worker has replied, or until a pool has started one. */
-export async function readInformed(message: WaitingMessage, context: ReadContext): Promise<CanvasReading | undefined> {
+export async function readWithRoutes(message: WaitingMessage, context: ReadContext): Promise<ParsedCanvas | undefined> {
   const reading = await readOrWait(message, context);
   if (reading !== undefined) context.ports.reader.forget();
   return reading;
@@ -30,34 +30,34 @@ export async function readInformed(message: WaitingMessage, context: ReadContext
 async function readOrWait(
   { text, oversizedId, isRevoked }: WaitingMessage,
   context: ReadContext,
-): Promise<CanvasReading | undefined> {
+): Promise<ParsedCanvas | undefined> {
   const { ports } = context;
-  if (oversizedId !== undefined) return judgeOversized(oversizedId);
+  if (oversizedId !== undefined) return rejectOversized(oversizedId);
   if (isRevoked === true) {
-    const { reading } = await readWithAnswer(text, { options: {}, silent: 0 }, context);
+    const { reading } = await readWithDeclaredOptions(text, { options: {}, silent: 0 }, context);
     return reading.is === 'Workflow' ? revokedCanvas(reading.id) : reading;
   }
-  const informed = await ports.taskOptions.readWith(
+  const result = await ports.taskOptions.readWith(
     (maxAgeMs) => declaredTasks(maxAgeMs, context),
-    (answer) => readWithAnswer(text, answer, context),
+    (answer) => readWithDeclaredOptions(text, answer, context),
   );
-  if (informed === undefined) return undefined;
-  const { reading, undeclared, answer } = informed.reading;
+  if (result === undefined) return undefined;
+  const { reading, undeclared, answer } = result.reading;
   if (reading.is !== 'Workflow' || undeclared.length === 0) return reading;
-  const failures = askPools(answer.unanswered?.apps ?? [], context);
+  const failures = probePools(answer.unanswered?.apps ?? [], context);
   if (failures === undefined) return undefined;
-  return withWarning(reading, { undeclared, failures, silent: informed.silent });
+  return withWarning(reading, { undeclared, failures, silent: result.silent });
 }
 
-interface Gaps {
+interface MissingRoutes {
   readonly undeclared: readonly string[];
   /** Why pools could not be queried. */
   readonly failures: readonly string[];
   readonly silent: number;
 }
 
-function withWarning(reading: WantedWorkflow, { undeclared, failures, silent }: Gaps): WantedWorkflow {
-  const workers = `${silent} Celery ${silent === 1 ? 'worker has' : 'workers have'} not answered for ${patienceMs / 1_000} s`;
+function withWarning(reading: AcceptedCanvas, { undeclared, failures, silent }: MissingRoutes): AcceptedCanvas {
+  const workers = `${silent} Celery ${silent === 1 ? 'worker has' : 'workers have'} not answered for ${workerReplyTimeoutMs / 1_000} s`;
   const causes = [...(silent === 0 ? [] : [workers]), ...failures];
   if (causes.length === 0) return reading;
   const warning = `${causes.join(', and ')}, so the queue and priority that @app.task(…) or task_routes give to ${undeclared.join(', ')} may be missing`;
@@ -65,7 +65,7 @@ function withWarning(reading: WantedWorkflow, { undeclared, failures, silent }: 
 }
 
 /** While the app of a pool has not replied, an earlier reply may come from an earlier image, and does not count. */
-async function readWithAnswer(text: string, answer: DeclaredAnswer, { queue, deps, ports }: ReadContext) {
+async function readWithDeclaredOptions(text: string, answer: DeclaredTasksReply, { queue, deps, ports }: ReadContext) {
   const { options, unanswered } = answer;
   const { servesHighestFirst, maxHeaderBytes } = ports.connection.broker.traits;
   const reading = await ports.reader.read(text, {
@@ -81,9 +81,9 @@ async function readWithAnswer(text: string, answer: DeclaredAnswer, { queue, dep
  * Requests a pod of one of these apps. Returns undefined while canvases wait for it, otherwise why no app can be
  * queried.
  */
-function askPools(apps: readonly string[], { queue, deps, ports }: ReadContext): readonly string[] | undefined {
-  const { reflectors, stuckPools, askedPools, events } = deps;
-  const silent = celeryPoolsOn(ports.connection.ref, reflectors)
+function probePools(apps: readonly string[], { queue, deps, ports }: ReadContext): readonly string[] | undefined {
+  const { reflectors, stuckPools, probedPools, events } = deps;
+  const unreported = celeryPoolsOn(ports.connection.ref, reflectors)
     .filter((pool) => apps.includes(appOf(pool)))
     .map((pool) => ({
       pool,
@@ -91,23 +91,23 @@ function askPools(apps: readonly string[], { queue, deps, ports }: ReadContext):
       hasReadyPod: currentPodsOf(pool, reflectors).some((pod) => podFactsOf(pod).isReady),
       stuck: stuckPools.get(keyOf(pool)),
     }));
-  const inquiry = ports.inquiries.next(silent, deps.nowMs());
-  if ('failures' in inquiry) return inquiry.failures;
-  askedPools.ask(keyOf(inquiry.waitsFor));
-  if (inquiry.isNew)
+  const decision = ports.inquiries.next(unreported, deps.nowMs());
+  if ('failures' in decision) return decision.failures;
+  probedPools.requestPod(keyOf(decision.waitsFor));
+  if (decision.isNew)
     events.recordEvent({
       resource: resources.taskQueues,
       regarding: queue,
       type: 'Normal',
       action: 'Ask',
       reason: 'AskingApp',
-      message: `canvases wait until a pod of WorkerPool ${inquiry.waitsFor.metadata.name} says where its app sends each task`,
+      message: `canvases wait until a pod of WorkerPool ${decision.waitsFor.metadata.name} says where its app sends each task`,
     });
   return undefined;
 }
 
 /** If the operator has no permission to query the workers, only the options in the calls themselves apply. */
-async function declaredTasks(maxAgeMs: number, { ports, deps }: ReadContext): Promise<DeclaredAnswer> {
+async function declaredTasks(maxAgeMs: number, { ports, deps }: ReadContext): Promise<DeclaredTasksReply> {
   const { ref } = ports.connection;
   try {
     return await ports.canvases.declaredTasks(maxAgeMs, poolAppsOn(ref, deps.reflectors));

@@ -7,12 +7,12 @@ import { wireNameOf, queuesOf } from '../../observed/routed-queue.ts';
 import type { Revoke } from '../../runs/given-ids/revoked-ids.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
-import { endIdsOfMessage } from './end-given-ids.ts';
+import { failClientIdsOfMessage } from './end-given-ids.ts';
 
 /** The same number of revoked ids that Celery's workers remember. */
 const maxRevokedIds = 50_000;
 
-const revokedEnd = { status: 'REVOKED', exception: celeryException('TaskRevokedError', 'revoked') } as const;
+const revokedOutcome = { status: 'REVOKED', exception: celeryException('TaskRevokedError', 'revoked') } as const;
 
 type Deps = Pick<ControllerDeps, 'reflectors' | 'objectless' | 'log' | 'engines' | 'nowMs'>;
 type Listener = (namespace: string, ids: readonly string[]) => void;
@@ -39,7 +39,7 @@ export class RevokedCanvases {
     this.#subscribed.add(ports);
     const { ref } = ports.connection;
     const warn = (message: string) => (error: unknown) => this.#deps.log.warn({ ...ref, err: error }, message);
-    const revoked = (all: readonly string[], revoke: Revoke): void => {
+    const onRevoked = (all: readonly string[], revoke: Revoke): void => {
       this.#deps.engines.revokedIn(ref.namespace).add(all, revoke);
       // Skip encoded ids: the operator itself revokes the tasks of its runs with the same command.
       const ids = all.filter((id) => decodeTaskId(id) === undefined);
@@ -48,13 +48,13 @@ export class RevokedCanvases {
       this.#withdraw(ports, new Set(ids)).catch(warn('a revoked canvas may still wait in its queue'));
       this.#listener(ref.namespace, ids);
     };
-    const earlier = (ids: readonly string[]): void =>
-      revoked(ids, { atMs: 0, heardAtMs: this.#deps.nowMs(), terminates: false });
+    const onEarlierRevokes = (ids: readonly string[]): void =>
+      onRevoked(ids, { atMs: 0, heardAtMs: this.#deps.nowMs(), terminates: false });
     ports.canvases
-      .subscribeToRevokes((ids, terminates) => revoked(ids, { atMs: this.#deps.nowMs(), terminates }))
+      .subscribeToRevokes((ids, terminates) => onRevoked(ids, { atMs: this.#deps.nowMs(), terminates }))
       .then(
         // Celery's workers remember what was revoked while no operator was subscribed.
-        () => ports.canvases.revokedBefore(earlier).catch(warn('canvases that were revoked before may still run')),
+        () => ports.canvases.revokedBefore(onEarlierRevokes).catch(warn('canvases that were revoked before may still run')),
         warn('Celery clients cannot revoke canvases, because the account may not hear remote control'),
       );
   }
@@ -73,14 +73,14 @@ export class RevokedCanvases {
       if (queue.spec.canvases === undefined) continue;
       const texts: string[] = [];
       const removed = await canvases.withdraw(wireNameOf(queue), ids, (text) => texts.push(text));
-      for (const text of texts) await endIdsOfMessage(text, revokedEnd, { ports, deps: this.#deps });
+      for (const text of texts) await failClientIdsOfMessage(text, revokedOutcome, { ports, deps: this.#deps });
       await results.store([...removed].map((id) => ({ id, text: revokedText(id), isForWorkers: true })));
     }
   }
 }
 
 function revokedText(id: string): string {
-  const resultText = encodeException(revokedEnd.exception);
+  const resultText = encodeException(revokedOutcome.exception);
   const dateDone = new Date().toISOString().replace('Z', '+00:00');
   return encodeResultMeta({ id, status: 'REVOKED', resultText, dateDone });
 }

@@ -9,23 +9,23 @@ import { sendersOfMessage } from './read-canvas.ts';
 
 type Deps = Pick<ControllerDeps, 'engines' | 'objectless'>;
 
-export interface SendingRun {
+export interface ParentRun {
   readonly name: string;
   /** The TaskQueue through which the run's canvas was sent. Undefined for a Workflow that a user applied. */
   readonly queue: string | undefined;
 }
 
 /** The live runs of a namespace whose tasks may have sent this message, directly or through other tasks. */
-export function sendingRunsOf(
+export function parentRunsOf(
   text: string,
   namespace: string,
   deps: Deps,
   onSkipped?: () => void,
-): readonly SendingRun[] {
+): readonly ParentRun[] {
   return sendersOfMessage(text, onSkipped).flatMap((id) => runOfTask(id, namespace, deps) ?? []);
 }
 
-function runOfTask(id: string, namespace: string, { engines, objectless }: Deps): SendingRun | undefined {
+function runOfTask(id: string, namespace: string, { engines, objectless }: Deps): ParentRun | undefined {
   for (const engine of engines.engines()) {
     const run48 = decodeTaskId(engine.encodedIdOf(id))?.run48;
     if (run48 === undefined) continue;
@@ -40,7 +40,7 @@ function runOfDriver(
   driver: RunDriver | undefined,
   namespace: string,
   objectless: Deps['objectless'],
-): SendingRun | undefined {
+): ParentRun | undefined {
   const workflow = driver && objectless.workflowAt(`${namespace}/${driver.run.settings.run.name}`);
   if (workflow === undefined || runUidOf(workflow) !== driver?.run.key.uid) return undefined;
   return { name: workflow.metadata.name, queue: sentCanvasOf(workflow)?.queue };

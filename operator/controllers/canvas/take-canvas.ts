@@ -2,12 +2,12 @@
 // in Redis, or is rejected with a result for its client. A message is removed only after its run is stored, and the
 // run's name derives from the message id, so a crash neither loses nor duplicates a canvas.
 import { setImmediate as turnOfOthers } from 'node:timers/promises';
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { DecodeError } from '#core/celery/decode-error.ts';
 import { encodeException, exceptionRepr } from '#core/celery/exception.ts';
-import { secondsToKeep, type ResultExpiry } from '#core/celery/result-expiry.ts';
+import { resultTtlSeconds, type ResultExpiry } from '#core/celery/result-expiry.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
@@ -21,11 +21,11 @@ import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { recordCanvasWarnings } from '../../objectless/hand-over.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
-import { asInner, largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
-import { endIdsOfMessage } from './end-given-ids.ts';
-import { canvasFailure, resultExpiryIn, tooLarge, type CanvasEnd, type CanvasReading } from './read-canvas.ts';
-import { readInformed } from './read-informed.ts';
-import { sendingRunsOf } from './sending-runs.ts';
+import { asChildCanvas, largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
+import { failClientIdsOfMessage } from './end-given-ids.ts';
+import { canvasFailure, resultExpiryIn, objectTooLargeFailure, type CanvasRejection, type ParsedCanvas } from './read-canvas.ts';
+import { readWithRoutes } from './read-informed.ts';
+import { parentRunsOf } from './sending-runs.ts';
 import { withTemplate } from './with-template.ts';
 
 /**
@@ -33,9 +33,9 @@ import { withTemplate } from './with-template.ts';
  * it stays in its queue until more workers have reported their task options, or until the next call. With `NoRoom` it
  * stays until the engine has capacity.
  */
-export type Taken = 'Workflow' | 'Ended' | 'Waits' | 'NoRoom';
+export type TakeOutcome = 'Workflow' | 'Ended' | 'Waits' | 'NoRoom';
 
-export interface Intake extends CanvasPorts {
+export interface IntakeContext extends CanvasPorts {
   readonly deps: ControllerDeps;
   /**
    * Names of stored runs whose message is still in the queue because the broker failed. They are not created again,
@@ -57,7 +57,7 @@ export interface Intake extends CanvasPorts {
 }
 
 /** A message longer than this may be slow to parse, so the event loop gets to run other work first. */
-const longMessage = 16 * 1024;
+const yieldAboveLength = 16 * 1024;
 /**
  * Maximum number of distinct warnings of one kind for a queue. They may differ for each canvas, and each costs a write.
  */
@@ -68,15 +68,15 @@ const maxReasonLength = 900;
 export async function takeCanvases(
   queue: TaskQueue,
   waiting: readonly WaitingMessage[],
-  { deps, made, tried, noted, left, ...ports }: Intake,
-): Promise<readonly Taken[]> {
-  const readings = await readSome(waiting, { queue, deps, ports }, left.isEngineFull);
-  const take = async (reading: CanvasReading | undefined, message: WaitingMessage): Promise<Taken> => {
+  { deps, made, tried, noted, left, ...ports }: IntakeContext,
+): Promise<readonly TakeOutcome[]> {
+  const readings = await readBatch(waiting, { queue, deps, ports }, left.isEngineFull);
+  const take = async (reading: ParsedCanvas | undefined, message: WaitingMessage): Promise<TakeOutcome> => {
     if (reading === undefined) return 'Waits';
     if (reading.is === 'Unreadable') return refuseUnreadable(ports, { waiting: message, error: reading.error });
     const name = `${queue.metadata.namespace}/${workflowNameOf(reading.id)}`;
     const context = { queue, deps, tried, noted, left, text: message.text };
-    const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await keep(reading, context);
+    const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await storeIfNew(reading, context);
     if (end === 'NoRoom') return end;
     if (end === undefined) made.add(name);
     else await reportRejection(reading.id, end, context, ports);
@@ -90,23 +90,23 @@ export async function takeCanvases(
   return Promise.all(taking);
 }
 
-async function reportRejection(id: string, end: CanvasEnd, context: StoreContext, ports: CanvasPorts): Promise<void> {
-  await endIdsOfMessage(context.text, end, { ports, deps: context.deps });
-  await storeEnd(id, end, ports, resultExpiryIn(context.text));
+async function reportRejection(id: string, end: CanvasRejection, context: StoreContext, ports: CanvasPorts): Promise<void> {
+  await failClientIdsOfMessage(context.text, end, { ports, deps: context.deps });
+  await storeRejection(id, end, ports, resultExpiryIn(context.text));
   if (end.status === 'FAILURE') warnOfRefusal(id, end, context);
 }
 
 /** Parses the first messages, as many as fit in one batch. */
-async function readSome(
+async function readBatch(
   waiting: readonly WaitingMessage[],
-  context: Parameters<typeof readInformed>[1],
+  context: Parameters<typeof readWithRoutes>[1],
   isEngineFull: boolean,
-): Promise<readonly (CanvasReading | undefined)[]> {
-  const readings: (CanvasReading | undefined)[] = [];
+): Promise<readonly (ParsedCanvas | undefined)[]> {
+  const readings: (ParsedCanvas | undefined)[] = [];
   let largeBytes = 0;
   for (const message of waiting) {
-    if (message.text.length > longMessage) await turnOfOthers();
-    const reading = await readInformed(message, context);
+    if (message.text.length > yieldAboveLength) await turnOfOthers();
+    const reading = await readWithRoutes(message, context);
     readings.push(reading);
     if (reading?.is !== 'Workflow') continue;
     // Capacity is computed only before each call, and short messages may decompress to large canvases.
@@ -116,34 +116,34 @@ async function readSome(
   return readings;
 }
 
-type Wanted = Extract<CanvasReading, { is: 'Workflow' }>;
+type Accepted = Extract<ParsedCanvas, { is: 'Workflow' }>;
 
 interface QueueContext {
   readonly queue: TaskQueue;
   readonly deps: ControllerDeps;
 }
 
-type StoreContext = QueueContext & Pick<Intake, 'tried' | 'noted' | 'left'> & { readonly text: string };
+type StoreContext = QueueContext & Pick<IntakeContext, 'tried' | 'noted' | 'left'> & { readonly text: string };
 
 /** Undefined if the run is stored. Otherwise the rejection of the canvas, or `NoRoom` if the engine is full. */
-type Kept = CanvasEnd | 'NoRoom' | undefined;
+type StoreResult = CanvasRejection | 'NoRoom' | undefined;
 
-async function keep(reading: Wanted, context: StoreContext): Promise<Kept> {
+async function storeIfNew(reading: Accepted, context: StoreContext): Promise<StoreResult> {
   if (context.deps.objectless.has(keyOf(reading.wanted))) return undefined;
-  return reading.call === undefined ? store(reading, context) : storeFromTemplate(reading, reading.call, context);
+  return reading.call === undefined ? storeRun(reading, context) : storeFromTemplate(reading, reading.call, context);
 }
 
 /** Stores the run as a Workflow object, or in Redis as a CanvasRun. */
-async function store(read: Wanted, context: StoreContext): Promise<Kept> {
+async function storeRun(read: Accepted, context: StoreContext): Promise<StoreResult> {
   const { queue, deps, left, text } = context;
   const isPromised = isPromisedWorkflow(read, queue);
   const isWanted = isPromised && takeWorkflowQuota(keyOf(read.wanted), context);
-  const reading = markedIfInner(read, isWanted, context);
+  const reading = markIfChildCanvas(read, isWanted, context);
   const { wanted, notes, apart, small } = reading;
   // A message may be read again after its run has already started and ended as a CanvasRun.
   if (isWanted && apart === undefined)
-    return (await deps.objectless.knows(queue, wanted.metadata.name)) ? undefined : create(reading, context);
-  if (hasWorkflow(keyOf(wanted), deps)) return takenName(reading.id, context);
+    return (await deps.objectless.hasRunNamed(queue, wanted.metadata.name)) ? undefined : createWorkflow(reading, context);
+  if (hasWorkflow(keyOf(wanted), deps)) return checkExistingWorkflow(reading.id, context);
   const run = { wanted, notes, apart, bytes: text.length, small, isWanted, isOwed: isPromised && !isWanted };
   if (!(await deps.objectless.add(queue, { ...run, isEngineFull: left.isEngineFull }))) return 'NoRoom';
   if (!isWanted) warnOnce(notes, context);
@@ -164,27 +164,27 @@ function hasWorkflow(key: string, { reflectors: { workflows } }: ControllerDeps)
  * Marks a canvas that a task of a live run has sent. Small canvases never wait in their queue, so their parents are not
  * looked up.
  */
-function markedIfInner(reading: Wanted, isWanted: boolean, { queue, deps, text }: StoreContext): Wanted {
+function markIfChildCanvas(reading: Accepted, isWanted: boolean, { queue, deps, text }: StoreContext): Accepted {
   const isPlain = reading.small !== undefined && !isWanted;
-  if (isPlain || sendingRunsOf(text, queue.metadata.namespace, deps).length === 0) return reading;
-  return { ...reading, wanted: asInner(reading.wanted) };
+  if (isPlain || parentRunsOf(text, queue.metadata.namespace, deps).length === 0) return reading;
+  return { ...reading, wanted: asChildCanvas(reading.wanted) };
 }
 
-function isPromisedWorkflow({ call, isTooLarge = false }: Wanted, { spec }: TaskQueue): boolean {
+function isPromisedWorkflow({ call, isTooLarge = false }: Accepted, { spec }: TaskQueue): boolean {
   return spec.canvases?.workflowAfter === undefined || isTooLarge || call !== undefined;
 }
 
 /** If the template fails, an earlier pass may still have created the Workflow, before the template changed. */
-async function storeFromTemplate(reading: Wanted, call: TemplateCall, context: StoreContext): Promise<Kept> {
+async function storeFromTemplate(reading: Accepted, call: TemplateCall, context: StoreContext): Promise<StoreResult> {
   const { queue, deps } = context;
   const wanted = await withTemplate(reading.wanted, call, deps);
-  if ('metadata' in wanted) return store({ ...reading, wanted }, context);
+  if ('metadata' in wanted) return storeRun({ ...reading, wanted }, context);
   const name = { namespace: queue.metadata.namespace, name: workflowNameOf(reading.id) };
   const earlier = await readObject<Workflow>(deps.client, resources.workflows, name);
-  return earlier === undefined ? wanted : takenName(reading.id, context);
+  return earlier === undefined ? wanted : checkExistingWorkflow(reading.id, context);
 }
 
-function warnOnce(notes: readonly string[], { queue, deps, noted }: QueueContext & Pick<Intake, 'noted'>): void {
+function warnOnce(notes: readonly string[], { queue, deps, noted }: QueueContext & Pick<IntakeContext, 'noted'>): void {
   if (notes.length === 0) return;
   const newWarnings = notes.filter((note) => recordIfNew(noted, `${keyOf(queue)} note `, note));
   recordCanvasWarnings({ resource: resources.taskQueues, regarding: queue }, newWarnings, deps);
@@ -196,11 +196,11 @@ function warnOnce(notes: readonly string[], { queue, deps, noted }: QueueContext
  */
 function warnOfRefusal(
   id: string,
-  { exception }: CanvasEnd,
-  { queue, deps, noted }: QueueContext & Pick<Intake, 'noted'>,
+  { exception }: CanvasRejection,
+  { queue, deps, noted }: QueueContext & Pick<IntakeContext, 'noted'>,
 ): void {
-  const why = cutText(plainLine(exceptionRepr(exception)), maxReasonLength);
-  deps.log.warn({ taskQueue: keyOf(queue), taskId: cutText(id, maxReasonLength), why }, 'a canvas was refused');
+  const why = truncateText(plainLine(exceptionRepr(exception)), maxReasonLength);
+  deps.log.warn({ taskQueue: keyOf(queue), taskId: truncateText(id, maxReasonLength), why }, 'a canvas was refused');
   if (!recordIfNew(noted, `${keyOf(queue)} refusal `, why)) return;
   deps.events.recordEvent({
     ...{ resource: resources.taskQueues, regarding: queue, type: 'Warning', action: 'Create' },
@@ -216,10 +216,10 @@ function recordIfNew(noted: Set<string>, kind: string, text: string): boolean {
 }
 
 /** Creates the Workflow unless an earlier pass has done so. Resolves to the rejection if it cannot be created. */
-async function create(
-  { id, wanted, notes }: Wanted,
+async function createWorkflow(
+  { id, wanted, notes }: Accepted,
   { queue, deps, tried }: StoreContext,
-): Promise<CanvasEnd | undefined> {
+): Promise<CanvasRejection | undefined> {
   const { client, reflectors } = deps;
   tried.add(keyOf(wanted));
   try {
@@ -228,14 +228,14 @@ async function create(
     recordCanvasWarnings({ resource: resources.workflows, regarding: created }, notes, deps);
     return undefined;
   } catch (error) {
-    if (isKubeError(error, 'AlreadyExists')) return takenName(id, { queue, deps });
-    if (isKubeError(error) && isRefusal(error)) return refusalOf(error);
+    if (isKubeError(error, 'AlreadyExists')) return checkExistingWorkflow(id, { queue, deps });
+    if (isKubeError(error) && isPermanentRejection(error)) return rejectionOf(error);
     throw error;
   }
 }
 
 /** Accepts an existing Workflow of this name only if it was created for this task id. */
-async function takenName(id: string, { queue, deps }: QueueContext): Promise<CanvasEnd | undefined> {
+async function checkExistingWorkflow(id: string, { queue, deps }: QueueContext): Promise<CanvasRejection | undefined> {
   const name = { namespace: queue.metadata.namespace, name: workflowNameOf(id) };
   const found = await readObject<Workflow>(deps.client, resources.workflows, name);
   if (found === undefined) throw new Error(`Workflow ${name.name} was there and is gone; trying again`);
@@ -249,13 +249,13 @@ async function takenName(id: string, { queue, deps }: QueueContext): Promise<Can
  * Whether the API server would reject this object again. A missing permission or an exhausted quota is not the canvas's
  * fault, so the canvas then waits.
  */
-function isRefusal({ code, message, isNamespaceGoing }: KubeError): boolean {
+function isPermanentRejection({ code, message, isNamespaceGoing }: KubeError): boolean {
   if (code === 'Invalid') return true;
   return code === 'Forbidden' && !isNamespaceGoing && !/cannot create resource|exceeded quota/.test(message);
 }
 
-function refusalOf({ message }: KubeError): CanvasEnd {
-  if (/too large|larger than max/.test(message)) return tooLarge;
+function rejectionOf({ message }: KubeError): CanvasRejection {
+  if (/too large|larger than max/.test(message)) return objectTooLargeFailure;
   return canvasFailure(`the API server refuses the Workflow: ${message}`);
 }
 
@@ -265,10 +265,10 @@ interface Unreadable {
 }
 
 /** Dead-letters a message that cannot be decoded. Its client gets a failure if the message at least has an id. */
-async function refuseUnreadable(ports: CanvasPorts, { waiting, error }: Unreadable): Promise<Taken> {
+async function refuseUnreadable(ports: CanvasPorts, { waiting, error }: Unreadable): Promise<TakeOutcome> {
   const id = idIn(waiting.text);
-  if (id !== undefined) await storeEnd(id, canvasFailure(error.message), ports);
-  await waiting.bury({ reason: error.code, message: error.message });
+  if (id !== undefined) await storeRejection(id, canvasFailure(error.message), ports);
+  await waiting.deadLetter({ reason: error.code, message: error.message });
   return 'Ended';
 }
 
@@ -281,14 +281,14 @@ function idIn(text: string): string | undefined {
   }
 }
 
-async function storeEnd(
+async function storeRejection(
   id: string,
-  { status, exception }: CanvasEnd,
+  { status, exception }: CanvasRejection,
   { results }: CanvasPorts,
   expiry?: ResultExpiry,
 ): Promise<void> {
   const resultText = encodeException(exception);
   const dateDone = new Date().toISOString().replace('Z', '+00:00');
   const text = encodeResultMeta({ id, status, resultText, dateDone });
-  await results.store([{ id, text, isForWorkers: true, expiresSeconds: secondsToKeep(text, expiry) }]);
+  await results.store([{ id, text, isForWorkers: true, expiresSeconds: resultTtlSeconds(text, expiry) }]);
 }

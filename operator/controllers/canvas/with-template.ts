@@ -4,20 +4,20 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { readTemplate } from '../workflow-template/read-template.ts';
-import { canvasFailure, type CanvasEnd } from './read-canvas.ts';
+import { canvasFailure, type CanvasRejection } from './read-canvas.ts';
 
 /**
  * Copies the WorkflowTemplate that a Celery client called by name into the spec of the new Workflow. A missing or
  * invalid template fails the call immediately, because the client is waiting.
  */
 export async function withTemplate(
-  wanted: KubeObject,
+  workflow: KubeObject,
   call: TemplateCall,
   deps: ControllerDeps,
-): Promise<KubeObject | CanvasEnd> {
-  const template = await readTemplate({ namespace: wanted.metadata.namespace ?? '', name: call.template.name }, deps);
+): Promise<KubeObject | CanvasRejection> {
+  const template = await readTemplate({ namespace: workflow.metadata.namespace ?? '', name: call.template.name }, deps);
   if (!template.ok) return canvasFailure(template.error);
   const resolved = resolveTemplate(template.value, call);
   if (!resolved.ok) return canvasFailure(summariseProblems(resolved.error));
-  return { ...wanted, spec: { ...((wanted as Workflow).spec as object), ...resolved.value } } as KubeObject;
+  return { ...workflow, spec: { ...((workflow as Workflow).spec as object), ...resolved.value } } as KubeObject;
 }

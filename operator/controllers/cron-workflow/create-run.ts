@@ -1,13 +1,13 @@
 // Creates the Workflow for one scheduled time of a CronWorkflow. It is idempotent: a retry finds the Workflow that an
 // earlier try created.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import type { RunOrder, ScheduleState } from '#core/schedules/schedule-decision.ts';
+import type { ScheduledRunRequest, ScheduleState } from '#core/schedules/schedule-decision.ts';
 import { runSpecOf } from '#core/schedules/run-spec.ts';
 import { runMetadata, scheduledRunOf } from '#core/schedules/scheduled-run.ts';
 import { zonedText } from '#core/schedules/time-text.ts';
@@ -15,20 +15,20 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError, KubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
-import type { ReadSchedule } from './schedule-readings.ts';
+import type { ParsedCronWorkflow } from './schedule-readings.ts';
 
 type Created = Result<Workflow, ScheduleState>;
 
-const refused = (message: string): Created => fail({ reason: 'Refused', message: cutText(message, 1_000) } as const);
+const refused = (message: string): Created => fail({ reason: 'Refused', message: truncateText(message, 1_000) } as const);
 
 /**
  * The Workflow does not start until the status of the CronWorkflow lists it. Throws a `KubeError` if the failure may be
  * transient.
  */
-export async function createRun(
+export async function createScheduledRun(
   client: KubeClient,
   schedule: CronWorkflow,
-  { order, reading: { timetable }, template }: ReadSchedule & { readonly order: RunOrder },
+  { order, reading: { timetable }, template }: ParsedCronWorkflow & { readonly order: ScheduledRunRequest },
 ): Promise<Created> {
   const zoned = (time: string): string => (timetable === undefined ? time : zonedText(msOf(time), timetable.zone));
   const spec = runSpecOf(schedule.spec, { time: zoned(order.time), previousTime: zoned(order.previousTime) }, template);

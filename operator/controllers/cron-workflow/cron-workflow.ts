@@ -10,15 +10,15 @@ import { resources } from '#io/kube/resource.ts';
 import { deleteObject, patchSpec } from '#io/kube/verbs.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
-import { createRun } from './create-run.ts';
+import { createScheduledRun } from './create-run.ts';
 import type { OwnedWorkflows } from './owned-workflows.ts';
 import type { ScheduleDeps } from './schedule-deps.ts';
-import { ScheduleReadings } from './schedule-readings.ts';
+import { ParsedSchedules } from './schedule-readings.ts';
 import { recordSkips, scheduleStatus } from './schedule-status.ts';
 
 /** Maximum delay until the next reconcile. A Node timer that is set for more than 24 days fires immediately. */
 const maxRequeueDelayMs = 7 * 86_400_000;
-const refusedAgainMs = 15_000;
+const createRetryIntervalMs = 15_000;
 /**
  * Maximum number of Workflows deleted in one reconcile, so that a lowered history limit does not delay other schedules.
  */
@@ -29,14 +29,14 @@ export class CronWorkflowController implements Controller {
   readonly name = 'cron-workflow';
   readonly #deps: ScheduleDeps;
   readonly #owned: OwnedWorkflows;
-  readonly #readings: ScheduleReadings;
+  readonly #parsedSchedules: ParsedSchedules;
   readonly #writer: StatusWriter<CronWorkflow>;
 
   constructor(deps: ScheduleDeps, owned: OwnedWorkflows) {
     const { client, reflectors, timers } = deps;
     this.#deps = deps;
     this.#owned = owned;
-    this.#readings = new ScheduleReadings(deps);
+    this.#parsedSchedules = new ParsedSchedules(deps);
     const reflector = reflectors.cronWorkflows;
     this.#writer = new StatusWriter({ client, resource: resources.cronWorkflows, reflector, quietMs: 0, timers });
   }
@@ -45,7 +45,7 @@ export class CronWorkflowController implements Controller {
     const { reflectors, nowMs } = this.#deps;
     const schedule = reflectors.cronWorkflows.get(key);
     if (schedule === undefined || schedule.metadata.deletionTimestamp !== undefined) {
-      for (const memory of [this.#owned, this.#readings, this.#writer]) memory.forget(key);
+      for (const cache of [this.#owned, this.#parsedSchedules, this.#writer]) cache.forget(key);
       return undefined;
     }
     const runs = await this.#owned.of(schedule);
@@ -63,20 +63,20 @@ export class CronWorkflowController implements Controller {
   }
 
   async #decideAndCreate(schedule: CronWorkflow, runs: OwnedRuns): Promise<ScheduleDecision> {
-    const read = this.#readings.of(schedule);
+    const read = this.#parsedSchedules.of(schedule);
     let facts = { ...read, schedule, runs, nowMs: this.#deps.nowMs() };
     let decision = decideSchedule(facts);
     if (decision.skipsFor !== undefined) {
       // A skip cannot be undone, and the watch cache may still show a run as active that has ended.
-      facts = { ...facts, runs: await this.#owned.afresh(runs, decision.skipsFor) };
+      facts = { ...facts, runs: await this.#owned.reread(runs, decision.skipsFor) };
       decision = decideSchedule(facts);
     }
     const { start: order } = decision;
     if (order === undefined) return decision;
-    const created = await createRun(this.#deps.client, schedule, { ...read, order });
+    const created = await createScheduledRun(this.#deps.client, schedule, { ...read, order });
     if (created.ok) return { ...decision, status: withStarted(decision.status, order, created.value.metadata) };
     const waiting = decideSchedule({ ...facts, obstacle: created.error });
-    return { ...waiting, wakeAtMs: Math.min(waiting.wakeAtMs, facts.nowMs + refusedAgainMs) };
+    return { ...waiting, wakeAtMs: Math.min(waiting.wakeAtMs, facts.nowMs + createRetryIntervalMs) };
   }
 
   async #cancel(workflow: Workflow): Promise<void> {

@@ -30,7 +30,7 @@ export class OwnedWorkflows {
         after,
         (this.#present.get(after) ?? new Map<string, Workflow>()).set(object.metadata.name, object),
       );
-    if (before === after && progressOf(previous) === progressOf(object)) return [];
+    if (before === after && lifecycleOf(previous) === lifecycleOf(object)) return [];
     return [before, after].filter((key) => key !== undefined);
   }
 
@@ -71,13 +71,13 @@ export class OwnedWorkflows {
   }
 
   /** Returns the same runs, with those in `stale` read again from the API server. */
-  async afresh({ present, deleted }: OwnedRuns, doubted: readonly Workflow[]): Promise<OwnedRuns> {
-    const kept = present.filter((workflow) => !doubted.includes(workflow));
-    for (const { metadata } of doubted) {
+  async reread({ present, deleted }: OwnedRuns, stale: readonly Workflow[]): Promise<OwnedRuns> {
+    const current = present.filter((workflow) => !stale.includes(workflow));
+    for (const { metadata } of stale) {
       const read = await readObject<Workflow>(this.#deps.client, resources.workflows, metadata);
-      if (read?.metadata.uid === metadata.uid) kept.push(read);
+      if (read?.metadata.uid === metadata.uid) current.push(read);
     }
-    return { present: kept, deleted };
+    return { present: current, deleted };
   }
 
   forget(key: string): void {
@@ -91,6 +91,6 @@ function ownerKeyOf(workflow: Workflow): string | undefined {
 }
 
 /** The fields of a Workflow that matter to its schedule. They leave out the many changes while it runs. */
-function progressOf(workflow: Workflow | undefined): string {
+function lifecycleOf(workflow: Workflow | undefined): string {
   return `${workflow?.metadata.uid} ${workflow?.metadata.deletionTimestamp} ${workflow?.status?.finishedAt}`;
 }

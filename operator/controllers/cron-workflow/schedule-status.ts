@@ -3,11 +3,11 @@ import { defined } from '#core/base/defined.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { skipReasons, type SkipReason } from '#core/resources/schedules/schedule-reasons.ts';
-import { columnsOf } from '#core/schedules/decide-schedule.ts';
+import { scheduleColumnsOf } from '#core/schedules/decide-schedule.ts';
 import type { ScheduleDecision } from '#core/schedules/schedule-decision.ts';
 import { resources } from '#io/kube/resource.ts';
-import { timeZoneEdition } from '#io/process/time-zone-edition.ts';
-import { buildConditions, secondsTime } from '../../conditions/condition-list.ts';
+import { timeZoneDataVersion } from '#io/process/time-zone-edition.ts';
+import { buildConditions, formatConditionTime } from '../../conditions/condition-list.ts';
 import type { ScheduleDeps } from './schedule-deps.ts';
 
 /** The reasons for which `Ready` is true: a run can start, or the user has asked that none does. */
@@ -32,11 +32,11 @@ export function scheduleStatus(
   const { timeZoneEdition: _, ...others } = status;
   return {
     ...others,
-    ...defined({ timeZoneEdition: schedule.spec.timeZone === undefined ? undefined : timeZoneEdition }),
-    ...columnsOf(schedule, status),
+    ...defined({ timeZoneEdition: schedule.spec.timeZone === undefined ? undefined : timeZoneDataVersion }),
+    ...scheduleColumnsOf(schedule, status),
     state: state.reason,
     observedGeneration: generation,
-    conditions: [...buildConditions(status.conditions, [ready], { generation, now: secondsTime(nowMs) })],
+    conditions: [...buildConditions(status.conditions, [ready], { generation, now: formatConditionTime(nowMs) })],
   };
 }
 
@@ -52,12 +52,12 @@ export function recordSkips(
     const which = more === 1 ? `the run of ${lastTime} was` : `${more} runs up to that of ${lastTime} were`;
     events.recordEvent({
       ...{ resource: resources.cronWorkflows, regarding: before, type: 'Warning', reason, action: 'Skip' },
-      message: `${which} skipped. ${skipText(reason, behind)}`,
+      message: `${which} skipped. ${describeSkip(reason, behind)}`,
     });
   }
 }
 
-function skipText(reason: string, behind: CronWorkflowStatus['behind']): string {
+function describeSkip(reason: string, behind: CronWorkflowStatus['behind']): string {
   if (reason === 'Overlap' && behind !== undefined) return `The run ${behind.workflow} had not ended.`;
   return skipReasons[reason as SkipReason];
 }

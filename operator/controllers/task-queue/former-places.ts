@@ -2,7 +2,7 @@
 // module counts them for `status.movedFrom`.
 import { defined } from '#core/base/defined.ts';
 import { maxFormerLocations, type TaskQueue, type TaskQueueStatus } from '#core/resources/task-queue.ts';
-import { secondsTime } from '../../conditions/condition-list.ts';
+import { formatConditionTime } from '../../conditions/condition-list.ts';
 import { failureOf } from '../../connections/connection-state.ts';
 import { queuesOf, wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -11,11 +11,11 @@ export type FormerLocation = NonNullable<TaskQueueStatus['movedFrom']>[number];
 type Deps = Pick<ControllerDeps, 'connections' | 'reflectors' | 'nowMs'>;
 
 /** How often the messages in a former location are counted. */
-export const countAgainMs = 5_000;
+export const recountIntervalMs = 5_000;
 /**
  * How long an empty location is still watched. Old pods drain this long by default, and may requeue messages meanwhile.
  */
-const watchedMs = 3_600_000;
+const watchEmptyForMs = 3_600_000;
 
 /**
  * Returns the queue's former locations, with the number of tasks that wait in each. Pools follow the TaskQueue, so no
@@ -24,9 +24,9 @@ const watchedMs = 3_600_000;
 export async function findFormerLocations(queue: TaskQueue, deps: Deps): Promise<readonly FormerLocation[]> {
   const { connection, queueName, movedFrom = [] } = queue.status ?? {};
   const isMoved = connection !== queue.spec.connection || queueName !== wireNameOf(queue);
-  const at = secondsTime(deps.nowMs());
-  const left = isMoved && connection !== undefined && queueName !== undefined ? [{ connection, queueName, at }] : [];
-  const locations = [...left, ...movedFrom].slice(0, maxFormerLocations);
+  const at = formatConditionTime(deps.nowMs());
+  const justLeft = isMoved && connection !== undefined && queueName !== undefined ? [{ connection, queueName, at }] : [];
+  const locations = [...justLeft, ...movedFrom].slice(0, maxFormerLocations);
   return (await Promise.all(locations.map((location) => countWaiting(location, queue.metadata.namespace, deps)))).flat();
 }
 
@@ -43,6 +43,6 @@ async function countWaiting(location: FormerLocation, namespace: string, deps: D
       ([now, later]) => now + later,
       () => undefined,
     ));
-  if (waiting === 0 && deps.nowMs() - Date.parse(at) >= watchedMs) return [];
+  if (waiting === 0 && deps.nowMs() - Date.parse(at) >= watchEmptyForMs) return [];
   return [{ connection, queueName, at, ...defined({ waiting }) }];
 }

@@ -12,23 +12,23 @@ import { wireNameOf } from '../../observed/routed-queue.ts';
  * How often a queue with mismatched arguments is checked again. It may be deleted and recreated between two depth
  * readings.
  */
-export const compareAgainMs = 30_000;
+export const mismatchRecheckIntervalMs = 30_000;
 
-interface Prepared {
+interface DeclaredQueue {
   /** The queue declaration, as JSON. */
   readonly declarationJson: string;
   readonly difference: string | undefined;
   readonly atMs: number;
 }
 
-type Surroundings = Pick<ControllerDeps, 'connections' | 'depths' | 'nowMs'>;
+type DeclarerDeps = Pick<ControllerDeps, 'connections' | 'depths' | 'nowMs'>;
 
 /**
  * Declares each queue once for each connection that is opened, and again if it was deleted or its TaskQueue has
  * changed.
  */
-export class PreparedQueues {
-  readonly #prepared = new WeakMap<OpenConnection, Map<string, Prepared>>();
+export class QueueDeclarer {
+  readonly #declared = new WeakMap<OpenConnection, Map<string, DeclaredQueue>>();
 
   /**
    * Resolves to the reason why the queue could not be declared. Undefined if it exists, or if the broker needs no
@@ -36,23 +36,23 @@ export class PreparedQueues {
    */
   async prepare(
     queue: TaskQueue,
-    { connections, depths, nowMs }: Surroundings,
+    { connections, depths, nowMs }: DeclarerDeps,
   ): Promise<ConnectionFailure | undefined> {
     const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
     const state = connections.get(ref);
     if (state.state !== 'Ready' || state.connection.broker.prepare === undefined) return undefined;
     const { connection } = state;
-    const prepared = this.#prepared.get(connection) ?? new Map<string, Prepared>();
-    this.#prepared.set(connection, prepared);
+    const declared = this.#declared.get(connection) ?? new Map<string, DeclaredQueue>();
+    this.#declared.set(connection, declared);
     const name = wireNameOf(queue);
-    const isThere = depths.get(ref)?.waiting.has(name) ?? true;
+    const exists = depths.get(ref)?.waiting.has(name) ?? true;
     const { queueType: type, maxPriority, queueArguments } = queue.spec;
     const declaration = { queue: name, ...defined({ type, maxPriority, arguments: queueArguments }) };
     const text = JSON.stringify(declaration);
-    if (isThere && isCurrent(prepared.get(queue.metadata.name), text, nowMs())) return undefined;
+    if (exists && isCurrent(declared.get(queue.metadata.name), text, nowMs())) return undefined;
     try {
       const difference = await state.connection.broker.prepare(declaration);
-      prepared.set(queue.metadata.name, { declarationJson: text, difference, atMs: nowMs() });
+      declared.set(queue.metadata.name, { declarationJson: text, difference, atMs: nowMs() });
       return undefined;
     } catch (error) {
       return failureOf(name, error);
@@ -60,14 +60,14 @@ export class PreparedQueues {
   }
 
   /** How the queue's arguments differed from its TaskQueue when it was last declared. */
-  differenceOf({ metadata, spec }: TaskQueue, { connections }: Pick<Surroundings, 'connections'>): string | undefined {
+  differenceOf({ metadata, spec }: TaskQueue, { connections }: Pick<DeclarerDeps, 'connections'>): string | undefined {
     const state = connections.get({ namespace: metadata.namespace, name: spec.connection });
-    return state.state === 'Ready' ? this.#prepared.get(state.connection)?.get(metadata.name)?.difference : undefined;
+    return state.state === 'Ready' ? this.#declared.get(state.connection)?.get(metadata.name)?.difference : undefined;
   }
 }
 
-function isCurrent(prepared: Prepared | undefined, declarationJson: string, nowMs: number): boolean {
-  return prepared?.declarationJson === declarationJson && (prepared.difference === undefined || nowMs - prepared.atMs < compareAgainMs);
+function isCurrent(declared: DeclaredQueue | undefined, declarationJson: string, nowMs: number): boolean {
+  return declared?.declarationJson === declarationJson && (declared.difference === undefined || nowMs - declared.atMs < mismatchRecheckIntervalMs);
 }
 
 function failureOf(name: string, error: unknown): ConnectionFailure {

@@ -29,7 +29,7 @@ export function messagesKeptOf(
 }
 
 /** The conditions in the queue's status, without those that no longer apply to its broker or spec. */
-export function withoutOutdated({ spec, status }: TaskQueue, state: ConnectionState): readonly Condition[] {
+export function withoutOutdatedConditions({ spec, status }: TaskQueue, state: ConnectionState): readonly Condition[] {
   const isOutdated: Readonly<Record<string, boolean>> = {
     MessagesKept: state.state === 'Ready' && !state.connection.broker.traits.mayDropWaiting,
     TakesCanvases: spec.canvases === undefined,
@@ -39,6 +39,6 @@ export function withoutOutdated({ spec, status }: TaskQueue, state: ConnectionSt
 }
 
 /** How many messages of a queue are held by workers that have no in-flight record in Redis. */
-export function countElsewhere(brokerFacts: BrokerFacts | undefined, queueName: string): number {
+export function countUntrackedInFlight(brokerFacts: BrokerFacts | undefined, queueName: string): number {
   return brokerFacts === undefined || 'unavailable' in brokerFacts ? 0 : (brokerFacts.elsewhere.get(queueName) ?? 0);
 }

@@ -2,29 +2,29 @@
 // from the latest depth reading.
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
-import { rateText } from '#core/traffic/queue-flow.ts';
-import { secondsTime } from '../../conditions/condition-list.ts';
+import { formatRate } from '#core/traffic/queue-flow.ts';
+import { formatConditionTime } from '../../conditions/condition-list.ts';
 import { separatedTasks } from '../../conditions/key-rules-kept.ts';
 import { type DepthReading, inFlightOf } from '../../depths/depth-reading.ts';
-import type { ShownFlow } from '../../depths/queue-flows.ts';
-import type { CanvasHold } from '../../observed/canvas-holds.ts';
+import type { QueueFlowStats } from '../../depths/queue-flows.ts';
+import type { CanvasQueueLimitState } from '../../observed/canvas-holds.ts';
 
-type Counted = Omit<TaskQueueStatus, 'observedGeneration' | 'conditions' | 'queueName' | 'connection' | 'movedFrom'>;
+type StatusCounts = Omit<TaskQueueStatus, 'observedGeneration' | 'conditions' | 'queueName' | 'connection' | 'movedFrom'>;
 
-export interface QueueSeen {
+export interface QueueObservation {
   readonly reading: DepthReading | undefined;
   /** Messages held by workers that have no in-flight record in Redis. */
   readonly elsewhere: number;
-  readonly hold?: CanvasHold | undefined;
-  readonly flow: ShownFlow;
+  readonly hold?: CanvasQueueLimitState | undefined;
+  readonly flow: QueueFlowStats;
   /** Milliseconds since 1970. */
   readonly nowMs: number;
 }
 
 /** Returns the numeric fields of the status. Unknown values are omitted, never shown as zero. */
-export function numbersOf({ spec }: TaskQueue, queueName: string, seen: QueueSeen): Counted {
-  const { reading, flow, nowMs } = seen;
-  const { handedOut, elsewhere } = outOfQueue(seen);
+export function statusCountsOf({ spec }: TaskQueue, queueName: string, observation: QueueObservation): StatusCounts {
+  const { reading, flow, nowMs } = observation;
+  const { handedOut, elsewhere } = deliveredCountsOf(observation);
   const waiting = reading?.waiting.get(queueName);
   const held = reading?.held.get(queueName);
   if (reading === undefined || waiting === undefined || held === undefined) return {};
@@ -37,11 +37,11 @@ export function numbersOf({ spec }: TaskQueue, queueName: string, seen: QueueSee
     ...keyQueueCountsOf(reading, queueName, spec),
   });
   // The operator takes canvases itself and does not count them, so a canvas queue has no rates.
-  const isCounted = spec.canvases === undefined && elsewhere === 0;
-  return { waiting: waiting + handedOut, held, ...others, ...(isCounted ? movingOf(flow, nowMs) : {}) };
+  const hasRates = spec.canvases === undefined && elsewhere === 0;
+  return { waiting: waiting + handedOut, held, ...others, ...(hasRates ? ratesOf(flow, nowMs) : {}) };
 }
 
-function keyQueueCountsOf({ lines }: DepthReading, queueName: string, { unique = [] }: TaskQueue['spec']): Counted {
+function keyQueueCountsOf({ lines }: DepthReading, queueName: string, { unique = [] }: TaskQueue['spec']): StatusCounts {
   const depth = lines?.get(queueName);
   if (depth === undefined) return {};
   const { parked, startable, merged, keyed, missingKey = 0 } = depth;
@@ -55,7 +55,7 @@ function keyQueueCountsOf({ lines }: DepthReading, queueName: string, { unique =
 }
 
 /** Canvases that RabbitMQ has delivered to the operator, but that have not started, still count as waiting. */
-function outOfQueue({ hold, elsewhere }: QueueSeen): { readonly handedOut: number; readonly elsewhere: number } {
+function deliveredCountsOf({ hold, elsewhere }: QueueObservation): { readonly handedOut: number; readonly elsewhere: number } {
   const handedOut = hold?.handedOut ?? 0;
   return { handedOut, elsewhere: Math.max(0, elsewhere - handedOut) };
 }
@@ -71,10 +71,10 @@ function countIn(counts: ReadonlyMap<string, number> | undefined, queueName: str
   return counts === undefined ? undefined : (counts.get(queueName) ?? 0);
 }
 
-function movingOf({ rates, takenRate, oldestWaitMs }: ShownFlow, nowMs: number): Counted {
+function ratesOf({ rates, takenRate, oldestWaitMs }: QueueFlowStats, nowMs: number): StatusCounts {
   return {
-    ...(rates === undefined ? {} : { rateIn: rateText(rates.in), rateOut: rateText(rates.out) }),
-    ...(rates === undefined || takenRate === undefined ? {} : { rateTaken: rateText(takenRate) }),
-    ...(oldestWaitMs === undefined ? {} : { oldestSince: secondsTime(nowMs - oldestWaitMs) }),
+    ...(rates === undefined ? {} : { rateIn: formatRate(rates.in), rateOut: formatRate(rates.out) }),
+    ...(rates === undefined || takenRate === undefined ? {} : { rateTaken: formatRate(takenRate) }),
+    ...(oldestWaitMs === undefined ? {} : { oldestSince: formatConditionTime(nowMs - oldestWaitMs) }),
   };
 }

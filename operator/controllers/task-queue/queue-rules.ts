@@ -3,19 +3,19 @@
 import { errorText } from '#core/base/error-text.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
-import { storedText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
+import { storedRulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import type { ConnectionFailure, ConnectionRef } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../depths/depth-reading.ts';
-import { namesakeGroup } from '../../observed/object-groups.ts';
+import { queueNameGroup } from '../../observed/object-groups.ts';
 import { isLive, isOlder, wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
-type Surroundings = Pick<ControllerDeps, 'connections' | 'depths' | 'reflectors'>;
+type RulesDeps = Pick<ControllerDeps, 'connections' | 'depths' | 'reflectors'>;
 
 /** The readings that have been searched for orphaned rules. One search serves all queues of the connection. */
-const searched = new WeakSet<object>();
+const searchedReadings = new WeakSet<object>();
 
 /**
  * Stores the rules of a TaskQueue if they differ from the stored ones, and removes orphaned rules. Resolves to the
@@ -24,15 +24,15 @@ const searched = new WeakSet<object>();
  */
 export async function storeRules(
   queue: TaskQueue,
-  deps: Surroundings,
+  deps: RulesDeps,
 ): Promise<ConnectionFailure | 'Stored' | undefined> {
   const ref = refOf(queue);
   const state = deps.connections.get(ref);
   const reading = deps.depths.get(ref);
   if (state.state !== 'Ready' || reading?.rules === undefined) return undefined;
-  const hasQueue = (name: string): boolean => deps.reflectors.taskQueues.group(namesakeGroup(name)).length > 0;
+  const hasQueue = (name: string): boolean => deps.reflectors.taskQueues.group(queueNameGroup(name)).length > 0;
   const changes = changedRules(queue, reading, hasQueue);
-  if (changes.has(wireNameOf(queue)) && hasOlderNamesake(queue, state.connection.rulesLocation, deps))
+  if (changes.has(wireNameOf(queue)) && hasOlderDuplicate(queue, state.connection.rulesLocation, deps))
     changes.delete(wireNameOf(queue));
   if (changes.size === 0) return undefined;
   try {
@@ -51,12 +51,12 @@ export async function storeRules(
  */
 export async function dropRules(
   deleted: TaskQueue,
-  { connections, reflectors }: Omit<Surroundings, 'depths'>,
+  { connections, reflectors }: Omit<RulesDeps, 'depths'>,
 ): Promise<void> {
   const state = connections.get(refOf(deleted));
   const name = wireNameOf(deleted);
   if (state.state !== 'Ready' || trafficRulesOf(deleted.spec) === undefined) return;
-  if (reflectors.taskQueues.group(namesakeGroup(name)).length > 0) return;
+  if (reflectors.taskQueues.group(queueNameGroup(name)).length > 0) return;
   // If it fails, the rules stay until a TaskQueue of this connection is reconciled.
   await state.connection.broker.setRules(new Map([[name, undefined]])).catch(() => undefined);
 }
@@ -69,25 +69,25 @@ export function changedRules(
   hasQueue: (name: string) => boolean,
 ): Map<string, TrafficRules | undefined> {
   const name = wireNameOf(queue);
-  const wanted = trafficRulesOf(queue.spec);
+  const desired = trafficRulesOf(queue.spec);
   const changes = new Map<string, TrafficRules | undefined>();
-  if (!areStored(wanted, stored.get(name))) changes.set(name, wanted);
-  if (searched.has(stored)) return changes;
-  searched.add(stored);
+  if (!areStored(desired, stored.get(name))) changes.set(name, desired);
+  if (searchedReadings.has(stored)) return changes;
+  searchedReadings.add(stored);
   for (const other of stored.keys()) if (other !== name && !hasQueue(other)) changes.set(other, undefined);
   return changes;
 }
 
-function areStored(wanted: TrafficRules | undefined, stored: StoredRules | undefined): boolean {
-  return (stored?.text ?? '') === (storedText(wanted) ?? '') && stored?.keptFailures === wanted?.keptFailures;
+function areStored(desired: TrafficRules | undefined, stored: StoredRules | undefined): boolean {
+  return (stored?.text ?? '') === (storedRulesText(desired) ?? '') && stored?.keptFailures === desired?.keptFailures;
 }
 
 /**
  * Whether an older TaskQueue names the same queue of the same broker, through any connection. The older one sets the
  * rules.
  */
-function hasOlderNamesake(queue: TaskQueue, location: string, deps: Surroundings): boolean {
-  return deps.reflectors.taskQueues.group(namesakeGroup(wireNameOf(queue))).some((other) => {
+function hasOlderDuplicate(queue: TaskQueue, location: string, deps: RulesDeps): boolean {
+  return deps.reflectors.taskQueues.group(queueNameGroup(wireNameOf(queue))).some((other) => {
     if (!isLive(other) || !isOlder(other, queue)) return false;
     const state = deps.connections.get(refOf(other));
     return state.state === 'Ready' && state.connection.rulesLocation === location;

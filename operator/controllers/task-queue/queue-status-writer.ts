@@ -3,7 +3,7 @@
 import { isSameJson } from '#core/base/same-json.ts';
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
-import { rateText } from '#core/traffic/queue-flow.ts';
+import { formatRate } from '#core/traffic/queue-flow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import type { Requeue } from '../../control/controller.ts';
@@ -11,13 +11,13 @@ import { StatusWriter } from '../../control/status-writer.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 /** Minimum interval between two writes of queue depths. They are for people, who do not need them more often. */
-const QUIET_MS = 2_000;
+const MIN_WRITE_INTERVAL_MS = 2_000;
 /** Minimum interval between writes in which only the rates or the oldest wait have changed. */
-const RENEW_MS = 60_000;
+const RATE_WRITE_INTERVAL_MS = 60_000;
 /** How long until the first rates are available. */
 const FIRST_RATE_MS = 12_000;
-const NO_RATE = rateText(0);
-const SAME_MOMENT_MS = 2_000;
+const NO_RATE = formatRate(0);
+const OLDEST_SINCE_TOLERANCE_MS = 2_000;
 
 /**
  * Rates and the oldest wait change constantly. They are written together with other changes, when they first become
@@ -26,7 +26,7 @@ const SAME_MOMENT_MS = 2_000;
 export class QueueStatusWriter {
   readonly #writer: StatusWriter<TaskQueue>;
   readonly #nowMs: () => number;
-  readonly #renewedAtMs = new Map<string, number>();
+  readonly #writtenAtMs = new Map<string, number>();
 
   constructor({
     client,
@@ -35,32 +35,32 @@ export class QueueStatusWriter {
     nowMs,
   }: Pick<ControllerDeps, 'client' | 'reflectors' | 'timers' | 'nowMs'>) {
     const parts = { client, resource: resources.taskQueues, reflector: reflectors.taskQueues, timers };
-    this.#writer = new StatusWriter({ ...parts, quietMs: QUIET_MS });
+    this.#writer = new StatusWriter({ ...parts, quietMs: MIN_WRITE_INTERVAL_MS });
     this.#nowMs = nowMs;
   }
 
   /** Returns when to reconcile the queue again if nothing else happens. Throws what `StatusWriter.write` throws. */
-  async write(queue: TaskQueue, seen: TaskQueueStatus): Promise<Requeue | undefined> {
-    const { status: shown = {} } = queue;
-    const next = { ...seen, ...sameSince(shown, seen) };
-    const waitMs = this.#waitMs(keyOf(queue), shown, next);
+  async write(queue: TaskQueue, observed: TaskQueueStatus): Promise<Requeue | undefined> {
+    const { status: current = {} } = queue;
+    const next = { ...observed, ...stableOldestSince(current, observed) };
+    const waitMs = this.#waitMs(keyOf(queue), current, next);
     if (waitMs > 0) return { requeueAfterMs: waitMs };
     return (await this.#writer.write(queue, next)) ?? requeueForRates(next);
   }
 
   forget(key: string): void {
     this.#writer.forget(key);
-    this.#renewedAtMs.delete(key);
+    this.#writtenAtMs.delete(key);
   }
 
   /** How long to delay a status in which only the rates or the oldest wait have changed. */
-  #waitMs(key: string, shown: TaskQueueStatus, next: TaskQueueStatus): number {
-    if (isAlike(shown, next)) return 0;
+  #waitMs(key: string, current: TaskQueueStatus, next: TaskQueueStatus): number {
+    if (isSameStatus(current, next)) return 0;
     const nowMs = this.#nowMs();
-    const waitMs = (this.#renewedAtMs.get(key) ?? -Infinity) + RENEW_MS - nowMs;
-    const isKnownNow = shown.rateIn === undefined && next.rateIn !== undefined;
-    if (waitMs > 0 && !isKnownNow && isAlike(withoutMoving(shown), withoutMoving(next))) return waitMs;
-    this.#renewedAtMs.set(key, nowMs);
+    const waitMs = (this.#writtenAtMs.get(key) ?? -Infinity) + RATE_WRITE_INTERVAL_MS - nowMs;
+    const isKnownNow = current.rateIn === undefined && next.rateIn !== undefined;
+    if (waitMs > 0 && !isKnownNow && isSameStatus(withoutRates(current), withoutRates(next))) return waitMs;
+    this.#writtenAtMs.set(key, nowMs);
     return 0;
   }
 }
@@ -68,21 +68,21 @@ export class QueueStatusWriter {
 /** Rates keep changing while nothing happens, until they reach 0. */
 function requeueForRates({ rateIn, rateOut }: TaskQueueStatus): Requeue | undefined {
   if (rateIn === undefined) return { requeueAfterMs: FIRST_RATE_MS };
-  return rateIn === NO_RATE && rateOut === NO_RATE ? undefined : { requeueAfterMs: RENEW_MS };
+  return rateIn === NO_RATE && rateOut === NO_RATE ? undefined : { requeueAfterMs: RATE_WRITE_INTERVAL_MS };
 }
 
 /** Keeps the current `oldestSince` if the new one differs only by measurement noise. */
-function sameSince(shown: TaskQueueStatus, next: TaskQueueStatus): Pick<TaskQueueStatus, 'oldestSince'> {
-  const [before, after] = [shown, next].map(({ oldestSince }) => Date.parse(oldestSince ?? ''));
-  const isSame = Math.abs((before ?? Number.NaN) - (after ?? Number.NaN)) <= SAME_MOMENT_MS;
-  return isSame ? defined({ oldestSince: shown.oldestSince }) : {};
+function stableOldestSince(current: TaskQueueStatus, next: TaskQueueStatus): Pick<TaskQueueStatus, 'oldestSince'> {
+  const [before, after] = [current, next].map(({ oldestSince }) => Date.parse(oldestSince ?? ''));
+  const isSame = Math.abs((before ?? Number.NaN) - (after ?? Number.NaN)) <= OLDEST_SINCE_TOLERANCE_MS;
+  return isSame ? defined({ oldestSince: current.oldestSince }) : {};
 }
 
-function withoutMoving(status: TaskQueueStatus): TaskQueueStatus {
+function withoutRates(status: TaskQueueStatus): TaskQueueStatus {
   const { oldestSince: _since, rateIn: _in, rateOut: _out, rateTaken: _taken, ...others } = status;
   return others;
 }
 
-function isAlike(one: TaskQueueStatus, other: TaskQueueStatus): boolean {
+function isSameStatus(one: TaskQueueStatus, other: TaskQueueStatus): boolean {
   return isSameJson(one, other);
 }

@@ -4,11 +4,11 @@ import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { findRouteConflict } from '#core/routing/route-conflicts.ts';
 import { leftBehindText } from '#core/why/left-behind.ts';
-import { wholeSentence } from '#core/why/together.ts';
+import { formatWhyOnOneLine } from '#core/why/together.ts';
 import { conditionOf } from '#core/why/why.ts';
 import { keyOf } from '#io/kube/object.ts';
-import { buildConditions, secondsTime } from '../../conditions/condition-list.ts';
-import { findHeaderWarnings, findKeyRulesTrouble } from '../../conditions/key-rules-kept.ts';
+import { buildConditions, formatConditionTime } from '../../conditions/condition-list.ts';
+import { findHeaderWarnings, findKeyRulesProblem } from '../../conditions/key-rules-kept.ts';
 import { judgeTakesCanvases } from '../../conditions/takes-canvases.ts';
 import { judgeTaskQueueReady, type TaskQueueFacts } from '../../conditions/task-queue-ready.ts';
 import { type ConnectionFailure, type ConnectionState, failureOf } from '../../connections/connection-state.ts';
@@ -22,16 +22,16 @@ import { servingWorkers } from '../../observed/serving-workers.ts';
 import { causeOfStall } from '../../observed/stall-cause.ts';
 import { hasFirstVersionWorker } from '../../observed/too-old-workers.ts';
 import { isServedByPool } from '../../observed/unserved-queues.ts';
-import { countAgainMs, findFormerLocations, type FormerLocation } from './former-places.ts';
-import { compareAgainMs, PreparedQueues } from './prepared-queues.ts';
-import { countElsewhere, messagesKeptOf, withoutOutdated } from './queue-facts.ts';
-import { numbersOf } from './queue-numbers.ts';
+import { recountIntervalMs, findFormerLocations, type FormerLocation } from './former-places.ts';
+import { mismatchRecheckIntervalMs, QueueDeclarer } from './prepared-queues.ts';
+import { countUntrackedInFlight, messagesKeptOf, withoutOutdatedConditions } from './queue-facts.ts';
+import { statusCountsOf } from './queue-numbers.ts';
 import { storeRules } from './queue-rules.ts';
 import { QueueStatusWriter } from './queue-status-writer.ts';
-import { wakeQueues } from './wake-queues.ts';
+import { subscribeTaskQueueTriggers } from './wake-queues.ts';
 
 /** How long until a failure to declare a queue or store its rules is retried. */
-const prepareAgainMs = 5_000;
+const retryIntervalMs = 5_000;
 /** How long until it is verified that the stored rules are still there. */
 const verifyRulesAfterMs = 2_000;
 
@@ -40,7 +40,7 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
   const { reflectors, depths, timers } = deps;
   const { taskQueues } = reflectors;
   const writer = new QueueStatusWriter(deps);
-  const [prepared, stops] = [new PreparedQueues(), [] as (() => void)[]];
+  const [declarer, stops] = [new QueueDeclarer(), [] as (() => void)[]];
   const flows = new QueueFlows({
     depths,
     workersOf: (ref, { leases }) => servingWorkers(reflectors, ref, leases),
@@ -55,15 +55,15 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
           writer.forget(key);
           return undefined;
         }
-        const stored = (await prepared.prepare(queue, deps)) ?? (await storeRules(queue, deps));
-        const difference = prepared.differenceOf(queue, deps);
+        const stored = (await declarer.prepare(queue, deps)) ?? (await storeRules(queue, deps));
+        const difference = declarer.differenceOf(queue, deps);
         const found = { stored, difference, movedFrom: await findFormerLocations(queue, deps) };
         return requeueFor(found, await writer.write(queue, statusOf(queue, { ...deps, flows }, found)));
       },
     },
     concurrency: 8,
     wire: (running) => {
-      stops.push(...wakeQueues(running, { ...deps, flows }));
+      stops.push(...subscribeTaskQueueTriggers(running, { ...deps, flows }));
     },
     close: () => {
       for (const stop of stops) stop();
@@ -74,22 +74,22 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
 }
 
 /** What a reconcile has learned from the brokers. */
-interface Found {
+interface BrokerFindings {
   readonly stored: ConnectionFailure | 'Stored' | undefined;
   readonly difference: string | undefined;
   readonly movedFrom: readonly FormerLocation[];
 }
 
-function requeueFor({ stored, difference, movedFrom }: Found, later: Requeue | undefined): Requeue | undefined {
-  if (stored !== undefined) return { requeueAfterMs: stored === 'Stored' ? verifyRulesAfterMs : prepareAgainMs };
-  if (movedFrom.length > 0) return { requeueAfterMs: Math.min(countAgainMs, later?.requeueAfterMs ?? Infinity) };
-  return later ?? (difference === undefined ? undefined : { requeueAfterMs: compareAgainMs });
+function requeueFor({ stored, difference, movedFrom }: BrokerFindings, later: Requeue | undefined): Requeue | undefined {
+  if (stored !== undefined) return { requeueAfterMs: stored === 'Stored' ? verifyRulesAfterMs : retryIntervalMs };
+  if (movedFrom.length > 0) return { requeueAfterMs: Math.min(recountIntervalMs, later?.requeueAfterMs ?? Infinity) };
+  return later ?? (difference === undefined ? undefined : { requeueAfterMs: mismatchRecheckIntervalMs });
 }
 
 function statusOf(
   queue: TaskQueue,
   deps: ControllerDeps & { readonly flows: QueueFlows },
-  { stored, difference, movedFrom }: Found,
+  { stored, difference, movedFrom }: BrokerFindings,
 ): TaskQueueStatus {
   const { connections, depths, brokerFacts, flows, nowMs } = deps;
   const { namespace, generation } = queue.metadata;
@@ -102,11 +102,11 @@ function statusOf(
     warnings: [...warningsOf(state, movedFrom), ...headerWarningsOf(queue, deps)],
   });
   const queueName = wireNameOf(queue);
-  const judgedAt = { generation, now: secondsTime(nowMs()) };
-  const hold = deps.canvasHolds.get(keyOf(queue));
-  const numbers = numbersOf(queue, queueName, {
+  const judgedAt = { generation, now: formatConditionTime(nowMs()) };
+  const hold = deps.canvasQueueLimits.get(keyOf(queue));
+  const numbers = statusCountsOf(queue, queueName, {
     reading: depths.get(ref),
-    elsewhere: countElsewhere(facts, queueName),
+    elsewhere: countUntrackedInFlight(facts, queueName),
     hold,
     flow: flows.get(ref, queueName),
     nowMs: nowMs(),
@@ -114,7 +114,7 @@ function statusOf(
   const takes = judgeTakesCanvases(queue.spec, hold, numbers.waiting);
   const memory = deps.redisMemoryVerdicts.get(ref);
   const verdicts = [verdict, messagesKeptOf(queue, state, facts), takes, memory].filter((each) => each !== undefined);
-  const conditions = buildConditions(withoutOutdated(queue, state), verdicts, judgedAt);
+  const conditions = buildConditions(withoutOutdatedConditions(queue, state), verdicts, judgedAt);
   return {
     observedGeneration: generation,
     queueName,
@@ -131,10 +131,10 @@ function factsOf(queue: TaskQueue, state: ConnectionState, deps: ControllerDeps)
     .flatMap((group) => reflectors.taskQueues.group(group))
     .filter(isLive);
   const routed = routedQueueOf(queue);
-  const namesake = namesakeOf(queue, deps);
+  const namesake = olderDuplicateOf(queue, deps);
   const routeConflict = findRouteConflict(routed, others.map(routedQueueOf));
   const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
-  const valueStoreTrouble = routed.valuesAbove === undefined ? undefined : deps.valueStoreTroubles.get(ref);
+  const valueStoreProblem = routed.valuesAbove === undefined ? undefined : deps.valueStoreProblems.get(ref);
   return {
     queueName: routed.queueName,
     connection: queue.spec.connection,
@@ -142,21 +142,21 @@ function factsOf(queue: TaskQueue, state: ConnectionState, deps: ControllerDeps)
     ...(namesake === undefined ? {} : { namesake: namesake.metadata.name }),
     ...(routeConflict === undefined ? {} : { routeConflict }),
     takesCanvases: queue.spec.canvases !== undefined,
-    ...intruderOf(queue, deps),
-    ...weightlessOf(queue, state, deps),
+    ...conflictingPoolOf(queue, deps),
+    ...poolIgnoringWeightOf(queue, state, deps),
     isPaused: queue.spec.paused === true,
     lacksValueStore:
       routed.valuesAbove !== undefined && state.state === 'Ready' && state.connection.settings.values === undefined,
-    ...defined({ valueStoreTrouble }),
+    ...defined({ valueStoreProblem }),
     ...stallOf(queue, deps),
     ...readFactsOf(queue, deps),
   };
 }
 
 function warningsOf(state: ConnectionState, movedFrom: readonly FormerLocation[]): readonly ConnectionFailure[] {
-  const left = movedFrom.filter(({ waiting = 0 }) => waiting > 0).map(leftBehindText);
+  const leftBehind = movedFrom.filter(({ waiting = 0 }) => waiting > 0).map(leftBehindText);
   return [
-    ...left.map((message) => ({ reason: 'TasksLeftBehind', message }) as const),
+    ...leftBehind.map((message) => ({ reason: 'TasksLeftBehind', message }) as const),
     ...(state.state === 'Ready' && state.warning !== undefined ? [state.warning] : []),
   ];
 }
@@ -175,33 +175,33 @@ function headerWarningsOf(queue: TaskQueue, { depths, reflectors }: ControllerDe
 function readFactsOf(
   queue: TaskQueue,
   { depths, reflectors }: Pick<ControllerDeps, 'depths' | 'reflectors'>,
-): Pick<TaskQueueFacts, 'isFull' | 'priorityLists' | 'keyRulesTrouble'> {
+): Pick<TaskQueueFacts, 'isFull' | 'priorityLists' | 'keyRulesProblem'> {
   const [ref, queueName] = [{ namespace: queue.metadata.namespace, name: queue.spec.connection }, wireNameOf(queue)];
   const { full, lists, lines, untended } = depths.get(ref) ?? {};
-  const [isServed, isUntended] = [isServedByPool(reflectors, { ref, queueName }), untended?.has(queueName) === true];
-  const keyRulesTrouble = findKeyRulesTrouble(queue.spec, { isServed, isUntended, lines: lines?.get(queueName) });
+  const [isServed, isMaintenanceFailing] = [isServedByPool(reflectors, { ref, queueName }), untended?.has(queueName) === true];
+  const keyRulesProblem = findKeyRulesProblem(queue.spec, { isServed, isMaintenanceFailing, lines: lines?.get(queueName) });
   return {
     isFull: full?.has(queueName) ?? false,
     priorityLists: lists?.get(queueName) ?? [],
-    ...defined({ keyRulesTrouble }),
+    ...defined({ keyRulesProblem }),
   };
 }
 
 /** An older TaskQueue with the same queue name in the broker. */
-function namesakeOf(queue: TaskQueue, { reflectors }: Pick<ControllerDeps, 'reflectors'>): TaskQueue | undefined {
+function olderDuplicateOf(queue: TaskQueue, { reflectors }: Pick<ControllerDeps, 'reflectors'>): TaskQueue | undefined {
   const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
   return queuesOnWire(reflectors, ref, wireNameOf(queue)).find((other) => isLive(other) && isOlder(other, queue));
 }
 
 /** The first WorkerPool that wrongly serves a canvas queue. */
-function intruderOf({ spec, metadata }: TaskQueue, { reflectors }: ControllerDeps): Pick<TaskQueueFacts, 'intruder'> {
+function conflictingPoolOf({ spec, metadata }: TaskQueue, { reflectors }: ControllerDeps): Pick<TaskQueueFacts, 'intruder'> {
   if (spec.canvases === undefined) return {};
   const intruder = poolsNaming(reflectors, metadata.namespace, [metadata.name]).find(isLive);
   return intruder === undefined ? {} : { intruder: intruder.metadata.name };
 }
 
 /** The first Celery pool that serves a queue with a weight, on a broker where Celery cannot apply weights. */
-function weightlessOf(
+function poolIgnoringWeightOf(
   { spec, metadata }: TaskQueue,
   state: ConnectionState,
   { reflectors }: ControllerDeps,
@@ -220,11 +220,11 @@ function weightlessOf(
  */
 function stallOf(queue: TaskQueue, deps: ControllerDeps): Pick<TaskQueueFacts, 'isUnserved' | 'brokenPool'> {
   const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
-  const onWire = { ref, queueName: wireNameOf(queue) };
+  const brokerQueue = { ref, queueName: wireNameOf(queue) };
   const wasStalled = ['NoWorkerPool', 'WorkerPoolStuck'].includes(conditionOf(queue, 'Ready')?.reason ?? '');
-  const why = (deps.stalled.isStalled(onWire) ?? wasStalled) ? causeOfStall(deps, onWire) : undefined;
+  const why = (deps.stalled.isStalled(brokerQueue) ?? wasStalled) ? causeOfStall(deps, brokerQueue) : undefined;
   return {
     isUnserved: why?.cause === 'NoWorkerPool',
-    ...defined({ brokenPool: why?.cause === 'PoolBroken' ? wholeSentence(why) : undefined }),
+    ...defined({ brokenPool: why?.cause === 'PoolBroken' ? formatWhyOnOneLine(why) : undefined }),
   };
 }

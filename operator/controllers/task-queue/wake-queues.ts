@@ -7,17 +7,17 @@ import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { RunningController } from '../../control/controller.ts';
 import { GroupWaker } from '../../control/group-waker.ts';
 import type { QueueFlows } from '../../depths/queue-flows.ts';
-import { namesakeGroup, routeGroups } from '../../observed/object-groups.ts';
+import { queueNameGroup, routeGroups } from '../../observed/object-groups.ts';
 import { queuesOf, queuesOnWire, wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { dropRules } from './queue-rules.ts';
 
 /** Subscribes to every change that affects a TaskQueue. Returns the functions that unsubscribe. */
-export function wakeQueues(
+export function subscribeTaskQueueTriggers(
   running: RunningController,
   deps: ControllerDeps & { readonly flows: QueueFlows },
 ): readonly (() => void)[] {
-  const { reflectors, connections, depths, stalled, stuckPools, brokerFacts, flows, valueStoreTroubles } = deps;
+  const { reflectors, connections, depths, stalled, stuckPools, brokerFacts, flows, valueStoreProblems } = deps;
   const groups = new GroupWaker((group) => {
     const queues = reflectors.taskQueues.group(group);
     for (const queue of queues) running.enqueue(keyOf(queue));
@@ -25,23 +25,23 @@ export function wakeQueues(
   }, deps.timers);
   return [
     () => groups.close(),
-    deps.canvasHolds.subscribe((key) => running.enqueue(key)),
+    deps.canvasQueueLimits.subscribe((key) => running.enqueue(key)),
     brokerFacts.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     deps.redisMemoryVerdicts.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
-    valueStoreTroubles.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
+    valueStoreProblems.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     reflectors.taskQueues.subscribe(({ key, object, previous }) => {
       running.enqueue(key);
       if (object?.metadata.generation === previous?.metadata.generation) return;
       if (previous !== undefined) void dropRules(previous, deps);
-      for (const group of new Set([object, previous].flatMap(neighbourGroups))) groups.wake(group);
+      for (const group of new Set([object, previous].flatMap(relatedQueueGroups))) groups.wake(group);
     }),
     connections.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
-    depths.subscribe(({ ref, queues }) => enqueueOnWire(deps, running, { ref, queues })),
-    flows.subscribe((change) => enqueueOnWire(deps, running, change)),
-    stalled.subscribe(({ ref, queueName }) => enqueueOnWire(deps, running, { ref, queues: new Set([queueName]) })),
+    depths.subscribe(({ ref, queues }) => enqueueByQueueName(deps, running, { ref, queues })),
+    flows.subscribe((change) => enqueueByQueueName(deps, running, change)),
+    stalled.subscribe(({ ref, queueName }) => enqueueByQueueName(deps, running, { ref, queues: new Set([queueName]) })),
     stuckPools.subscribe((namespace) => {
       for (const { ref, queueName } of stalled.in(namespace))
-        enqueueOnWire(deps, running, { ref, queues: new Set([queueName]) });
+        enqueueByQueueName(deps, running, { ref, queues: new Set([queueName]) });
     }),
     reflectors.workerPools.subscribe(({ object, previous }) => {
       const hasSameWorkers = object?.status?.keyRulesVersion === previous?.status?.keyRulesVersion;
@@ -59,7 +59,7 @@ function enqueueOfConnection({ reflectors }: ControllerDeps, running: RunningCon
   for (const queue of queuesOf(reflectors, ref)) running.enqueue(keyOf(queue));
 }
 
-function enqueueOnWire(
+function enqueueByQueueName(
   { reflectors }: ControllerDeps,
   running: RunningController,
   { ref, queues }: { readonly ref: ConnectionRef; readonly queues: ReadonlySet<string> },
@@ -73,7 +73,7 @@ function enqueueServed(deps: ControllerDeps, running: RunningController, { metad
     const queue = deps.reflectors.taskQueues.get(`${metadata.namespace}/${name}`);
     if (queue === undefined) continue;
     const ref = { namespace: metadata.namespace, name: queue.spec.connection };
-    enqueueOnWire(deps, running, { ref, queues: new Set([wireNameOf(queue)]) });
+    enqueueByQueueName(deps, running, { ref, queues: new Set([wireNameOf(queue)]) });
   }
 }
 
@@ -82,6 +82,6 @@ function enqueueServed(deps: ControllerDeps, running: RunningController, { metad
  * those of the others in its namespace. In other namespaces, a TaskQueue may name the same queue of a shared broker,
  * and the older one sets the rules.
  */
-function neighbourGroups(queue: TaskQueue | undefined): readonly string[] {
-  return queue === undefined ? [] : [namesakeGroup(wireNameOf(queue)), ...routeGroups(queue)];
+function relatedQueueGroups(queue: TaskQueue | undefined): readonly string[] {
+  return queue === undefined ? [] : [queueNameGroup(wireNameOf(queue)), ...routeGroups(queue)];
 }

@@ -11,14 +11,14 @@ import type { Reflector } from '#io/kube/reflector.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
-import { droppedFields } from '../../desired/dropped-fields.ts';
+import { findDroppedFields } from '../../desired/dropped-fields.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 
 /**
  * What was last applied. While the desired JSON and the Deployment's generation stay the same, there is nothing to
  * apply.
  */
-interface Applied {
+interface LastApplied {
   readonly text: string;
   readonly uid: string | undefined;
   readonly generation: number | undefined;
@@ -29,13 +29,13 @@ interface Applied {
  * has just created one, the apply fails with `Conflict`, because that Deployment may have pods that the desired state
  * did not consider.
  */
-const ofNone = '1';
+const createOnlyResourceVersion = '1';
 
 /** Applies one Deployment when the desired state is new, or somebody else has changed the Deployment. */
 export class DeploymentApplier {
   readonly #client: KubeClient;
   readonly #deployments: Reflector<Deployment>;
-  #applied: Applied | undefined;
+  #applied: LastApplied | undefined;
 
   constructor(client: KubeClient, deployments: Reflector<Deployment>) {
     this.#client = client;
@@ -60,16 +60,16 @@ export class DeploymentApplier {
     desired: Deployment,
     { existing, ownerUid }: { existing: Deployment | undefined; ownerUid: string },
   ): Promise<Result<Deployment, PoolProblem>> {
-    const mayBeDropped = droppedFields(desired, existing) !== undefined;
+    const mayBeDropped = findDroppedFields(desired, existing) !== undefined;
     if (existing !== undefined) {
-      if (!mayBeDropped && this.#stands(stringifyJson(desired), existing)) return ok(existing);
-      if (!isOfPool(existing, desired, ownerUid)) return fail(notOurs(desired));
+      if (!mayBeDropped && this.#isUnchanged(stringifyJson(desired), existing)) return ok(existing);
+      if (!belongsToPool(existing, desired, ownerUid)) return fail(foreignDeploymentProblem(desired));
     }
     try {
       const dropped = mayBeDropped ? await this.#stopIfDropped(desired, existing) : undefined;
       return dropped === undefined ? ok(await this.#write(desired, existing)) : fail(dropped);
     } catch (error) {
-      if (isKubeError(error) && !error.retryable) return fail(refused(error.message, error.isNamespaceGoing));
+      if (isKubeError(error) && !error.retryable) return fail(rejectionProblem(error.message, error.isNamespaceGoing));
       throw error;
     }
   }
@@ -79,37 +79,37 @@ export class DeploymentApplier {
    * otherwise start from the incomplete template.
    */
   async #stopIfDropped(desired: Deployment, existing: Deployment | undefined): Promise<PoolProblem | undefined> {
-    const tried = await applyObject<Deployment>(this.#client, resources.deployments, over(existing, desired), {
+    const dryRun = await applyObject<Deployment>(this.#client, resources.deployments, withResourceVersion(existing, desired), {
       isDryRun: true,
     });
-    const dropped = droppedFields(desired, tried);
+    const dropped = findDroppedFields(desired, dryRun);
     if (dropped !== undefined && (existing?.spec?.replicas ?? 0) > 0)
       await this.#write({ ...desired, spec: { ...desired.spec, replicas: 0 } }, existing);
     return dropped;
   }
 
   async #write(desired: Deployment, existing: Deployment | undefined): Promise<Deployment> {
-    const applied = await applyObject<Deployment>(this.#client, resources.deployments, over(existing, desired));
+    const applied = await applyObject<Deployment>(this.#client, resources.deployments, withResourceVersion(existing, desired));
     const { uid, generation } = applied.metadata;
     this.#applied = { text: stringifyJson(desired), uid, generation };
     this.#deployments.adopt(applied);
     return applied;
   }
 
-  #stands(text: string, { metadata }: Deployment): boolean {
+  #isUnchanged(text: string, { metadata }: Deployment): boolean {
     const applied = this.#applied;
     return applied?.text === text && applied.uid === metadata.uid && applied.generation === metadata.generation;
   }
 }
 
 /** Adds the resource version that the desired state was computed from, so that it cannot overwrite a newer one. */
-function over(existing: Deployment | undefined, desired: KubeObject): KubeObject {
-  const { resourceVersion = ofNone } = existing?.metadata ?? {};
+function withResourceVersion(existing: Deployment | undefined, desired: KubeObject): KubeObject {
+  const { resourceVersion = createOnlyResourceVersion } = existing?.metadata ?? {};
   return { ...desired, metadata: { ...desired.metadata, resourceVersion } };
 }
 
 /** A Deployment that was restored from a backup has lost its owner reference, but still has the labels of its pool. */
-function isOfPool(
+function belongsToPool(
   { metadata: { labels, ownerReferences = [] } }: Deployment,
   desired: KubeObject,
   ownerUid: string,
@@ -118,12 +118,12 @@ function isOfPool(
   return owningLabels.every((label) => labels?.[label] === desired.metadata.labels?.[label]);
 }
 
-function notOurs({ metadata }: KubeObject): PoolProblem {
+function foreignDeploymentProblem({ metadata }: KubeObject): PoolProblem {
   const message = `a Deployment ${metadata.name} exists that is not this pool's: delete it, or give the pool another name`;
   return { reason: 'DeploymentNotOurs', message };
 }
 
-function refused(said: string, isNamespaceGoing: boolean): PoolProblem {
+function rejectionProblem(errorMessage: string, isNamespaceGoing: boolean): PoolProblem {
   if (isNamespaceGoing) return { reason: 'Deleting', message: 'the namespace is being deleted' };
-  return { reason: 'DeploymentRefused', message: `the API server refuses the Deployment: ${said}` };
+  return { reason: 'DeploymentRefused', message: `the API server refuses the Deployment: ${errorMessage}` };
 }

@@ -2,20 +2,20 @@
 import type { DeviceTime } from '#core/resources/device-time.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import {
-  addSeconds,
-  afterSeconds,
+  addDeviceSeconds,
+  withElapsedSeconds,
   noDeviceSeconds,
   openDeviceAccount,
-  secondsOf,
+  deviceSecondsOf,
   withReport,
   type DeviceAccount,
   type DeviceReport,
   type DeviceSeconds,
 } from '#core/scaling/device-time.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
-import { secondsTime } from '../../conditions/condition-list.ts';
+import { formatConditionTime } from '../../conditions/condition-list.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
-import { heldSinceMs, holdsNode } from '../../observed/pod-facts.ts';
+import { scheduledAtMs, holdsNode } from '../../observed/pod-facts.ts';
 
 /** How often the totals in status are updated while pods hold devices. */
 const writeIntervalMs = 5 * 60_000;
@@ -38,7 +38,7 @@ interface Meter {
 }
 
 /** The current state of a pool's pods. */
-interface SeenPods {
+interface ObservedPods {
   readonly pods: readonly Pod[];
   /** The workers' leases, which contain their reports. Absent while unknown. */
   readonly leases?: readonly WorkerLease[];
@@ -52,13 +52,13 @@ export class DeviceMeter {
   #meter: Meter | undefined;
 
   /** Takes a sample, and returns the totals for status. Undefined for a pool that never had an accelerator. */
-  sample(pool: WorkerPool, { pods, leases }: SeenPods, nowMs: number): DeviceTime | undefined {
+  sample(pool: WorkerPool, { pods, leases }: ObservedPods, nowMs: number): DeviceTime | undefined {
     const { accelerator } = pool.spec;
     if (accelerator === undefined) return pool.status?.deviceTime;
     const holders = pods.filter(holdsNode);
-    const known = this.#meter ?? begin(pool, { holders, count: accelerator.count }, nowMs);
+    const known = this.#meter ?? meterFromStatus(pool, { holders, count: accelerator.count }, nowMs);
     const seconds = Math.max(0, nowMs - known.atMs) / 1_000;
-    const earlier = new Map([...known.accounts].map(([uid, account]) => [uid, afterSeconds(account, seconds)]));
+    const earlier = new Map([...known.accounts].map(([uid, account]) => [uid, withElapsedSeconds(account, seconds)]));
     const reported = leases && new Map(leases.map((lease) => [lease.podUid, lease]));
     const accounts = new Map(
       holders.map(uidOf).map((uid) => {
@@ -66,12 +66,12 @@ export class DeviceMeter {
         return [uid, withReport(earlier.get(uid) ?? openDeviceAccount(0, false), accelerator, report)];
       }),
     );
-    const gone = [...earlier].filter(([uid]) => !accounts.has(uid)).map(([, account]) => account);
+    const removed = [...earlier].filter(([uid]) => !accounts.has(uid)).map(([, account]) => account);
     // Without pods there is nothing to write. A write just as the first pod appears would mark that pod as counted.
     const shownAtMs = earlier.size === 0 ? nowMs : known.shownAtMs;
-    const next = { ...known, closed: sumOf(known.closed, gone), accounts, atMs: nowMs, shownAtMs };
-    const isDue = accounts.size === 0 ? gone.length > 0 : nowMs - shownAtMs >= writeIntervalMs;
-    this.#meter = isDue ? { ...next, shown: showing(next), shownAtMs: nowMs } : next;
+    const next = { ...known, closed: sumOf(known.closed, removed), accounts, atMs: nowMs, shownAtMs };
+    const isDue = accounts.size === 0 ? removed.length > 0 : nowMs - shownAtMs >= writeIntervalMs;
+    this.#meter = isDue ? { ...next, shown: deviceTimeOf(next), shownAtMs: nowMs } : next;
     return this.#meter.shown;
   }
 
@@ -90,16 +90,16 @@ function reportOf(lease: WorkerLease | undefined): DeviceReport {
 }
 
 /** Initializes the meter from status. No operator has observed the pods since that was written. */
-function begin(
+function meterFromStatus(
   { status }: WorkerPool,
   { holders, count }: { readonly holders: readonly Pod[]; readonly count: number },
   nowMs: number,
 ): Meter {
-  const shown = status?.deviceTime ?? showing({ closed: noDeviceSeconds, sinceMs: nowMs, atMs: nowMs });
+  const shown = status?.deviceTime ?? deviceTimeOf({ closed: noDeviceSeconds, sinceMs: nowMs, atMs: nowMs });
   const untilMs = status?.deviceTime === undefined ? nowMs : Date.parse(shown.until);
   const accountOf = (pod: Pod): DeviceAccount => {
-    const missedMs = Math.max(0, nowMs - Math.max(untilMs, heldSinceMs(pod)));
-    return openDeviceAccount((missedMs * count) / 1_000, heldSinceMs(pod) < Date.parse(shown.until));
+    const missedMs = Math.max(0, nowMs - Math.max(untilMs, scheduledAtMs(pod)));
+    return openDeviceAccount((missedMs * count) / 1_000, scheduledAtMs(pod) < Date.parse(shown.until));
   };
   return {
     ...{ sinceMs: Date.parse(shown.since), atMs: nowMs, shown, shownAtMs: untilMs },
@@ -113,16 +113,16 @@ function uidOf({ metadata }: Pod): string {
 }
 
 function sumOf(closed: DeviceSeconds, accounts: Iterable<DeviceAccount>): DeviceSeconds {
-  return [...accounts].map(secondsOf).reduce(addSeconds, closed);
+  return [...accounts].map(deviceSecondsOf).reduce(addDeviceSeconds, closed);
 }
 
-function showing(meter: Pick<Meter, 'closed' | 'sinceMs' | 'atMs'> & Partial<Pick<Meter, 'accounts'>>): DeviceTime {
+function deviceTimeOf(meter: Pick<Meter, 'closed' | 'sinceMs' | 'atMs'> & Partial<Pick<Meter, 'accounts'>>): DeviceTime {
   const sum = sumOf(meter.closed, meter.accounts?.values() ?? []);
   return {
     busySeconds: Math.round(sum.busy),
     idleSeconds: Math.round(sum.idle),
     unknownSeconds: Math.round(sum.unknown),
-    since: secondsTime(meter.sinceMs),
-    until: secondsTime(meter.atMs),
+    since: formatConditionTime(meter.sinceMs),
+    until: formatConditionTime(meter.atMs),
   };
 }

@@ -5,13 +5,13 @@ import type { PoolObservation } from './pool-observation.ts';
 
 const idleAfterMs = 10_000;
 
-type Seen = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'lastTaskAtMs' | 'tooOldFor'>;
+type IdlenessInputs = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'lastTaskAtMs' | 'unsupportedQueue'>;
 
 /**
  * A single reading cannot tell: it shows no work between the steps of a chain, nor just after an older launcher has
  * taken a message and before it has recorded that.
  */
-export class LastingIdleness {
+export class IdleDetector {
   /** Since when no reading has shown work. */
   #sinceMs: number | undefined;
   #idleAtMs: number | undefined;
@@ -20,9 +20,9 @@ export class LastingIdleness {
    * Whether the pool's pods have work or just had some. True if the demand is unknown, and false if the workers are too
    * old for one of their queues.
    */
-  isWorking({ currentReplicas, demand, lastTaskAtMs = -Infinity, tooOldFor }: Seen, nowMs: number): boolean {
+  isWorking({ currentReplicas, demand, lastTaskAtMs = -Infinity, unsupportedQueue }: IdlenessInputs, nowMs: number): boolean {
     this.#idleAtMs = undefined;
-    if (currentReplicas === 0 || tooOldFor !== undefined) return false;
+    if (currentReplicas === 0 || unsupportedQueue !== undefined) return false;
     this.#sinceMs = demand === undefined || sumDemand(demand) > 0 ? undefined : (this.#sinceMs ?? nowMs);
     if (this.#sinceMs === undefined) return true;
     const idleAtMs = Math.max(this.#sinceMs, lastTaskAtMs) + idleAfterMs;

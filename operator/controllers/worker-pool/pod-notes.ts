@@ -1,7 +1,7 @@
 // Annotates each worker pod as busy or idle, so that the Cluster Autoscaler and Karpenter remove only nodes whose
 // workers run no tasks.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { continuedSpell, decideEvictionState, type EvictionState, type Spell } from '#core/scaling/node-removal.ts';
+import { continuedPeriod, decideEvictionState, type EvictionState, type ActivityPeriod } from '#core/scaling/node-removal.ts';
 import type { AnnotationPatch } from '#io/kube/annotate.ts';
 import { deletionCostAnnotation, type WorkerPod } from '../../observed/worker-pods.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -23,7 +23,7 @@ export class EvictionAnnotations {
   readonly #annotator: PodAnnotator;
   readonly #log: ControllerDeps['log'];
   /** Each pod's current busy or idle period, by pod UID. */
-  #spells: ReadonlyMap<string, Spell> = new Map();
+  #periods: ReadonlyMap<string, ActivityPeriod> = new Map();
 
   constructor(annotator: PodAnnotator, log: ControllerDeps['log']) {
     this.#annotator = annotator;
@@ -40,15 +40,15 @@ export class EvictionAnnotations {
     nowMs: number,
   ): Promise<number | undefined> {
     if (workers === undefined) return undefined;
-    const spells = new Map(
-      workers.map(({ uid, held }) => [uid, continuedSpell(this.#spells.get(uid), held > 0, nowMs)] as const),
+    const periods = new Map(
+      workers.map(({ uid, held }) => [uid, continuedPeriod(this.#periods.get(uid), held > 0, nowMs)] as const),
     );
-    this.#spells = spells;
+    this.#periods = periods;
     // If the pool sets this annotation for all its pods, it is left unchanged.
     const setsKarpenterAnnotation = spec.podAnnotations?.[doNotDisruptAnnotation] === undefined;
     const due = workers.map((pod) => {
-      const spell = spells.get(pod.uid);
-      return { pod, ...(spell === undefined ? {} : decideEvictionState(spell, annotatedStateOf(pod, setsKarpenterAnnotation), nowMs)) };
+      const period = periods.get(pod.uid);
+      return { pod, ...(period === undefined ? {} : decideEvictionState(period, annotatedStateOf(pod, setsKarpenterAnnotation), nowMs)) };
     });
     await Promise.all(
       due.flatMap(({ pod, note }) => (note === undefined ? [] : [this.#write(pod, note, setsKarpenterAnnotation)])),
@@ -78,7 +78,7 @@ function annotationsOf(state: EvictionState, cost: number): AnnotationPatch {
  * Reads the state from a pod's annotations. A pod that an older operator marked as busy lacks the one for Karpenter.
  */
 function annotatedStateOf({ object }: WorkerPod, setsKarpenterAnnotation: boolean): EvictionState | undefined {
-  const { [safeToEvictAnnotation]: said, [doNotDisruptAnnotation]: kept } = object.metadata.annotations ?? {};
-  if (said === 'true') return 'Idle';
-  return said === undefined || (setsKarpenterAnnotation && kept === undefined) ? undefined : 'Busy';
+  const { [safeToEvictAnnotation]: safeToEvict, [doNotDisruptAnnotation]: doNotDisrupt } = object.metadata.annotations ?? {};
+  if (safeToEvict === 'true') return 'Idle';
+  return safeToEvict === undefined || (setsKarpenterAnnotation && doNotDisrupt === undefined) ? undefined : 'Busy';
 }

@@ -4,22 +4,22 @@ import type { PodStart } from '#core/resources/start-ahead.ts';
 import { withPodStart } from '#core/scaling/pod-start.ts';
 import type { PoolObservation } from './pool-observation.ts';
 
-type SeenPods = Pick<PoolObservation, 'pods' | 'reporting' | 'loading'>;
+type ObservedPods = Pick<PoolObservation, 'pods' | 'reporting' | 'loading'>;
 
 /**
  * The start times of one pool's pods. It ignores pods whose whole start this operator did not observe, and those that
  * crashed while starting.
  */
-export class PodStarts {
+export class PodStartTimer {
   /** When each pod was first seen, by name. The value is undefined for a pod that is not being measured. */
   #pods: ReadonlyMap<string, number | undefined> | undefined;
   #measured: PodStart | undefined;
 
   /** Returns the start times measured so far, continuing from those in status. */
-  observe(shown: PodStart | undefined, seen: SeenPods, nowMs: number): PodStart | undefined {
+  observe(fromStatus: PodStart | undefined, seen: ObservedPods, nowMs: number): PodStart | undefined {
     const { pods, reporting } = seen;
     const next = new Map<string, number | undefined>();
-    this.#measured ??= shown;
+    this.#measured ??= fromStatus;
     for (const { name, isReady, restarts } of pods) {
       const sinceMs = reporting !== undefined && restarts === 0 ? this.#sinceOf(name, nowMs) : undefined;
       const isOnline = isReady && canWork(name, seen);
@@ -35,6 +35,6 @@ export class PodStarts {
   }
 }
 
-function canWork(name: string, { reporting, loading }: SeenPods): boolean {
+function canWork(name: string, { reporting, loading }: ObservedPods): boolean {
   return reporting?.has(name) === true && loading?.has(name) !== true;
 }

@@ -13,10 +13,10 @@ import { keyOf } from '#io/kube/object.ts';
 import type { HeldPods } from '../../cost/held-pods.ts';
 import { startAheadMsOf, type Forecasts } from '../../forecast/forecasts.ts';
 import type { PoolObservation } from './pool-observation.ts';
-import type { ScalingMemory } from './scaling-memory.ts';
+import type { PoolAutoscaler } from './scaling-memory.ts';
 
 /** How soon to check whether status lists a new prediction. */
-const listedSoonMs = 250;
+const statusRecheckMs = 250;
 
 export interface AheadDeps {
   readonly forecasts: Pick<Forecasts, 'of'>;
@@ -38,9 +38,9 @@ export interface AheadFacts {
  * A prediction starts pods only once status lists it, so that the next leader knows how much of `startAhead` remains.
  * Pods that got no work are removed without the pool's scale-down delays.
  */
-export class PoolAhead {
+export class StartAheadScaler {
   readonly #deps: AheadDeps;
-  readonly #scaling: ScalingMemory;
+  readonly #scaling: PoolAutoscaler;
   #predictions: readonly Prediction[] | undefined;
   /**
    * The number of pods that exist only because of predictions. Those of an ended prediction count until they are
@@ -49,7 +49,7 @@ export class PoolAhead {
   #pods = 0;
   #work = { tasks: 0, taken: Infinity, cameAtMs: -Infinity };
 
-  constructor(deps: AheadDeps, scaling: ScalingMemory) {
+  constructor(deps: AheadDeps, scaling: PoolAutoscaler) {
     this.#deps = deps;
     this.#scaling = scaling;
   }
@@ -64,22 +64,22 @@ export class PoolAhead {
 
   decide(facts: AheadFacts): ScalingVerdict {
     const { pool, seen, nowMs } = facts;
-    const known = (this.#predictions ??= this.#adopt(pool, nowMs));
+    const known = (this.#predictions ??= this.#restoreFromStatus(pool, nowMs));
     const spec = pool.spec.paused === true ? 'Paused' : facts.spec;
-    const usual = this.#scaling.decide(spec, { ...seen, ahead: this.#pods }, nowMs);
-    const isOff = startAheadMsOf(pool) === 0 && known.length === 0 && this.#pods === 0;
+    const baseline = this.#scaling.decide(spec, { ...seen, ahead: this.#pods }, nowMs);
+    const isDisabled = startAheadMsOf(pool) === 0 && known.length === 0 && this.#pods === 0;
     // While the demand is unknown, no pod is added or removed. The predictions keep aging.
-    if (isOff || seen.demand === undefined) return usual;
-    const plan = this.#plan(facts, usual.replicas, known);
+    if (isDisabled || seen.demand === undefined) return baseline;
+    const plan = this.#plan(facts, baseline.replicas, known);
     this.#predictions = plan.guesses;
     for (const outcome of plan.outcomes) this.#deps.telemetry?.predictionEnded(pool.metadata, outcome);
     const used = podsOf(plan.outcomes.filter(({ isUsed }) => isUsed));
-    const verdict = used === 0 ? usual : this.#scaling.decide(spec, { ...seen, ahead: this.#pods, used }, nowMs);
+    const verdict = used === 0 ? baseline : this.#scaling.decide(spec, { ...seen, ahead: this.#pods, used }, nowMs);
     this.#pods = Math.max(podsOf(plan.guesses), Math.min(this.#pods, seen.currentReplicas - verdict.replicas));
-    return withPredictedPods(verdict, plan, { ...facts, wanted: usual.replicas });
+    return withPredictedPods(verdict, plan, { ...facts, wanted: baseline.replicas });
   }
 
-  #adopt({ status }: WorkerPool, nowMs: number): readonly Prediction[] {
+  #restoreFromStatus({ status }: WorkerPool, nowMs: number): readonly Prediction[] {
     const { pods = 0, guesses = [] } = status?.ahead ?? {};
     this.#pods = pods;
     return guesses.map((shown) => predictionFromStatus(shown, nowMs));
@@ -108,8 +108,8 @@ export class PoolAhead {
    */
   #recordWork({ demand, outlook }: PoolObservation, nowMs: number) {
     const [tasks, taken] = [demand === undefined ? 0 : sumDemand(demand), outlook?.takenEver ?? Infinity];
-    const hasCome = tasks > this.#work.tasks || (taken > this.#work.taken && taken < Infinity);
-    this.#work = { tasks, taken, cameAtMs: hasCome ? nowMs : this.#work.cameAtMs };
+    const hasArrived = tasks > this.#work.tasks || (taken > this.#work.taken && taken < Infinity);
+    this.#work = { tasks, taken, cameAtMs: hasArrived ? nowMs : this.#work.cameAtMs };
     return this.#work;
   }
 }
@@ -133,7 +133,7 @@ function withPredictedPods(
   const all = podsOf(guesses);
   const listed = guesses.reduce((sum, { id, pods }) => sum + Math.min(pods, shown.get(id) ?? 0), 0);
   const replicas = Math.max(wanted + listed, Math.min(wanted + all, seen.currentReplicas));
-  const soonMs = listed < all ? nowMs + listedSoonMs : Infinity;
+  const soonMs = listed < all ? nowMs + statusRecheckMs : Infinity;
   const recheckAtMs = Math.min(verdict.recheckAtMs ?? Infinity, changesAtMs, soonMs);
   return {
     ...verdict,

@@ -8,7 +8,7 @@ import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import { queueKey } from '#core/scaling/ahead/expected-work.ts';
 import type { ScalingSpec } from '#core/scaling/decide.ts';
 import { type Demand, sumDemand } from '#core/scaling/demand.ts';
-import { withoutEarly } from '#core/scaling/early-work.ts';
+import { withoutEarlyMessages } from '#core/scaling/early-work.ts';
 import { comparePools } from '#core/scaling/pool-order.ts';
 import { relatedPools } from '#core/scaling/related-pools.ts';
 import { divideDemand, type StuckCapacity } from '#core/scaling/share-demand.ts';
@@ -75,14 +75,14 @@ export function findDemand(
 ): Demand | undefined {
   const [key, { demands, loads }] = [keyOf(own.pool), divide(own, pools, sources)];
   const demand = demands.get(key);
-  const shut = own.queues.queueNames.flatMap((queue) => (isShutOut(own, queue, sources) && loads.get(queue)) || []);
-  if (demand === undefined || shut.length === 0) return demand;
+  const unsupportedLoads = own.queues.queueNames.flatMap((queue) => (isTooOldForQueue(own, queue, sources) && loads.get(queue)) || []);
+  if (demand === undefined || unsupportedLoads.length === 0) return demand;
   // Keep one pod for tasks that its worker is too old to take, so that an updated image is noticed.
-  const waiting = Math.max(demand.waiting, shut.some((load) => load.waiting > 0) ? 1 : 0);
+  const waiting = Math.max(demand.waiting, unsupportedLoads.some((load) => load.waiting > 0) ? 1 : 0);
   return {
     ...demand,
     waiting,
-    inFlight: shut.reduce((sum, load) => sum + (load.inFlight.get(key) ?? 0), demand.inFlight),
+    inFlight: unsupportedLoads.reduce((sum, load) => sum + (load.inFlight.get(key) ?? 0), demand.inFlight),
   };
 }
 
@@ -105,7 +105,7 @@ export function findQueueCapacities(
       .filter(({ queues }) => queues.includes(queue))
       .map(({ key, capacity, stuck }) => (stuck?.running ?? capacity) - sumDemand(demands.get(key) ?? noDemand));
     const inFlight = loads.get(queue)?.inFlight ?? new Map<string, number>();
-    const most = isShutOut(own, queue, sources) ? 0 : maxStartsOf(sources.reading, queue, inFlight);
+    const most = isTooOldForQueue(own, queue, sources) ? 0 : maxStartsOf(sources.reading, queue, inFlight);
     return { elsewhere: free.reduce((sum, tasks) => sum + Math.max(0, tasks), 0), most };
   };
   return new Map(own.queues.queueNames.map((queue) => [queueKey(own.queues.ref.name, queue), capacityOf(queue)]));
@@ -114,7 +114,7 @@ export function findQueueCapacities(
 const noDemand: Demand = { waiting: 0, held: 0, inFlight: 0 };
 
 /** Whether the workers of a pool are too old for the key rules of a queue. */
-export function isShutOut(serving: ServingPool, queue: string, { reading, keyRulesVersionOf }: DemandSources): boolean {
+export function isTooOldForQueue(serving: ServingPool, queue: string, { reading, keyRulesVersionOf }: DemandSources): boolean {
   const rules = keyedQueues(reading).get(queue);
   return rules !== undefined && (keyRulesVersionOf?.(serving.pool) ?? Infinity) < requiredKeyRulesVersion(rules);
 }
@@ -124,24 +124,24 @@ function divide(own: ServingPool, pools: readonly ServingPool[], sources: Demand
   const { reading, poolKeyOf, stuckOf, taskMsOf, dueFractions = new Map<string, number>() } = sources;
   const connection = connectionKeyOf(own.queues.ref);
   const onConnection = pools.filter(({ queues }) => connectionKeyOf(queues.ref) === connection);
-  const rivals = [...relatedPools(own.queues.queueNames, onConnection)].sort((one, other) =>
+  const sharingPools = [...relatedPools(own.queues.queueNames, onConnection)].sort((one, other) =>
     comparePools(orderOf(one), orderOf(other)),
   );
-  const queueNames = new Set(rivals.flatMap(({ queues }) => queues.queueNames));
-  const shares = rivals.map(({ pool, queues }) => {
+  const queueNames = new Set(sharingPools.flatMap(({ queues }) => queues.queueNames));
+  const shares = sharingPools.map(({ pool, queues }) => {
     const tasksPerPod = pool.spec.concurrency * tasksPerSlotOf(pool, taskMsOf(pool));
     return {
       key: keyOf(pool),
-      queues: queues.queueNames.filter((queue) => !isShutOut({ pool, queues }, queue, sources)),
+      queues: queues.queueNames.filter((queue) => !isTooOldForQueue({ pool, queues }, queue, sources)),
       capacity: maxPodsOf(pool) * tasksPerPod,
       stuck: stuckCapacityOf(pool, stuckOf(keyOf(pool)), tasksPerPod),
     };
   });
   const minTasksPerSlot = (queue: string): number => {
-    const serving = rivals.filter(({ queues }) => queues.queueNames.includes(queue));
+    const serving = sharingPools.filter(({ queues }) => queues.queueNames.includes(queue));
     return Math.min(...serving.map(({ pool }) => tasksPerSlotOf(pool, taskMsOf(pool))));
   };
-  const loads = withoutEarly(loadsOf(queueNames, { reading, poolKeyOf, tasksPerSlotOf: minTasksPerSlot }), dueFractions);
+  const loads = withoutEarlyMessages(loadsOf(queueNames, { reading, poolKeyOf, tasksPerSlotOf: minTasksPerSlot }), dueFractions);
   return { shares, loads, demands: divideDemand(shares, loads) };
 }
 

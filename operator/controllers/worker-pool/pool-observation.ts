@@ -13,18 +13,18 @@ import { withoutServedQueues, type Concerns } from '../../conditions/settings-sa
 import type { PodFacts } from '../../conditions/pool-pods.ts';
 import type { ConnectionState } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../depths/depth-reading.ts';
-import { isAskedFor } from '../../observed/crews.ts';
+import { mayKnowUnknownTask } from '../../observed/crews.ts';
 import { podUidGroup, poolKeyOf } from '../../observed/reflectors.ts';
-import { poolsAround } from '../../observed/serving-pools.ts';
+import { poolsSharingWork } from '../../observed/serving-pools.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import type { LastTasks } from '../../observed/last-tasks.ts';
+import type { LastTaskTimes } from '../../observed/last-tasks.ts';
 import type { Deployment, Pod } from '../../observed/observed-objects.ts';
 import { isLivePod, podFactsOf } from '../../observed/pod-facts.ts';
 import { queuesOf as taskQueuesOf, wireNameOf } from '../../observed/routed-queue.ts';
 import type { TaskTimes } from '../../observed/task-times.ts';
 import { continuesCanvases, keyRulesVersionOf } from '../../observed/too-old-workers.ts';
 import { workerPodsOf, type WorkerPod } from '../../observed/worker-pods.ts';
-import { findDemand, findQueueCapacities, isShutOut, type DemandSources, type ServingPool } from './pool-demand.ts';
+import { findDemand, findQueueCapacities, isTooOldForQueue, type DemandSources, type ServingPool } from './pool-demand.ts';
 import { type PoolQueues, queuesOfPool } from '../../observed/pool-queues.ts';
 
 /** Everything that was observed about a pool at one moment. */
@@ -55,7 +55,7 @@ export interface PoolObservation {
   /** When one of its pods last had a task. Absent if this operator has seen none. */
   readonly lastTaskAtMs?: number;
   /** The broker name of a queue whose `perKey` or `unique` rules the pool's workers are too old to support. */
-  readonly tooOldFor?: string;
+  readonly unsupportedQueue?: string;
   /** The version of the key rules that its workers support. Absent if it is the current one. */
   readonly keyRulesVersion?: number;
   readonly continuesCanvases?: boolean | undefined;
@@ -72,9 +72,9 @@ interface PoolOutlook {
   readonly areRunsKnown: boolean;
 }
 
-type Deps = Pick<ControllerDeps, 'reflectors' | 'connections' | 'depths' | 'stuckPools' | 'askedPools' | 'config'> & {
+type Deps = Pick<ControllerDeps, 'reflectors' | 'connections' | 'depths' | 'stuckPools' | 'probedPools' | 'config'> & {
   readonly taskTimes: Pick<TaskTimes, 'meanOf'>;
-  readonly lastTasks: Pick<LastTasks, 'atMsOf'>;
+  readonly lastTasks: Pick<LastTaskTimes, 'atMsOf'>;
   /** The fraction of each queue's messages that is due, as `UnsortedQueues` estimates it. */
   readonly dueFractions?: ReadonlyMap<string, number>;
 };
@@ -112,16 +112,16 @@ function observeWork(
   const connection = connections.get(queues.ref);
   const reading = depths.get(queues.ref);
   if (reading === undefined) return { connection };
-  const rivals = poolsAround(reflectors, pool.metadata.namespace, pool.spec.queues).flatMap((other) => {
+  const sharingPools = poolsSharingWork(reflectors, pool.metadata.namespace, pool.spec.queues).flatMap((other) => {
     const served = queuesOf(other, deps);
     return served.ok && other.metadata.deletionTimestamp === undefined ? [{ pool: other, queues: served.value }] : [];
   });
   const sources = sourcesOf(reading, deps);
-  const demand = findDemand({ pool, queues }, rivals, sources);
+  const demand = findDemand({ pool, queues }, sharingPools, sources);
   const asked = { ref: queues.ref, asked: reading.unknown ?? [] };
-  const isWanted =
-    deps.askedPools.has(keyOf(pool)) ||
-    (asked.asked.length > 0 && isAskedFor(pool, asked, { reflectors, defaultImage: config.workerImage }));
+  const needsOnePod =
+    deps.probedPools.has(keyOf(pool)) ||
+    (asked.asked.length > 0 && mayKnowUnknownTask(pool, asked, { reflectors, defaultImage: config.workerImage }));
   const slots = slotsOf(pods, reading);
   const reporting = reportingPods(pods, reading.leases);
   const seen = {
@@ -136,10 +136,10 @@ function observeWork(
     workers: workerPodsOf(pods, reading),
     leases: reading.leases,
     lastTaskAtMs: deps.lastTasks.atMsOf(keyOf(pool)),
-    tooOldFor: queues.queueNames.find((queue) => isShutOut({ pool, queues }, queue, sources)),
-    outlook: outlookOf({ pool, queues }, rivals, sources),
+    unsupportedQueue: queues.queueNames.find((queue) => isTooOldForQueue({ pool, queues }, queue, sources)),
+    outlook: outlookOf({ pool, queues }, sharingPools, sources),
   };
-  return { connection, ...defined({ ...seen, demand: isWanted ? atLeastOne(demand) : demand }) };
+  return { connection, ...defined({ ...seen, demand: needsOnePod ? atLeastOne(demand) : demand }) };
 }
 
 function sourcesOf(reading: DepthReading, { reflectors, dueFractions, taskTimes, stuckPools }: Deps): DemandSources {
@@ -158,11 +158,11 @@ function sourcesOf(reading: DepthReading, { reflectors, dueFractions, taskTimes,
   };
 }
 
-function outlookOf(own: ServingPool, rivals: readonly ServingPool[], sources: DemandSources): PoolOutlook | undefined {
+function outlookOf(own: ServingPool, sharingPools: readonly ServingPool[], sources: DemandSources): PoolOutlook | undefined {
   if (own.pool.spec.autoscaling?.startAhead === undefined) return undefined;
   const { takenEver, scheduled } = sources.reading;
   return {
-    rooms: findQueueCapacities(own, rivals, sources),
+    rooms: findQueueCapacities(own, sharingPools, sources),
     takenEver: own.queues.queueNames.reduce((sum, queue) => sum + (takenEver?.get(queue) ?? 0), 0),
     areRunsKnown: scheduled !== undefined,
   };
@@ -184,9 +184,9 @@ function concernsOf(
   { leases }: DepthReading,
   served: () => ReadonlySet<string>,
 ): Concerns | undefined {
-  const own = new Set(pods.filter(isLivePod).map(({ metadata }) => metadata.uid));
+  const podUids = new Set(pods.filter(isLivePod).map(({ metadata }) => metadata.uid));
   const reported = leases.flatMap(({ podUid, concerns }) =>
-    own.has(podUid) && concerns ? [Object.entries(concerns)] : [],
+    podUids.has(podUid) && concerns ? [Object.entries(concerns)] : [],
   );
   if (reported.length === 0) return undefined;
   const byReason = Map.groupBy(reported.flat(), ([reason]) => reason);
@@ -202,19 +202,19 @@ function slotsOf(pods: readonly Pod[], { leases, resting }: DepthReading): PoolO
   const leaseByPod = new Map(leases.map((lease) => [lease.podUid, lease]));
   const hasNotReported = (pod: Pod): boolean => podFactsOf(pod).isReady && !leaseByPod.has(pod.metadata.uid ?? '');
   if (pods.filter(isLivePod).some(hasNotReported)) return undefined;
-  const own = pods.flatMap(({ metadata }) => leaseByPod.get(metadata.uid ?? '') ?? []);
+  const poolLeases = pods.flatMap(({ metadata }) => leaseByPod.get(metadata.uid ?? '') ?? []);
   // Tasks that a worker holds for later use no slot, although its lease counts them.
   const busyOf = ({ busy, slots, room = slots }: WorkerLease): number => Math.min(busy, room);
-  const busy = own.reduce((sum, lease) => sum + busyOf(lease), 0);
-  const working = own.filter(({ podUid }) => resting?.has(podUid) !== true);
-  return { busy, free: working.reduce((sum, lease) => sum + (lease.room ?? lease.slots) - busyOf(lease), 0) };
+  const busy = poolLeases.reduce((sum, lease) => sum + busyOf(lease), 0);
+  const uncordoned = poolLeases.filter(({ podUid }) => resting?.has(podUid) !== true);
+  return { busy, free: uncordoned.reduce((sum, lease) => sum + (lease.room ?? lease.slots) - busyOf(lease), 0) };
 }
 
 /** A suspect, which is a task that may have killed its worker, runs alone and closes the pod's other slots. */
 function closedSlotsOf(pods: readonly Pod[], { leases }: DepthReading): number | undefined {
-  const own = new Set(pods.map(({ metadata }) => metadata.uid));
+  const podUids = new Set(pods.map(({ metadata }) => metadata.uid));
   const closed = leases
-    .filter(({ podUid }) => own.has(podUid))
+    .filter(({ podUid }) => podUids.has(podUid))
     .reduce((sum, { slots, room = slots }) => sum + Math.max(0, slots - room), 0);
   return closed === 0 ? undefined : closed;
 }

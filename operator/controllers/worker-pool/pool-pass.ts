@@ -6,7 +6,7 @@ import type { Deployment } from '../../observed/observed-objects.ts';
 import type { PoolObservation } from './pool-observation.ts';
 
 /** What one reconcile of a WorkerPool observed, decided and did. The pool's status is built from it. */
-export interface PoolPass {
+export interface PoolReconcileResult {
   readonly seen: PoolObservation;
   readonly spec: ScalingSpec;
   readonly verdict: ScalingVerdict;

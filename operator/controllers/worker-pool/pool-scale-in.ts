@@ -24,7 +24,7 @@ export class PoolScaleIn {
   readonly #deps: Deps;
   readonly #annotator: PodAnnotator;
   /** Pods that were uncordoned, until a reading confirms it. An older reading would still show them as idle. */
-  readonly #resumed = new Set<string>();
+  readonly #uncordoned = new Set<string>();
 
   constructor(deps: Deps, annotator: PodAnnotator) {
     this.#deps = deps;
@@ -47,12 +47,12 @@ export class PoolScaleIn {
     if (!isKnown || (!isOpenToWorkers(connection) && wanted < replicas)) {
       return { resting: [], costs: new Map(), replicas: Math.max(wanted, Math.min(replicas, most)) };
     }
-    for (const { uid, restMs } of workers) if (restMs === 0) this.#resumed.delete(uid);
-    const pods = workers.map((pod) => (this.#resumed.has(pod.uid) ? { ...pod, isResting: false } : pod));
+    for (const { uid, restMs } of workers) if (restMs === 0) this.#uncordoned.delete(uid);
+    const pods = workers.map((pod) => (this.#uncordoned.has(pod.uid) ? { ...pod, isResting: false } : pod));
     const plan = planScaleIn(pods, { replicas, wanted, most });
-    const cordoned = plan.resting.filter((uid) => !this.#resumed.has(uid));
+    const cordoned = plan.resting.filter((uid) => !this.#uncordoned.has(uid));
     await this.#syncCordons(connection.connection, workers, new Set(cordoned));
-    await this.#mark(workers, plan.costs);
+    await this.#setDeletionCosts(workers, plan.costs);
     return plan;
   }
 
@@ -66,8 +66,8 @@ export class PoolScaleIn {
     cordoned: ReadonlySet<string>,
   ): Promise<void> {
     const toCordon = workers.filter(({ uid, restMs }) => cordoned.has(uid) && restMs < renewBelowMs);
-    const toResume = workers.filter(({ uid, restMs }) => !cordoned.has(uid) && restMs > 0);
-    for (const { uid } of toResume) this.#resumed.add(uid);
+    const toUncordon = workers.filter(({ uid, restMs }) => !cordoned.has(uid) && restMs > 0);
+    for (const { uid } of toUncordon) this.#uncordoned.add(uid);
     try {
       if (toCordon.length > 0) {
         await broker.rest(
@@ -75,13 +75,13 @@ export class PoolScaleIn {
           cordonTtlMs,
         );
       }
-      if (toResume.length > 0) await broker.resume(toResume.map(({ uid }) => uid));
+      if (toUncordon.length > 0) await broker.resume(toUncordon.map(({ uid }) => uid));
     } catch (error) {
       this.#deps.log.debug({ ...ref, err: error }, 'could not tell workers whether to take more');
     }
   }
 
-  async #mark(workers: readonly WorkerPod[], costs: ReadonlyMap<string, number>): Promise<void> {
+  async #setDeletionCosts(workers: readonly WorkerPod[], costs: ReadonlyMap<string, number>): Promise<void> {
     await Promise.all(
       workers.map(async ({ uid, object }) => {
         const cost = costs.get(uid);

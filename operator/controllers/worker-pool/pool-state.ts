@@ -2,21 +2,21 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { resources } from '#io/kube/resource.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
-import { FutureTimes } from '../../observed/future-times.ts';
+import { ClockSkewCorrector } from '../../observed/future-times.ts';
 import { OnlineWorkers } from '../../observed/online-workers.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { DeploymentApplier } from './deployment-applier.ts';
 import { DeviceMeter } from './device-meter.ts';
-import { LastingIdleness } from './lasting-idleness.ts';
+import { IdleDetector } from './lasting-idleness.ts';
 import type { PodAnnotator } from './pod-annotator.ts';
 import { EvictionAnnotations } from './pod-notes.ts';
-import { PodStarts } from './pod-starts.ts';
-import { PoolAhead, type AheadDeps } from './pool-ahead.ts';
+import { PodStartTimer } from './pod-starts.ts';
+import { StartAheadScaler, type AheadDeps } from './pool-ahead.ts';
 import type { Decisions } from './scaling-decision.ts';
-import { ScalingMemory } from './scaling-memory.ts';
+import { PoolAutoscaler } from './scaling-memory.ts';
 import { SecretRefresh } from './secret-refresh.ts';
 
-const statusQuietMs = 1_000;
+const minStatusWriteIntervalMs = 1_000;
 
 /** The stateful helpers of one pool. They are dropped when the pool is deleted. */
 export interface PoolState {
@@ -25,14 +25,14 @@ export interface PoolState {
   readonly applier: DeploymentApplier;
   readonly writer: StatusWriter<WorkerPool>;
   readonly evictionAnnotations: EvictionAnnotations;
-  readonly refresh: SecretRefresh;
+  readonly secretRefresh: SecretRefresh;
   readonly online: OnlineWorkers;
-  readonly futureTimes: FutureTimes;
+  readonly clockSkew: ClockSkewCorrector;
   readonly devices: DeviceMeter;
-  readonly idleness: LastingIdleness;
-  readonly scaling: ScalingMemory;
-  readonly podStarts: PodStarts;
-  readonly ahead: PoolAhead;
+  readonly idleness: IdleDetector;
+  readonly scaling: PoolAutoscaler;
+  readonly podStarts: PodStartTimer;
+  readonly ahead: StartAheadScaler;
   /** The latest scaling decisions. The status may not show them yet. */
   decisions?: Decisions;
   /** Read once, because it cannot change while the pool exists. */
@@ -41,7 +41,7 @@ export interface PoolState {
 
 export function newPoolState(uid: string, deps: ControllerDeps & AheadDeps, annotator: PodAnnotator): PoolState {
   const { client, reflectors, timers, log } = deps;
-  const scaling = new ScalingMemory();
+  const scaling = new PoolAutoscaler();
   return {
     uid,
     applier: new DeploymentApplier(client, reflectors.deployments),
@@ -49,17 +49,17 @@ export function newPoolState(uid: string, deps: ControllerDeps & AheadDeps, anno
       client,
       resource: resources.workerPools,
       reflector: reflectors.workerPools,
-      quietMs: statusQuietMs,
+      quietMs: minStatusWriteIntervalMs,
       timers,
     }),
     evictionAnnotations: new EvictionAnnotations(annotator, log),
-    refresh: new SecretRefresh(annotator),
+    secretRefresh: new SecretRefresh(annotator),
     online: new OnlineWorkers(),
-    futureTimes: new FutureTimes(),
+    clockSkew: new ClockSkewCorrector(),
     devices: new DeviceMeter(),
-    idleness: new LastingIdleness(),
+    idleness: new IdleDetector(),
     scaling,
-    podStarts: new PodStarts(),
-    ahead: new PoolAhead(deps, scaling),
+    podStarts: new PodStartTimer(),
+    ahead: new StartAheadScaler(deps, scaling),
   };
 }

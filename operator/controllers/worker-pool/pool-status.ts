@@ -5,28 +5,28 @@ import type { DeviceTime } from '#core/resources/device-time.ts';
 import { selectorTextOfPool } from '#core/resources/worker-labels.ts';
 import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import { beatTroubles } from '#core/why/beat-trouble.ts';
-import { shownFault } from '#core/why/pool-stop.ts';
-import { buildConditions, secondsTime, type Verdict } from '../../conditions/condition-list.ts';
+import { faultInConditions } from '#core/why/pool-stop.ts';
+import { buildConditions, formatConditionTime, type Verdict } from '../../conditions/condition-list.ts';
 import { judgePodsSchedulable } from '../../conditions/pods-schedulable.ts';
 import type { PoolReadyFacts } from '../../conditions/pool-ready-facts.ts';
 import { judgePoolReady } from '../../conditions/pool-ready.ts';
 import { judgeStuck, withStuck } from '../../conditions/pool-stuck.ts';
 import { judgeScalingLimited } from '../../conditions/scaling-limited.ts';
-import { judgeSettingsSafe, withoutOldSettings } from '../../conditions/settings-safe.ts';
+import { judgeSettingsSafe, withoutStaleSettingsSafe } from '../../conditions/settings-safe.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
-import type { PoolPass } from './pool-pass.ts';
+import type { PoolReconcileResult } from './pool-pass.ts';
 import type { Decisions } from './scaling-decision.ts';
 
 /** Returns the complete status. `decisions` are the scaling decisions to show. */
 export function buildPoolStatus(
   pool: WorkerPool,
-  pass: PoolPass,
+  pass: PoolReconcileResult,
   { decisions, deviceTime, nowMs }: { decisions: Decisions; deviceTime: DeviceTime | undefined; nowMs: number },
 ): WorkerPoolStatus {
   const { metadata, status } = pool;
   const { replicas = 0 } = pass.deployment?.status ?? {};
-  const known = withoutOldSettings(status?.conditions, pool.spec.runtime);
-  const judgedAt = { generation: metadata.generation, now: secondsTime(nowMs) };
+  const known = withoutStaleSettingsSafe(status?.conditions, pool.spec.runtime);
+  const judgedAt = { generation: metadata.generation, now: formatConditionTime(nowMs) };
   const verdicts = verdictsOf(pool, pass, nowMs);
   const isReady = verdicts.some((each) => each.type === 'Ready' && each.status === 'True');
   const isRolledOut = isReady && isUpToDate(pass.deployment, replicas);
@@ -52,20 +52,20 @@ export function buildPoolStatus(
  * cannot start. So does a problem of the beat, which no other column shows.
  */
 function whyOf(pool: WorkerPool, conditions: Condition[], { lastDecision }: Decisions): string {
-  const [ofBeat] = pool.spec.celery?.beat === undefined ? [] : beatTroubles(pool);
-  return shownFault({ status: { conditions } })?.reason ?? ofBeat?.why.cause ?? lastDecision.reason;
+  const [beatProblem] = pool.spec.celery?.beat === undefined ? [] : beatTroubles(pool);
+  return faultInConditions({ status: { conditions } })?.reason ?? beatProblem?.why.cause ?? lastDecision.reason;
 }
 
 /**
  * Without `startAhead`, a new start time does not justify its own write. It waits until the number of ready pods
  * changes.
  */
-function shownPodStart({ spec, status = {} }: WorkerPool, pass: PoolPass): WorkerPoolStatus['podStart'] {
+function shownPodStart({ spec, status = {} }: WorkerPool, pass: PoolReconcileResult): WorkerPoolStatus['podStart'] {
   const isWritten = spec.autoscaling?.startAhead !== undefined || status.readyReplicas !== readyReplicasOf(pass);
   return isWritten ? pass.podStart : status.podStart;
 }
 
-function verdictsOf(pool: WorkerPool, pass: PoolPass, nowMs: number): readonly Verdict[] {
+function verdictsOf(pool: WorkerPool, pass: PoolReconcileResult, nowMs: number): readonly Verdict[] {
   const { seen, verdict, spec, waitsFor, problem } = pass;
   // While the connection is being opened it is not known whether the pool will be ready.
   const isUndecided = seen.connection?.state === 'Opening' && problem === undefined;
@@ -79,14 +79,14 @@ function verdictsOf(pool: WorkerPool, pass: PoolPass, nowMs: number): readonly V
   ];
 }
 
-export function readyFactsOf(pool: WorkerPool, pass: PoolPass): PoolReadyFacts {
+export function readyFactsOf(pool: WorkerPool, pass: PoolReconcileResult): PoolReadyFacts {
   const { deployment, replicas, problem, image, seen } = pass;
   const { conditions = [] } = deployment?.status ?? {};
   const refused = conditions.find(({ type, status }) => type === 'ReplicaFailure' && status === 'True');
   return {
     namespace: pool.metadata.namespace,
     runtime: pool.spec.runtime,
-    hasOwnProbe: pool.spec.livenessProbe !== undefined,
+    hasLivenessProbe: pool.spec.livenessProbe !== undefined,
     image,
     pods: seen.pods,
     replicas,
@@ -96,16 +96,16 @@ export function readyFactsOf(pool: WorkerPool, pass: PoolPass): PoolReadyFacts {
     ...defined({
       problem,
       podsRefused: refused?.message,
-      tooOldFor: seen.tooOldFor,
+      unsupportedQueue: seen.unsupportedQueue,
       keyRulesVersion: seen.keyRulesVersion,
     }),
   };
 }
 
 /** Excludes the pods that Kubernetes counts as ready although their worker has not come online. */
-function readyReplicasOf({ deployment, seen }: PoolPass): number {
-  const silent = seen.pods.filter(({ seemsReady }) => seemsReady === true).length;
-  return Math.max(0, (deployment?.status?.readyReplicas ?? 0) - silent);
+function readyReplicasOf({ deployment, seen }: PoolReconcileResult): number {
+  const notOnline = seen.pods.filter(({ seemsReady }) => seemsReady === true).length;
+  return Math.max(0, (deployment?.status?.readyReplicas ?? 0) - notOnline);
 }
 
 function isUpToDate(deployment: Deployment | undefined, replicas: number): boolean {

@@ -1,10 +1,10 @@
 // Computes the load of each queue for autoscaling: its waiting, held and in-flight tasks, reduced to what the queue's
 // rate and concurrency limits would let start soon.
 import { defined } from '#core/base/defined.ts';
-import { startingByKey } from '#core/scaling/keyed-demand.ts';
+import { startableKeyedLoad } from '#core/scaling/keyed-demand.ts';
 import type { QueueLoad } from '#core/scaling/share-demand.ts';
 import { startingSoon } from '#core/scaling/starting-soon.ts';
-import { parseRules } from '#core/traffic/traffic-rules.ts';
+import { parseTrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { DepthReading } from '../../depths/depth-reading.ts';
 
 interface LoadSources {
@@ -28,28 +28,28 @@ export function loadsOf(queueNames: ReadonlySet<string>, sources: LoadSources): 
     const key = sources.poolKeyOf(podUid) ?? '';
     inFlight.set(key, (inFlight.get(key) ?? 0) + count);
   }
-  return new Map([...loads].map(([queue, load]) => [queue, limited(queue, load, sources)]));
+  return new Map([...loads].map(([queue, load]) => [queue, applyQueueLimits(queue, load, sources)]));
 }
 
-function limited(queue: string, load: QueueLoad, { reading, tasksPerSlotOf }: LoadSources): QueueLoad {
+function applyQueueLimits(queue: string, load: QueueLoad, { reading, tasksPerSlotOf }: LoadSources): QueueLoad {
   const stored = reading.rules?.get(queue);
   if (stored === undefined) return load;
-  const [rules, lines] = [parseRules(stored.text), reading.lines?.get(queue)];
+  const [rules, lines] = [parseTrafficRules(stored.text), reading.lines?.get(queue)];
   if (rules.byKey === undefined) return startingSoon(load, rules, stored.nextInMs);
-  const byKey = startingByKey(load, { rules: rules.byKey, lines, tasksPerSlot: tasksPerSlotOf(queue) });
+  const byKey = startableKeyedLoad(load, { rules: rules.byKey, lines, tasksPerSlot: tasksPerSlotOf(queue) });
   const soon = startingSoon(byKey, rules, stored.nextInMs);
   // Merged duplicates bypass the limits of their queue, so they need a worker. A worker also parks messages when the
   // operator cannot.
-  const needsOne = lines?.hasMerged === true || (load.waiting > 0 && reading.untended?.has(queue) === true);
-  return needsOne ? { ...soon, waiting: Math.max(1, soon.waiting) } : soon;
+  const needsOneWorker = lines?.hasMerged === true || (load.waiting > 0 && reading.untended?.has(queue) === true);
+  return needsOneWorker ? { ...soon, waiting: Math.max(1, soon.waiting) } : soon;
 }
 
 /**
  * Maximum number of predicted tasks that the rules of a queue would let start at once. They may all have the same key.
  */
 export function maxStartsOf(reading: DepthReading, queue: string, inFlight: QueueLoad['inFlight']): number {
-  const rules = parseRules(reading.rules?.get(queue)?.text ?? '');
-  const ofKey = defined({ maxInFlight: rules.byKey?.maxInFlight, everyMs: rules.byKey?.everyMs });
+  const rules = parseTrafficRules(reading.rules?.get(queue)?.text ?? '');
+  const perKeyRules = defined({ maxInFlight: rules.byKey?.maxInFlight, everyMs: rules.byKey?.everyMs });
   const all = startingSoon({ waiting: Number.MAX_SAFE_INTEGER, held: 0, inFlight }, rules, 0);
-  return startingSoon({ ...all, inFlight: new Map() }, ofKey, 0).waiting;
+  return startingSoon({ ...all, inFlight: new Map() }, perKeyRules, 0).waiting;
 }

@@ -5,8 +5,8 @@ import { limits } from '#core/base/limits.ts';
 import type { EarlierDecision, ScalingDecision } from '#core/resources/scaling-decision.ts';
 import { describePredictions } from '#core/scaling/ahead/guess-text.ts';
 import type { ScalingSpec, WaitTarget } from '#core/scaling/decide.ts';
-import { secondsTime } from '../../conditions/condition-list.ts';
-import type { PoolPass } from './pool-pass.ts';
+import { formatConditionTime } from '../../conditions/condition-list.ts';
+import type { PoolReconcileResult } from './pool-pass.ts';
 
 /** The latest decision about the size of a pool, and the sizes that it had before. */
 export interface Decisions {
@@ -23,26 +23,26 @@ type Inputs = ScalingDecision['inputs'];
  */
 function buildDecision(
   known: ScalingDecision | undefined,
-  { verdict, replicas, waitsFor, spec, seen, ahead }: PoolPass,
+  { verdict, replicas, waitsFor, spec, seen, ahead }: PoolReconcileResult,
   nowMs: number,
 ): ScalingDecision {
   if (known !== undefined && waitsFor === 'Rest') return known;
   const reason = waitsFor === undefined || waitsFor === 'Rest' ? verdict.reason : waitsFor;
-  const bounds = boundsOf(spec);
+  const specInputs = specInputsOf(spec);
   const guessed = guessedFor(reason, ahead);
-  if (known !== undefined && isAlike(known, { replicas, reason, guessed }) && isLikeTarget(known.inputs, bounds))
+  if (known !== undefined && isSameDecision(known, { replicas, reason, guessed }) && hasSameTarget(known.inputs, specInputs))
     return known;
   return {
     replicas,
     reason,
-    at: secondsTime(nowMs),
+    at: formatConditionTime(nowMs),
     ...defined({ message: guessed ?? explainTarget(spec) }),
-    inputs: { ...seen.demand, currentReplicas: seen.currentReplicas, ...bounds },
+    inputs: { ...seen.demand, currentReplicas: seen.currentReplicas, ...specInputs },
   };
 }
 
 /** Returns the decisions to show after this reconcile. A change of only the reason adds no earlier decision. */
-export function buildDecisions(known: Partial<Decisions> | undefined, pass: PoolPass, nowMs: number): Decisions {
+export function buildDecisions(known: Partial<Decisions> | undefined, pass: PoolReconcileResult, nowMs: number): Decisions {
   const { lastDecision: before, earlierDecisions } = known ?? {};
   const lastDecision = buildDecision(before, pass, nowMs);
   if (before === undefined || before.replicas === lastDecision.replicas)
@@ -52,12 +52,12 @@ export function buildDecisions(known: Partial<Decisions> | undefined, pass: Pool
   return { lastDecision, earlierDecisions: all.slice(0, limits.earlierDecisions) };
 }
 
-function guessedFor(reason: string, ahead: PoolPass['ahead']): string | undefined {
+function guessedFor(reason: string, ahead: PoolReconcileResult['ahead']): string | undefined {
   return reason === 'StartAhead' ? describePredictions(ahead?.guesses ?? []) : undefined;
 }
 
 /** Pods for different predicted work count as a different decision. */
-function isAlike(
+function isSameDecision(
   known: ScalingDecision,
   { replicas, reason, guessed }: Pick<ScalingDecision, 'replicas' | 'reason'> & { guessed: string | undefined },
 ): boolean {
@@ -65,18 +65,18 @@ function isAlike(
 }
 
 /** Whether `targetWait` is the same, and the task duration is known in both inputs or in neither. */
-function isLikeTarget(one: Inputs, other: Inputs): boolean {
+function hasSameTarget(one: Inputs, other: Inputs): boolean {
   return one.targetWait === other.targetWait && (one.taskTime === undefined) === (other.taskTime === undefined);
 }
 
-function boundsOf(spec: ScalingSpec): Partial<Inputs> {
+function specInputsOf(spec: ScalingSpec): Partial<Inputs> {
   if (spec.kind === 'Fixed') return {};
   const { slotsPerReplica, tasksPerSlot, minReplicas, maxReplicas, target } = spec;
   return { slotsPerReplica, tasksPerSlot, minReplicas, maxReplicas, ...(target === undefined ? {} : timesOf(target)) };
 }
 
 function timesOf({ waitMs, taskMs }: WaitTarget): Pick<Inputs, 'targetWait' | 'taskTime'> {
-  return { targetWait: secondsText(waitMs), ...(taskMs === undefined ? {} : { taskTime: secondsText(taskMs) }) };
+  return { targetWait: formatSeconds(waitMs), ...(taskMs === undefined ? {} : { taskTime: formatSeconds(taskMs) }) };
 }
 
 function explainTarget(spec: ScalingSpec): string | undefined {
@@ -89,6 +89,6 @@ function explainTarget(spec: ScalingSpec): string | undefined {
 }
 
 /** Rounds up, so that a measured time is never shown as zero. */
-function secondsText(ms: number): string {
+function formatSeconds(ms: number): string {
   return `${Math.ceil(ms) / 1_000}s`;
 }

@@ -2,7 +2,7 @@
 // between reconciles.
 import { defined } from '#core/base/defined.ts';
 import {
-  decide,
+  decideReplicas,
   pausedVerdict,
   type ScalingHistory,
   type ScalingObservation,
@@ -11,22 +11,22 @@ import {
 } from '#core/scaling/decide.ts';
 import type { PoolObservation } from './pool-observation.ts';
 
-type Seen = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'closedSlots' | 'lastTaskAtMs'> &
+type AutoscalerInputs = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'closedSlots' | 'lastTaskAtMs'> &
   Pick<ScalingObservation, 'ahead' | 'used'>;
 
 /** Remembers how many pods the demand called for and how many were requested. The next verdict depends on both. */
-export class ScalingMemory {
+export class PoolAutoscaler {
   #history: ScalingHistory | undefined;
-  #asked: number | undefined;
+  #requested: number | undefined;
 
-  decide(spec: ScalingSpec | 'Paused', seen: Seen, nowMs: number): ScalingVerdict {
+  decide(spec: ScalingSpec | 'Paused', seen: AutoscalerInputs, nowMs: number): ScalingVerdict {
     if (spec === 'Paused') return pausedVerdict;
     const { currentReplicas: replicas, demand, closedSlots, ahead, used, lastTaskAtMs } = seen;
     const observation = {
       replicas,
-      ...defined({ demand, closedSlots, ahead, used, lastTaskAtMs, asked: this.#asked }),
+      ...defined({ demand, closedSlots, ahead, used, lastTaskAtMs, asked: this.#requested }),
     };
-    const verdict = decide(spec, observation, this.#history, nowMs);
+    const verdict = decideReplicas(spec, observation, this.#history, nowMs);
     // Observed work counts even if the verdict cannot be applied, because the scale-down delays start from it. The
     // first history is kept only in `noteApplied`, because it starts from the current number of pods, which may be
     // stale until a write succeeds.
@@ -37,8 +37,8 @@ export class ScalingMemory {
   /**
    * Call it after the apply. `requested` is the Deployment's new replica count, or undefined if the apply was rejected.
    */
-  recordApplied({ history }: ScalingVerdict, asked: number | undefined): void {
+  recordApplied({ history }: ScalingVerdict, requested: number | undefined): void {
     this.#history = history;
-    if (asked !== undefined) this.#asked = asked;
+    if (requested !== undefined) this.#requested = requested;
   }
 }

@@ -6,9 +6,9 @@ import type { PodAnnotator } from './pod-annotator.ts';
 
 const refreshAnnotation = 'arpeggio.dev/refreshed-for-connection';
 /** How long the rollout waits for the refresh. The kubelet needs a fraction of this to write the files. */
-const refreshMs = 2_000;
+const refreshWaitMs = 2_000;
 
-interface Seen {
+interface RefreshInputs {
   /** The version of the connection Secret, if the connection is open. */
   readonly version: string | undefined;
   readonly deployment: Deployment | undefined;
@@ -21,7 +21,7 @@ interface Seen {
  */
 export class SecretRefresh {
   readonly #annotator: PodAnnotator;
-  #asked: { readonly version: string; readonly untilMs: number } | undefined;
+  #requested: { readonly version: string; readonly untilMs: number } | undefined;
 
   constructor(annotator: PodAnnotator) {
     this.#annotator = annotator;
@@ -29,22 +29,22 @@ export class SecretRefresh {
 
   /** The time until which the Deployment must not be changed, if a refresh is in progress. */
   waitsUntilMs(nowMs: number): number | undefined {
-    return this.#asked !== undefined && this.#asked.untilMs > nowMs ? this.#asked.untilMs : undefined;
+    return this.#requested !== undefined && this.#requested.untilMs > nowMs ? this.#requested.untilMs : undefined;
   }
 
   /** Does not throw: a pod that keeps the old Secret gives up its tasks when its password is rejected. */
-  async ask({ version, deployment, pods }: Seen, nowMs: () => number): Promise<void> {
-    const known = versionOf(deployment);
-    if (version === undefined || known === undefined || [known, this.#asked?.version].includes(version)) return;
+  async requestRefresh({ version, deployment, pods }: RefreshInputs, nowMs: () => number): Promise<void> {
+    const known = secretVersionOf(deployment);
+    if (version === undefined || known === undefined || [known, this.#requested?.version].includes(version)) return;
     const running = pods.filter(
       (pod) => pod.metadata.deletionTimestamp === undefined && pod.status?.phase === 'Running',
     );
     await Promise.allSettled(running.map((pod) => this.#annotator.annotate(pod, { [refreshAnnotation]: version })));
-    this.#asked = { version, untilMs: running.length === 0 ? 0 : nowMs() + refreshMs };
+    this.#requested = { version, untilMs: running.length === 0 ? 0 : nowMs() + refreshWaitMs };
   }
 }
 
 /** The version of the Secret that the pods of a Deployment were created for. */
-export function versionOf(deployment: Deployment | undefined): string | undefined {
+export function secretVersionOf(deployment: Deployment | undefined): string | undefined {
   return deployment?.spec?.template?.metadata?.annotations?.[connectionVersionAnnotation];
 }

@@ -10,9 +10,9 @@ import { hasWorker } from '../../observed/serving-workers.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 /** A slow sample does not delay the pool: after this time all messages count as due. */
-const ANSWER_WITHIN_MS = 5_000;
+const SAMPLE_TIMEOUT_MS = 5_000;
 /** The sample that represents a queue in which every message is due. */
-const allWork = [''];
+const allDue = [''];
 
 interface Sample {
   /** The number of messages in the queue when the sample was taken. */
@@ -26,7 +26,7 @@ type Deps = Pick<ControllerDeps, 'reflectors' | 'connections' | 'depths' | 'nowM
  * Only queues whose workers have not started any task are sampled. So a wrong sample holds a pool back at most until
  * its first task starts.
  */
-export class UnsortedQueues {
+export class EtaSampler {
   readonly #deps: Deps;
   readonly #samples = new WeakMap<OpenConnection, Map<string, Sample>>();
 
@@ -58,10 +58,10 @@ export class UnsortedQueues {
     const filled = byWorkers.filter(
       (queue) => countOf(reading, queue) > 0 && reading.schedule?.off.has(queue) !== true,
     );
-    const begun = reading.leases.filter(
+    const activeWorkers = reading.leases.filter(
       ({ done, busy }) => (done === undefined ? busy : done.ended + done.running) > 0,
     );
-    const found = filled.filter((queue) => !hasWorker(this.#deps.reflectors, connection.ref, queue, begun));
+    const found = filled.filter((queue) => !hasWorker(this.#deps.reflectors, connection.ref, queue, activeWorkers));
     for (const queue of queues) if (!found.includes(queue)) this.#samples.get(connection)?.delete(queue);
     return found;
   }
@@ -87,20 +87,20 @@ export class UnsortedQueues {
       const etas = await known.etas;
       if (count <= known.count || dueFractionOf(etas, this.#deps.nowMs()) === 1) return etas;
     }
-    const etas = this.#ask(connection, queue);
+    const etas = this.#sampleBroker(connection, queue);
     samples.set(queue, { count, etas });
     return etas;
   }
 
-  #ask({ broker, ref }: OpenConnection, queue: string): Promise<readonly string[]> {
+  #sampleBroker({ broker, ref }: OpenConnection, queue: string): Promise<readonly string[]> {
     const { timers, log } = this.#deps;
     return new Promise((resolve) => {
-      const stop = timers.after(ANSWER_WITHIN_MS, () => resolve(allWork));
+      const stop = timers.after(SAMPLE_TIMEOUT_MS, () => resolve(allDue));
       void broker.schedule
         .sampleEtas(queue)
         .catch((err: unknown) => {
           log.debug({ ...ref, queue, err }, 'the etas of waiting messages could not be read; all count as work');
-          return allWork;
+          return allDue;
         })
         .then(resolve)
         .finally(stop);

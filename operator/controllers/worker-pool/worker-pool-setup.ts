@@ -5,18 +5,18 @@ import type { Change } from '#io/kube/object-store.ts';
 import type { RunningController } from '../../control/controller.ts';
 import { GroupWaker } from '../../control/group-waker.ts';
 import { Forecasts } from '../../forecast/forecasts.ts';
-import { LastTasks } from '../../observed/last-tasks.ts';
+import { LastTaskTimes } from '../../observed/last-tasks.ts';
 import { podUidGroup, poolKeyOf } from '../../observed/reflectors.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { TaskTimes } from '../../observed/task-times.ts';
 import { queuesOf, queuesOnWire, wireNameOf } from '../../observed/routed-queue.ts';
-import { poolsAround, poolsNaming } from '../../observed/serving-pools.ts';
+import { poolsSharingWork, poolsNaming } from '../../observed/serving-pools.ts';
 import { WorkerPoolController } from './worker-pool.ts';
 
 /** Creates the controller and the subscriptions that trigger it. */
 export function createWorkerPoolController(deps: ControllerDeps): ControllerSetup {
   const taskTimes = new TaskTimes(deps.depths, deps.reflectors, deps.telemetry);
-  const lastTasks = new LastTasks(deps);
+  const lastTasks = new LastTaskTimes(deps);
   const forecasts = new Forecasts(deps);
   const stops: (() => void)[] = [() => taskTimes.close(), lastTasks.close, () => forecasts.close()];
   return {
@@ -35,7 +35,7 @@ export function createWorkerPoolController(deps: ControllerDeps): ControllerSetu
 }
 
 function wireObjects(
-  { reflectors, stuckPools, askedPools, timers }: ControllerDeps,
+  { reflectors, stuckPools, probedPools, timers }: ControllerDeps,
   running: RunningController,
 ): (() => void)[] {
   const { workerPools, taskQueues, deployments, pods } = reflectors;
@@ -46,7 +46,7 @@ function wireObjects(
   const inNamespace = new GroupWaker((namespace) => enqueue(workerPools.group(namespace)), timers);
   const aroundQueue = new GroupWaker((key) => {
     const { namespace, name } = nameOf(key);
-    return enqueue(poolsAround(reflectors, namespace, [name]));
+    return enqueue(poolsSharingWork(reflectors, namespace, [name]));
   }, timers);
   const onOwned = ({ object, previous }: Change<KubeObject>): void => {
     const owned = object ?? previous;
@@ -68,12 +68,12 @@ function wireObjects(
       if (change.previous === undefined) return;
       // Pools on other TaskQueues with its former broker queue name no longer share work with the pools on this queue.
       const ref = { namespace: change.previous.metadata.namespace, name: change.previous.spec.connection };
-      const [namesake] = queuesOnWire(reflectors, ref, wireNameOf(change.previous));
-      if (namesake !== undefined) aroundQueue.wake(keyOf(namesake));
+      const [sameNamed] = queuesOnWire(reflectors, ref, wireNameOf(change.previous));
+      if (sameNamed !== undefined) aroundQueue.wake(keyOf(sameNamed));
     }),
     // Other pools do the work that a stuck pool cannot do.
     stuckPools.subscribe((namespace) => inNamespace.wake(namespace)),
-    askedPools.subscribe((key) => running.enqueue(key)),
+    probedPools.subscribe((key) => running.enqueue(key)),
     deployments.subscribe(onOwned),
     pods.subscribe(onOwned),
   ];

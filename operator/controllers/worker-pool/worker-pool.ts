@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { usualStartMs } from '#core/scaling/pod-start.ts';
+import { typicalStartMs } from '#core/scaling/pod-start.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { judgeStuck } from '../../conditions/pool-stuck.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
@@ -13,13 +13,13 @@ import { type ConnectionMounts, mountsIn, mountsOf } from '../../desired/connect
 import { buildDeployment } from '../../desired/deployment.ts';
 import { keepLauncher } from '../../desired/kept-launcher.ts';
 import { withReadinessProbe } from '../../desired/readiness-probe.ts';
-import type { LastTasks } from '../../observed/last-tasks.ts';
-import { mixedRuntimes } from '../../observed/mixed-runtimes.ts';
+import type { LastTaskTimes } from '../../observed/last-tasks.ts';
+import { findRuntimeConflict } from '../../observed/mixed-runtimes.ts';
 import { poolsNaming } from '../../observed/serving-pools.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import type { TaskTimes } from '../../observed/task-times.ts';
 import { isUnderKueue } from '../../observed/under-kueue.ts';
-import { refusedAnnotation, refusedLabel } from '../../desired/pod-annotations.ts';
+import { findForbiddenAnnotation, findForbiddenLabel } from '../../desired/pod-annotations.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import { scalingSpecOf } from './pool-demand.ts';
@@ -27,30 +27,30 @@ import { PodAnnotator } from './pod-annotator.ts';
 import type { AheadDeps } from './pool-ahead.ts';
 import { PoolScaleIn, cordonPollIntervalMs } from './pool-scale-in.ts';
 import { observePool, type PoolObservation } from './pool-observation.ts';
-import type { PoolPass } from './pool-pass.ts';
+import type { PoolReconcileResult } from './pool-pass.ts';
 import { newPoolState, type PoolState } from './pool-state.ts';
-import { versionOf } from './secret-refresh.ts';
+import { secretVersionOf } from './secret-refresh.ts';
 import { buildPoolStatus, readyFactsOf } from './pool-status.ts';
 import { reportResize } from './report-resize.ts';
 import { buildDecisions } from './scaling-decision.ts';
-import { UnsortedQueues } from './unsorted-queues.ts';
+import { EtaSampler } from './unsorted-queues.ts';
 
 /**
  * How soon a pool with a problem is reconciled again. Some causes are not watched, so no event reports that they are
  * fixed.
  */
-const mendedAfterMs = 10_000;
+const problemRecheckMs = 10_000;
 /** How long to wait for the watch to report a new Deployment before reading it from the API server. */
-const unheardOfMs = 1_000;
+const newDeploymentWaitMs = 1_000;
 /**
  * How soon a pool is reconciled again if its messages wait for an eta. They become due without any change of the queue.
  */
-const unsortedMs = 2_000;
+const etaRecheckMs = 2_000;
 
 /** The dependencies of this controller, in addition to those of all controllers. */
 interface PoolDeps extends ControllerDeps, Pick<AheadDeps, 'forecasts'> {
   readonly taskTimes: TaskTimes;
-  readonly lastTasks: LastTasks;
+  readonly lastTasks: LastTaskTimes;
 }
 
 /** Maintains one Deployment for each pool, as its spec describes, with as many pods as the work needs. */
@@ -59,14 +59,14 @@ export class WorkerPoolController implements Controller {
   readonly #deps: PoolDeps;
   readonly #annotator: PodAnnotator;
   readonly #scaleIn: PoolScaleIn;
-  readonly #unsorted: UnsortedQueues;
+  readonly #etaSampler: EtaSampler;
   readonly #states = new Map<string, PoolState>();
 
   constructor(deps: PoolDeps) {
     this.#deps = deps;
     this.#annotator = new PodAnnotator(deps);
     this.#scaleIn = new PoolScaleIn(deps, this.#annotator);
-    this.#unsorted = new UnsortedQueues(deps);
+    this.#etaSampler = new EtaSampler(deps);
   }
 
   async reconcile(key: string): Promise<Requeue | undefined> {
@@ -75,7 +75,7 @@ export class WorkerPoolController implements Controller {
       this.#forget(key);
       return undefined;
     }
-    const dueFractions = await this.#unsorted.dueFractionsOf(pool);
+    const dueFractions = await this.#etaSampler.dueFractionsOf(pool);
     const nowMs = this.#deps.nowMs();
     const state = this.#stateOf(pool);
     const pass = await this.#scale(pool, state, nowMs, dueFractions);
@@ -83,8 +83,8 @@ export class WorkerPoolController implements Controller {
     if (pass.problem?.reason === 'Deleting') return undefined;
     const decisions = buildDecisions(state.decisions ?? pool.status, pass, nowMs);
     state.decisions = decisions;
-    const fitness = judgeStuck(readyFactsOf(pool, pass), nowMs);
-    this.#deps.stuckPools.record(pool, fitness);
+    const stuckVerdict = judgeStuck(readyFactsOf(pool, pass), nowMs);
+    this.#deps.stuckPools.record(pool, stuckVerdict);
     // After a resize, status waits for the next reconcile. When many pools grow at once, the last one's pods then do
     // not wait for the first one's status.
     if (isResized(pass) && pass.problem === undefined) {
@@ -97,11 +97,11 @@ export class WorkerPoolController implements Controller {
     const later = await state.writer.write(pool, buildPoolStatus(pool, pass, { decisions, deviceTime, nowMs }));
     return earliest([
       later?.requeueAfterMs,
-      ...waitsOf(pass, nowMs),
-      dueFractions.size > 0 ? unsortedMs : undefined,
-      untilMs(fitness.recheckAtMs, nowMs),
+      ...recheckDelaysOf(pass, nowMs),
+      dueFractions.size > 0 ? etaRecheckMs : undefined,
+      untilMs(stuckVerdict.recheckAtMs, nowMs),
       untilMs(annotateAtMs, nowMs),
-      untilMs(state.refresh.waitsUntilMs(nowMs), nowMs),
+      untilMs(state.secretRefresh.waitsUntilMs(nowMs), nowMs),
       untilMs(state.devices.recheckAtMs(), nowMs),
       untilMs(state.idleness.recheckAtMs(nowMs), nowMs),
     ]);
@@ -112,16 +112,16 @@ export class WorkerPoolController implements Controller {
     state: PoolState,
     nowMs: number,
     dueFractions: ReadonlyMap<string, number>,
-  ): Promise<PoolPass> {
+  ): Promise<PoolReconcileResult> {
     const observed = observePool(pool, await state.applier.find(keyOf(pool)), { ...this.#deps, dueFractions });
-    const pods = state.futureTimes.correct(observed.pods, nowMs);
-    const seen = { ...observed, pods: state.online.judge({ ...observed, pods }, nowMs) };
+    const pods = state.clockSkew.correct(observed.pods, nowMs);
+    const seen = { ...observed, pods: state.online.correctReadiness({ ...observed, pods }, nowMs) };
     const taskMs = this.#deps.taskTimes.meanOf(pool);
     const spec = scalingSpecOf(pool, taskMs);
     const podStart = state.podStarts.observe(pool.status?.podStart, seen, nowMs);
-    const verdict = state.ahead.decide({ pool, spec, seen, startMs: usualStartMs(podStart), taskMs, nowMs });
-    const refused = mixedRuntimes(pool, poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues));
-    const wanted = refused === undefined ? startable(verdict.replicas, seen) : 0;
+    const verdict = state.ahead.decide({ pool, spec, seen, startMs: typicalStartMs(podStart), taskMs, nowMs });
+    const refused = findRuntimeConflict(pool, poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues));
+    const wanted = refused === undefined ? startableReplicas(verdict.replicas, seen) : 0;
     const { replicas, resting, waitsFor } = await this.#scaleIn.prepare(seen, wanted, spec);
     const applied = await this.#apply(pool, state, seen, replicas);
     state.scaling.recordApplied(verdict, applied.ok ? (applied.value.spec?.replicas ?? replicas) : undefined);
@@ -148,8 +148,8 @@ export class WorkerPoolController implements Controller {
     if (!seen.queues.ok) return fail(seen.queues.error);
     const { allowedPodAnnotations, allowedPodLabels } = this.#deps.config;
     const refused =
-      refusedAnnotation(pool.spec.podAnnotations, allowedPodAnnotations) ??
-      refusedLabel(pool.spec.podLabels, allowedPodLabels);
+      findForbiddenAnnotation(pool.spec.podAnnotations, allowedPodAnnotations) ??
+      findForbiddenLabel(pool.spec.podLabels, allowedPodLabels);
     if (refused !== undefined) return fail(refused);
     if (seen.deployment !== undefined && (await this.#isRefreshing(pool, state, seen))) return ok(seen.deployment);
     const { ref, ...queues } = seen.queues.value;
@@ -166,17 +166,17 @@ export class WorkerPoolController implements Controller {
         namespaceUid: pool.spec.runtime === 'Celery' ? await this.#namespaceUidOf(pool, state) : undefined,
       }),
     });
-    const kept =
+    const adjusted =
       pool.spec.runtime === 'Celery'
         ? keepLauncher(desired, { ...seen, isWorking: state.idleness.isWorking(seen, this.#deps.nowMs()) })
         : withReadinessProbe(desired, seen.deployment);
-    return state.applier.apply(kept, { existing: seen.deployment, ownerUid: pool.metadata.uid });
+    return state.applier.apply(adjusted, { existing: seen.deployment, ownerUid: pool.metadata.uid });
   }
 
-  async #isRefreshing(pool: WorkerPool, { refresh }: PoolState, seen: PoolObservation): Promise<boolean> {
+  async #isRefreshing(pool: WorkerPool, { secretRefresh: refresh }: PoolState, seen: PoolObservation): Promise<boolean> {
     const { reflectors, nowMs } = this.#deps;
     const pods = reflectors.pods.group(keyOf(pool));
-    await refresh.ask({ version: connectionVersionOf(seen), deployment: seen.deployment, pods }, nowMs);
+    await refresh.requestRefresh({ version: connectionVersionOf(seen), deployment: seen.deployment, pods }, nowMs);
     return refresh.waitsUntilMs(nowMs()) !== undefined;
   }
 
@@ -214,7 +214,7 @@ export class WorkerPoolController implements Controller {
  * Prevents scaling up while the connection is not ready or would reject the workers' writes. Running workers are left
  * alone.
  */
-function startable(replicas: number, { connection, currentReplicas }: PoolObservation): number {
+function startableReplicas(replicas: number, { connection, currentReplicas }: PoolObservation): number {
   return isOpenToWorkers(connection) ? replicas : Math.min(currentReplicas, replicas);
 }
 
@@ -224,7 +224,7 @@ function startable(replicas: number, { connection, currentReplicas }: PoolObserv
  */
 function connectionVersionOf({ connection, deployment }: PoolObservation): string | undefined {
   if (connection?.state === 'Ready') return connection.connection.version;
-  return versionOf(deployment);
+  return secretVersionOf(deployment);
 }
 
 /** The mounts that pods need for their connection. While it is not open, those of the existing Deployment. */
@@ -251,7 +251,7 @@ function effectOfFullRedis(state: ConnectionState | undefined): string {
  * Whether the Deployment's replica count has changed. It may differ from the requested count, because admission rules
  * may limit it.
  */
-function isResized({ deployment, seen }: PoolPass): boolean {
+function isResized({ deployment, seen }: PoolReconcileResult): boolean {
   return (deployment?.spec?.replicas ?? 0) !== seen.currentReplicas;
 }
 
@@ -259,16 +259,16 @@ function isResized({ deployment, seen }: PoolPass): boolean {
  * How soon to reconcile again after a resize. A new Deployment is missing from the watch cache until the watch reports
  * it, and an earlier reconcile would only try to create it again.
  */
-function delayAfterResizeMs({ seen }: PoolPass): number {
-  return seen.deployment === undefined ? unheardOfMs : 1;
+function delayAfterResizeMs({ seen }: PoolReconcileResult): number {
+  return seen.deployment === undefined ? newDeploymentWaitMs : 1;
 }
 
 /** The delays after which the pool must be reconciled even if nothing changes. */
-function waitsOf({ verdict, problem, hasCordonedPods }: PoolPass, nowMs: number): readonly number[] {
+function recheckDelaysOf({ verdict, problem, hasCordonedPods }: PoolReconcileResult, nowMs: number): readonly number[] {
   const { recheckAtMs } = verdict;
   return [
     ...(recheckAtMs === undefined ? [] : [recheckAtMs - nowMs]),
-    ...(problem === undefined ? [] : [mendedAfterMs]),
+    ...(problem === undefined ? [] : [problemRecheckMs]),
     ...(hasCordonedPods ? [cordonPollIntervalMs] : []),
   ];
 }

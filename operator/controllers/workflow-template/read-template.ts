@@ -23,11 +23,11 @@ export async function readTemplate(
     },
   );
   if (found !== undefined) return typeof found === 'string' ? fail(found) : ok(found);
-  const near = nearestWord(
+  const similarName = nearestWord(
     name,
     workflowTemplates.group(namespace).flatMap(({ metadata }) => (metadata.name === name ? [] : [metadata.name])),
   );
-  const wayOut =
-    workflowTemplates.unavailable(namespace) ?? (near === undefined ? 'create it' : `did you mean ${near}?`);
-  return fail(`there is no WorkflowTemplate ${name} in namespace ${namespace}; ${wayOut}`);
+  const advice =
+    workflowTemplates.unavailable(namespace) ?? (similarName === undefined ? 'create it' : `did you mean ${similarName}?`);
+  return fail(`there is no WorkflowTemplate ${name} in namespace ${namespace}; ${advice}`);
 }

@@ -1,11 +1,11 @@
 // The WorkflowTemplate controller. It validates each template, and writes the `Ready` condition and the parameter names
 // to its status.
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { resources } from '#io/kube/resource.ts';
-import { buildConditions, secondsTime, type Verdict } from '../../conditions/condition-list.ts';
+import { buildConditions, formatConditionTime, type Verdict } from '../../conditions/condition-list.ts';
 import type { Requeue } from '../../control/controller.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
@@ -41,11 +41,11 @@ function statusOf({ metadata: { generation }, spec, status }: WorkflowTemplate, 
   const parsed = parseTemplate(spec);
   const verdict: Omit<Verdict, 'type'> = parsed.ok
     ? { status: 'True', reason: 'Valid', message: 'Workflows can be made from it' }
-    : { status: 'False', reason: 'Invalid', message: cutText(summariseProblems(parsed.error), maxMessageLength) };
+    : { status: 'False', reason: 'Invalid', message: truncateText(summariseProblems(parsed.error), maxMessageLength) };
   const names = parsed.ok
     ? parsed.value.parameters.map((each) => (each.default === undefined ? each.name : `[${each.name}]`))
     : [];
-  const judgedAt = { generation, now: secondsTime(nowMs) };
+  const judgedAt = { generation, now: formatConditionTime(nowMs) };
   return {
     observedGeneration: generation,
     conditions: buildConditions(status?.conditions, [{ type: 'Ready', ...verdict }], judgedAt),

@@ -7,52 +7,52 @@ import type { RunKey } from '#io/runs/run-store.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import { queuesOf, wireNameOf } from '../../observed/routed-queue.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
-import { showsMore } from '../../runs/recovery/recovery.ts';
+import { isStatusAhead } from '../../runs/recovery/recovery.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { shownRun } from './shown-run.ts';
+import { runFromStatus } from './shown-run.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 
 /** A run that this operator has started or resumed in its current term. */
-interface Begun {
+interface ActiveRun {
   readonly run: RunKey;
   /** The connection of the run's home. */
   readonly home: ConnectionRef;
   /** The data losses that status showed when the run was resumed. */
   readonly lost: LostStatus | undefined;
   /** Whether its Redis may have lost data that only a status newer than this operator's cached one records. */
-  readonly isInDoubt: boolean;
+  readonly mayHaveLostData: boolean;
 }
 
-type BegunDeps = Pick<ControllerDeps, 'connections' | 'engines' | 'reflectors' | 'history'> & {
+type ActiveRunsDeps = Pick<ControllerDeps, 'connections' | 'engines' | 'reflectors' | 'history'> & {
   readonly writer: Pick<WorkflowStatusWriter, 'forget'>;
 };
 
 /** The active runs, and access to their drivers. */
-export class BegunRuns {
-  readonly #deps: BegunDeps;
+export class ActiveRuns {
+  readonly #deps: ActiveRunsDeps;
   /** By the key of the Workflow, because the UID of a deleted Workflow can no longer be looked up. */
-  readonly #begun = new Map<string, Begun>();
+  readonly #active = new Map<string, ActiveRun>();
 
-  constructor(deps: BegunDeps) {
+  constructor(deps: ActiveRunsDeps) {
     this.#deps = deps;
   }
 
-  track(key: string, begun: Begun): void {
-    this.#begun.set(key, begun);
-    this.#deps.engines.forgetRun(begun.run.uid);
+  track(key: string, active: ActiveRun): void {
+    this.#active.set(key, active);
+    this.#deps.engines.forgetRun(active.run.uid);
   }
 
   /** The data losses of the run before this term. */
   lostBefore(key: string): LostStatus | undefined {
-    return this.#begun.get(key)?.lost;
+    return this.#active.get(key)?.lost;
   }
 
   /**
    * Whether the run must wait for a status write, which succeeds only if this operator's cached Workflow is current.
    */
   needsWrite(key: string, driver: RunDriver): boolean {
-    return !driver.isReleased && this.#begun.get(key)?.isInDoubt === true;
+    return !driver.isReleased && this.#active.get(key)?.mayHaveLostData === true;
   }
 
   /** The driver of a Workflow's run, with its engine. Undefined if no engine drives it. */
@@ -72,7 +72,7 @@ export class BegunRuns {
   forgetIfOutdated(workflow: Workflow): void {
     const found = this.driverOf(runUidOf(workflow));
     if (found === undefined || found.driver.isReleased) return;
-    if (showsMore(shownRun(workflow), found.driver.run.remembered.head)) found.engine.forget(found.driver);
+    if (isStatusAhead(runFromStatus(workflow), found.driver.run.remembered.head)) found.engine.forget(found.driver);
   }
 
   /** Stops driving the run of a Workflow that has ended. */
@@ -87,29 +87,29 @@ export class BegunRuns {
    * name.
    */
   async dropPredecessor(key: string, workflow: Workflow | undefined): Promise<void> {
-    const begun = this.#begun.get(key);
-    const isGone =
+    const active = this.#active.get(key);
+    const isDeletedOrReplaced =
       workflow === undefined ||
-      runUidOf(workflow) !== begun?.run.uid ||
+      runUidOf(workflow) !== active?.run.uid ||
       workflow.metadata.deletionTimestamp !== undefined;
-    if (begun === undefined || !isGone) return;
-    const found = this.driverOf(begun.run.uid);
-    if (found === undefined) await this.#endUndriven(begun);
+    if (active === undefined || !isDeletedOrReplaced) return;
+    const found = this.driverOf(active.run.uid);
+    if (found === undefined) await this.#endUndriven(active);
     else await found.engine.withdraw(found.driver);
-    this.#forget(begun.run.uid);
-    this.#begun.delete(key);
+    this.#forget(active.run.uid);
+    this.#active.delete(key);
   }
 
   /**
    * Ends a run that no engine drives, because its connection was reopened and the new engine has not resumed the run.
    * An engine that has not opened yet finds such runs by itself.
    */
-  async #endUndriven({ run, home }: Begun): Promise<void> {
+  async #endUndriven({ run, home }: ActiveRun): Promise<void> {
     const { connections, engines, reflectors } = this.#deps;
     const state = connections.get(home);
     const opened = state.state === 'Ready' ? engines.get(state.connection) : undefined;
     if (opened === undefined || 'waiting' in opened) return;
-    await opened.engine.endForgotten(run, queuesOf(reflectors, home).map(wireNameOf));
+    await opened.engine.endOrphan(run, queuesOf(reflectors, home).map(wireNameOf));
   }
 
   #forget(uid: string): void {

@@ -12,7 +12,7 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { readTemplate } from '../workflow-template/read-template.ts';
 
 /** Why the template could not be copied. */
-export interface NotCopied {
+export interface TemplateCopyFailure {
   readonly reason: 'TemplateNotFound' | 'Invalid';
   readonly message: string;
 }
@@ -21,7 +21,7 @@ export interface NotCopied {
  * Patches the spec. The changed Workflow is then reconciled like any other. Throws `KubeError`, with `Conflict` if the
  * Workflow has changed since it was read, so it gets at most one copy.
  */
-export async function copyTemplate(workflow: Workflow, deps: ControllerDeps): Promise<NotCopied | undefined> {
+export async function copyTemplate(workflow: Workflow, deps: ControllerDeps): Promise<TemplateCopyFailure | undefined> {
   const call = workflow.spec as TemplateCall;
   const shown = stillMissing(workflow, call.template.name, deps);
   if (shown !== undefined) return shown;
@@ -44,7 +44,7 @@ export async function copyTemplate(workflow: Workflow, deps: ControllerDeps): Pr
  * A Workflow that already waits for its template costs no request, because the watch cache shows when the template
  * appears.
  */
-function stillMissing({ metadata, status }: Workflow, name: string, deps: ControllerDeps): NotCopied | undefined {
+function stillMissing({ metadata, status }: Workflow, name: string, deps: ControllerDeps): TemplateCopyFailure | undefined {
   const { workflowTemplates } = deps.reflectors;
   const { namespace } = metadata;
   const shown = status?.conditions?.find(({ reason }) => reason === 'TemplateNotFound');

@@ -10,7 +10,7 @@ import { wireNamesOf } from '../../observed/routed-queue.ts';
 import { isLive } from './workflow-settings.ts';
 
 /** The number of engine sweeps between two searches, which is about five minutes. */
-const sweepsBetween = 60;
+const sweepsPerSearch = 60;
 
 type Deps = Pick<ControllerDeps, 'reflectors' | 'objectless' | 'log'>;
 
@@ -18,7 +18,7 @@ type Deps = Pick<ControllerDeps, 'reflectors' | 'objectless' | 'log'>;
  * Searches when a home connection opens, after a Workflow was deleted (this leader may never have resumed its run), and
  * every few minutes. After a failure it searches again with the next sweep.
  */
-export class ForgottenRuns {
+export class OrphanedRuns {
   readonly #deps: Deps;
   readonly #sweepsLeft = new Map<RunEngine, { readonly ref: ConnectionRef; sweeps: number }>();
 
@@ -42,21 +42,21 @@ export class ForgottenRuns {
   }
 
   async #search(engine: RunEngine, watched: { readonly ref: ConnectionRef; sweeps: number }): Promise<void> {
-    watched.sweeps = sweepsBetween;
+    watched.sweeps = sweepsPerSearch;
     try {
-      await this.#end(engine, watched.ref);
+      await this.#endOrphans(engine, watched.ref);
     } catch (error) {
       watched.sweeps = 0;
       this.#deps.log.warn({ err: error }, 'could not look for runs whose Workflows are gone; trying again');
     }
   }
 
-  async #end(engine: RunEngine, ref: ConnectionRef): Promise<void> {
+  async #endOrphans(engine: RunEngine, ref: ConnectionRef): Promise<void> {
     const { reflectors, objectless, log } = this.#deps;
     const registered = await engine.registered();
     // The Workflows are listed after the runs were read, so a run that starts in between has its Workflow in this list.
     const unlisted = missingFrom(reflectors.workflows.list(), registered);
-    const unknown = await objectless.without(
+    const unknown = await objectless.selectUnknownUids(
       unlisted.map(({ uid }) => uid),
       'Live',
     );
@@ -64,12 +64,12 @@ export class ForgottenRuns {
     if (missing.length === 0) return;
     // The watch cache may lack a Workflow whose run was started by another operator that has not stopped leading yet.
     // Confirm with the API server, or that live run would lose its messages.
-    const known = missingFrom(await reflectors.workflows.listAfresh(), missing);
-    const forgotten = known.filter(({ uid }) => engine.find(uid) === undefined);
+    const confirmed = missingFrom(await reflectors.workflows.listUncached(), missing);
+    const orphans = confirmed.filter(({ uid }) => engine.find(uid) === undefined);
     const queues = wireNamesOf(reflectors, ref);
-    for (const run of forgotten) await engine.endForgotten(run, queues);
-    if (forgotten.length > 0)
-      log.info({ runs: forgotten.length }, 'took back what runs had left whose Workflows are gone');
+    for (const run of orphans) await engine.endOrphan(run, queues);
+    if (orphans.length > 0)
+      log.info({ runs: orphans.length }, 'took back what runs had left whose Workflows are gone');
   }
 }
 

@@ -24,7 +24,7 @@ export function movedQueueOf(
   for (const queue of reflectors.taskQueues.group(movedGroup(metadata.namespace))) {
     for (const location of queue.status?.movedFrom?.filter(({ waiting = 0 }) => waiting > 0) ?? []) {
       const movedAtTicks = (Date.parse(location.at) + secondMs - run.begunAtMs) / tickMs;
-      const isLeft = (slot: number): boolean => {
+      const isStranded = (slot: number): boolean => {
         if (slotStateAt(slots, slot) !== 'Published' || readSlot(slots, slot).atTicks > movedAtTicks) return false;
         const route = run.routeOf(slot);
         // A queue that has moved to a connection that the run cannot use has no route.
@@ -32,7 +32,7 @@ export function movedQueueOf(
           ? location.connection === status?.home?.connection && queue.spec.connection !== location.connection
           : route.taskQueue === queue.metadata.name;
       };
-      if (someSlot(slots.length / slotBytes, isLeft))
+      if (someSlot(slots.length / slotBytes, isStranded))
         return {
           reason: 'QueueMoved',
           message: `TaskQueue ${queue.metadata.name} has moved: ${leftBehindText(location)}`,
@@ -42,7 +42,7 @@ export function movedQueueOf(
   return undefined;
 }
 
-function someSlot(count: number, holds: (slot: number) => boolean): boolean {
-  for (let slot = 0; slot < count; slot += 1) if (holds(slot)) return true;
+function someSlot(count: number, predicate: (slot: number) => boolean): boolean {
+  for (let slot = 0; slot < count; slot += 1) if (predicate(slot)) return true;
   return false;
 }

@@ -1,15 +1,15 @@
 import type { Result } from '#core/base/result.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { isKeptApart, plannedWorkflow, type PlannedWorkflow } from './workflow-plan.ts';
+import { hasOffloadedCanvas, planWorkflow, type PlannedWorkflow } from './workflow-plan.ts';
 
 /**
  * Builds the execution plan of a Workflow. If its canvas is offloaded to Redis rather than stored in the spec, that is
  * loaded first. Rejects while that Redis is unavailable.
  */
-export async function plannedWithApart(
+export async function planWithOffloadedCanvas(
   workflow: Workflow,
   { objectless }: Pick<ControllerDeps, 'objectless'>,
 ): Promise<Result<PlannedWorkflow, string>> {
-  return plannedWorkflow(workflow, isKeptApart(workflow) ? await objectless.apartOf(workflow) : undefined);
+  return planWorkflow(workflow, hasOffloadedCanvas(workflow) ? await objectless.offloadedCanvasOf(workflow) : undefined);
 }

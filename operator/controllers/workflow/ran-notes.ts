@@ -36,8 +36,8 @@ function needsAnnotation(workflow: Workflow | undefined): workflow is Workflow {
 async function annotate(workflow: Workflow | undefined, deps: ControllerDeps): Promise<Requeue | undefined> {
   if (!needsAnnotation(workflow)) return undefined;
   const { client, reflectors, log, nowMs } = deps;
-  const leftMs = ranMarkerDueAtMs(workflow) - nowMs();
-  if (leftMs > 0) return { requeueAfterMs: leftMs };
+  const remainingMs = ranMarkerDueAtMs(workflow) - nowMs();
+  if (remainingMs > 0) return { requeueAfterMs: remainingMs };
   try {
     const annotated = await annotateObject(client, resources.workflows, workflow, { [ranAnnotation]: ranMarkerOf(workflow) });
     if (annotated !== undefined) reflectors.workflows.adopt(annotated);

@@ -9,7 +9,7 @@ import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { WorkflowAdmission } from './workflow-admission.ts';
 import type { WorkflowEvents } from './workflow-events.ts';
-import type { Wait } from './workflow-home.ts';
+import type { StartDelay } from './workflow-home.ts';
 import { neverStartedStatus, waitingStatus } from './workflow-report.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 
@@ -19,7 +19,7 @@ interface Deps extends Pick<ControllerDeps, 'runCosts' | 'config' | 'nowMs'> {
 }
 
 /** Writes status and records Events for Workflows without a driver. */
-export class RunlessStatuses {
+export class UndrivenStatusWriter {
   readonly #deps: Deps;
   readonly #events: WorkflowEvents;
   /** By the key of the Workflow, because the UID of a deleted Workflow can no longer be looked up. */
@@ -44,13 +44,13 @@ export class RunlessStatuses {
   /** Writes the final status of a Workflow that gets no run or has lost its run. */
   async finish(workflow: Workflow, status: WorkflowStatus): Promise<undefined> {
     this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
-    const cost = this.#deps.runCosts.shownOf(workflow, status);
+    const cost = this.#deps.runCosts.statusCostOf(workflow, status);
     await this.#deps.writer.write(workflow, { ...status, ...defined({ cost }) });
     this.#events.recordChange(workflow, status);
     return undefined;
   }
 
-  async wait(workflow: Workflow, why: Wait): Promise<Requeue | undefined> {
+  async wait(workflow: Workflow, why: StartDelay): Promise<Requeue | undefined> {
     this.#deps.admission.release(keyOf(workflow));
     const { finishedAt } = workflow.status ?? {};
     if (finishedAt !== undefined && why.reason === 'OperatorFull') this.#events.recordRoundWaits(workflow, why.message);
@@ -58,10 +58,10 @@ export class RunlessStatuses {
     // old status until the new round starts.
     if (finishedAt !== undefined || (why.reason === 'Pending' && !showsObstacle(workflow)))
       return { requeueAfterMs: why.againMs };
-    return this.#showWait(workflow, why);
+    return this.#writeWaiting(workflow, why);
   }
 
-  async #showWait(workflow: Workflow, why: Wait): Promise<Requeue | undefined> {
+  async #writeWaiting(workflow: Workflow, why: StartDelay): Promise<Requeue | undefined> {
     const { state, home } = workflow.status ?? {};
     const end = home === undefined ? neverStartedStatus(workflow, why, this.#deps) : undefined;
     if (end !== undefined) return this.finish(workflow, end);

@@ -17,11 +17,11 @@ export function isUnlisted(workflow: Workflow, { cronWorkflows }: Schedules): bo
  * Calls the listener with the key of each Workflow that its CronWorkflow starts to list. Returns a function that
  * unsubscribes.
  */
-export function onListed({ cronWorkflows }: Schedules, listed: (key: string) => void): () => void {
+export function onListed({ cronWorkflows }: Schedules, listener: (key: string) => void): () => void {
   return cronWorkflows.subscribe(({ object, previous }) => {
     if (object === undefined) return;
     const known = new Set(previous?.status?.active?.map(({ uid }) => uid));
     for (const { uid, workflow } of object.status?.active ?? [])
-      if (!known.has(uid)) listed(`${object.metadata.namespace}/${workflow}`);
+      if (!known.has(uid)) listener(`${object.metadata.namespace}/${workflow}`);
   });
 }

@@ -1,7 +1,7 @@
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { secondsTime } from '../../conditions/condition-list.ts';
+import { formatConditionTime } from '../../conditions/condition-list.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
@@ -9,17 +9,17 @@ import type { ControllerDeps } from '../controller-deps.ts';
  * Computes `status.silentWorker` of a Workflow: the first worker that holds a task of this run and has stopped renewing
  * its lease.
  */
-export function silentWorkerOf(
+export function unresponsiveWorkerOf(
   { metadata: { namespace } }: Workflow,
   { run: { identity, plan } }: RunDriver,
-  silent: ControllerDeps['silent'],
+  unresponsive: ControllerDeps['silent'],
 ): WorkflowStatus['silentWorker'] {
-  for (const { taskIds, pod, node, sinceMs, givenUpAtMs } of silent.in(namespace).flat()) {
+  for (const { taskIds, pod, node, sinceMs, givenUpAtMs } of unresponsive.in(namespace).flat()) {
     const task = taskIds.map(decodeTaskId).find((id) => id?.run48 === identity.run48 && id.round === identity.round);
     if (task === undefined) continue;
     const path = plan.steps[task.step]?.path ?? 'spec';
-    const again = givenUpAtMs === undefined ? {} : { againAt: secondsTime(givenUpAtMs) };
-    return { path, pod, node, since: secondsTime(sinceMs), ...again };
+    const rerun = givenUpAtMs === undefined ? {} : { againAt: formatConditionTime(givenUpAtMs) };
+    return { path, pod, node, since: formatConditionTime(sinceMs), ...rerun };
   }
   return undefined;
 }

@@ -1,7 +1,7 @@
 // Explains, for the status of a Workflow, why no worker takes its tasks from their queue: for example, no WorkerPool
 // serves the queue, or the pool is stuck.
 import type { Workflow } from '#core/resources/workflow.ts';
-import { causeFields, isHeldUp, type QueueCause } from '#core/why/shown-cause.ts';
+import { causeFields, isRunBlocked, type QueueCause } from '#core/why/shown-cause.ts';
 import { causeOfStall } from '../../observed/stall-cause.ts';
 import type { Route } from '../../runs/ports/route.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
@@ -18,20 +18,20 @@ export function stallCauseOf(
   deps: Pick<ControllerDeps, 'stalled' | 'reflectors' | 'stuckPools'>,
 ): ((slot: number) => QueueCause | undefined) | undefined {
   const name = status.home?.connection;
-  if (name === undefined || (!isHeldUp(status) && deps.stalled.in(namespace).length === 0)) return undefined;
-  const wasShown = (cause: QueueCause): boolean =>
+  if (name === undefined || (!isRunBlocked(status) && deps.stalled.in(namespace).length === 0)) return undefined;
+  const wasReported = (cause: QueueCause): boolean =>
     Object.entries(causeFields([cause])).some(([field, value]) => status[field as keyof typeof status] === value);
   return (slot) => {
     const route = run.routeOf(slot);
-    if (route === undefined || !isOfHome(route)) return undefined;
-    const onWire = { ref: { namespace, name }, queueName: route.queue };
-    const isStalled = deps.stalled.isStalled(onWire);
-    const cause = isStalled === false ? undefined : causeOfStall(deps, onWire);
-    return cause !== undefined && (isStalled === true || wasShown(cause)) ? cause : undefined;
+    if (route === undefined || !isOnHomeBroker(route)) return undefined;
+    const brokerQueue = { ref: { namespace, name }, queueName: route.queue };
+    const isStalled = deps.stalled.isStalled(brokerQueue);
+    const cause = isStalled === false ? undefined : causeOfStall(deps, brokerQueue);
+    return cause !== undefined && (isStalled === true || wasReported(cause)) ? cause : undefined;
   };
 }
 
 /** Missing messages can be detected only in the home's own broker. */
-function isOfHome({ isWatched, isAsked }: Route): boolean {
+function isOnHomeBroker({ isWatched, isAsked }: Route): boolean {
   return isWatched || isAsked;
 }

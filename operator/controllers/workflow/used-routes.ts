@@ -3,7 +3,7 @@
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { isGlob, matchesGlob } from '#core/routing/glob.ts';
-import { lastResort } from '#core/routing/route-table.ts';
+import { fallbackQueueName } from '#core/routing/route-table.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 import { wireNameOf } from '../../observed/routed-queue.ts';
 import { NamespaceRoutes, type Routes } from './workflow-router.ts';
@@ -16,7 +16,7 @@ export class UsedRoutes implements Routes {
   readonly #namespace: string;
   readonly #reflectors: Pick<Reflectors, 'taskQueues' | 'workerPools'>;
   readonly #tasks = new Set<string>();
-  readonly #taskQueues = new Set([lastResort]);
+  readonly #taskQueues = new Set([fallbackQueueName]);
   readonly #wireNames = new Set<string>();
   #routes: NamespaceRoutes | undefined;
   /** True after a change that `#routes` does not include. The table is then correct only for the tracked names. */
@@ -27,16 +27,16 @@ export class UsedRoutes implements Routes {
     this.#reflectors = reflectors;
   }
 
-  find(asked: Parameters<Routes['find']>[0]): ReturnType<Routes['find']> {
+  find(request: Parameters<Routes['find']>[0]): ReturnType<Routes['find']> {
     const before = this.#size;
-    this.#track(this.#tasks, asked.task);
-    this.#track(this.#taskQueues, asked.queue ?? asked.defaultQueue);
+    this.#track(this.#tasks, request.task);
+    this.#track(this.#taskQueues, request.queue ?? request.defaultQueue);
     if (this.#routes === undefined || (this.#isPartial && (this.#size > before || before >= maxTrackedNames))) {
       const { taskQueues, workerPools } = this.#reflectors;
       this.#routes = new NamespaceRoutes(taskQueues.group(this.#namespace), workerPools.group(this.#namespace));
       this.#isPartial = false;
     }
-    const found = this.#routes.find(asked);
+    const found = this.#routes.find(request);
     if (!('queue' in found)) return found;
     const isNew = !this.#taskQueues.has(found.queue.name);
     this.#track(this.#taskQueues, found.queue.name);
@@ -44,7 +44,7 @@ export class UsedRoutes implements Routes {
     if (!isNew || !this.#isPartial) return found;
     // The table may lack a change of this queue's pools.
     this.#routes = undefined;
-    return this.find(asked);
+    return this.find(request);
   }
 
   /** Takes the old and the new version of a changed TaskQueue. Returns whether the change affects any run. */
@@ -76,9 +76,9 @@ export class UsedRoutes implements Routes {
   }
 
   #changed(isUsed: boolean): boolean {
-    const concerns = isUsed || this.#size >= maxTrackedNames;
-    if (concerns) this.#routes = undefined;
+    const affectsRuns = isUsed || this.#size >= maxTrackedNames;
+    if (affectsRuns) this.#routes = undefined;
     this.#isPartial = true;
-    return concerns;
+    return affectsRuns;
   }
 }

@@ -3,18 +3,18 @@
 import { isStoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
-import { RunAdmission, runMemoryBudgetOf, type Claim } from '#core/workflow/admission/run-admission.ts';
+import { RunAdmission, runMemoryBudgetOf, type AdmissionRequest } from '#core/workflow/admission/run-admission.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
-import { usualCopyBytes, weightOf } from '#core/workflow/admission/workflow-weight.ts';
+import { typicalCachedWorkflowBytes, estimateWorkflowMemory } from '#core/workflow/admission/workflow-weight.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
-import { isInner, largeBytesOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
+import { isChildCanvas, largeBytesOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import type { Wait } from './workflow-home.ts';
+import type { StartDelay } from './workflow-home.ts';
 import { isLive } from './workflow-settings.ts';
 
 /** A Workflow is woken when it is admitted. Thousands may wait, so they rarely poll. */
-const againMs = 600_000;
+const fallbackPollMs = 600_000;
 
 /** The message has no numbers, because each change of it would cost a write for every waiting Workflow. */
 const message =
@@ -28,7 +28,7 @@ interface Planned {
   readonly outline: RunOutline;
 }
 
-interface Weighed {
+interface MemoryEstimate {
   readonly uid: string;
   readonly isObject: boolean;
   readonly copyBytes: number;
@@ -39,7 +39,7 @@ interface Weighed {
 export class WorkflowAdmission {
   readonly #deps: Deps;
   readonly #wake: (key: string) => void;
-  readonly #weighed = new Map<string, Weighed>();
+  readonly #estimates = new Map<string, MemoryEstimate>();
   readonly #runs: RunAdmission;
   #copiesBytes = 0;
   #objects = 0;
@@ -48,35 +48,35 @@ export class WorkflowAdmission {
     this.#deps = deps;
     this.#wake = wake;
     this.#runs = new RunAdmission(() => {
-      const unweighed = Math.max(0, deps.reflectors.workflows.size - this.#objects);
-      return runMemoryBudgetOf(deps.config.memoryBytes, this.#copiesBytes + unweighed * usualCopyBytes);
+      const unestimated = Math.max(0, deps.reflectors.workflows.size - this.#objects);
+      return runMemoryBudgetOf(deps.config.memoryBytes, this.#copiesBytes + unestimated * typicalCachedWorkflowBytes);
     });
   }
 
   /** Call it for each change of a Workflow. A new leader thereby counts the running Workflows before it starts any. */
   onWorkflowChange(key: string): void {
-    this.#weigh(key);
+    this.#estimate(key);
     this.#admit();
   }
 
   /** The cached outline of a Workflow that waits for admission, unless the Workflow has changed since. */
   waitingOutlineOf(workflow: Workflow): RunOutline | undefined {
     const key = keyOf(workflow);
-    const { uid, planned } = this.#weighed.get(key) ?? {};
+    const { uid, planned } = this.#estimates.get(key) ?? {};
     const isCurrent = uid === runUidOf(workflow) && planned?.generation === workflow.metadata.generation;
     return isCurrent && !this.#runs.isAdmitted(key) ? planned.outline : undefined;
   }
 
   /** Requests admission. Returns undefined if the run may start. */
-  waitOf(workflow: Workflow, outline: RunOutline, engine: Pick<RunEngine, 'has'>): Wait | undefined {
+  waitOf(workflow: Workflow, outline: RunOutline, engine: Pick<RunEngine, 'has'>): StartDelay | undefined {
     const key = keyOf(workflow);
-    const claim = this.#weigh(key, { generation: workflow.metadata.generation, outline });
+    const claim = this.#estimate(key, { generation: workflow.metadata.generation, outline });
     // The Workflow ended or was deleted while it was being planned.
     if (claim === undefined) return undefined;
     if (engine.has(runUidOf(workflow))) this.#runs.hold(key, claim);
-    else this.#runs.ask(key, claim);
+    else this.#runs.enqueue(key, claim);
     this.#admit(key);
-    return this.#runs.isAdmitted(key) ? undefined : { reason: 'OperatorFull', message, againMs };
+    return this.#runs.isAdmitted(key) ? undefined : { reason: 'OperatorFull', message, againMs: fallbackPollMs };
   }
 
   /**
@@ -89,16 +89,16 @@ export class WorkflowAdmission {
     this.onWorkflowChange(key);
   }
 
-  #admit(awake?: string): void {
-    for (const key of this.#runs.admit()) if (key !== awake) this.#wake(key);
+  #admit(reconcilingKey?: string): void {
+    for (const key of this.#runs.admit()) if (key !== reconcilingKey) this.#wake(key);
   }
 
   /** Accounts for the Workflow in its current state. Returns the memory that its run needs, if it is to have one. */
-  #weigh(key: string, planned?: Planned): Claim | undefined {
-    const [workflow, before] = [this.#deps.objectless.workflowAt(key), this.#weighed.get(key)];
+  #estimate(key: string, planned?: Planned): AdmissionRequest | undefined {
+    const [workflow, before] = [this.#deps.objectless.workflowAt(key), this.#estimates.get(key)];
     this.#countCopy(before, -1);
     if (workflow === undefined) {
-      this.#weighed.delete(key);
+      this.#estimates.delete(key);
       this.#stopWaiting(key);
       return;
     }
@@ -112,16 +112,16 @@ export class WorkflowAdmission {
     return undefined;
   }
 
-  #countCopy(weighed: Weighed | undefined, times: 1 | -1): void {
-    this.#copiesBytes += times * (weighed?.copyBytes ?? 0);
-    if (weighed?.isObject === true) this.#objects += times;
+  #countCopy(estimate: MemoryEstimate | undefined, sign: 1 | -1): void {
+    this.#copiesBytes += sign * (estimate?.copyBytes ?? 0);
+    if (estimate?.isObject === true) this.#objects += sign;
   }
 
-  #count(key: string, workflow: Workflow, planned: Planned | undefined): Claim | undefined {
-    const { copyBytes, runBytes } = weightOf(workflow, planned?.outline, largeBytesOf(workflow));
-    const weighed = { uid: runUidOf(workflow), isObject: !isStoredCanvasRun(workflow), copyBytes, planned };
-    this.#weighed.set(key, weighed);
-    this.#countCopy(weighed, 1);
+  #count(key: string, workflow: Workflow, planned: Planned | undefined): AdmissionRequest | undefined {
+    const { copyBytes, runBytes } = estimateWorkflowMemory(workflow, planned?.outline, largeBytesOf(workflow));
+    const estimate = { uid: runUidOf(workflow), isObject: !isStoredCanvasRun(workflow), copyBytes, planned };
+    this.#estimates.set(key, estimate);
+    this.#countCopy(estimate, 1);
     if (!isLive(workflow) || workflow.metadata.deletionTimestamp !== undefined) {
       this.#stopWaiting(key);
       return;
@@ -141,5 +141,5 @@ function admissionQueueOf(workflow: Workflow): string {
   const { namespace } = workflow.metadata;
   if ((workflow.spec as Partial<WorkflowSpec> | undefined)?.cancel === true) return `${namespace}/cancelled`;
   if (sentCanvasOf(workflow) === undefined) return namespace;
-  return `${namespace}/${isInner(workflow) ? 'inner' : 'sent'}`;
+  return `${namespace}/${isChildCanvas(workflow) ? 'inner' : 'sent'}`;
 }

@@ -14,9 +14,9 @@ export async function expireIfDue(
   workflow: Workflow,
   { client, nowMs }: Pick<ControllerDeps, 'client' | 'nowMs'>,
 ): Promise<Requeue | undefined> {
-  const leftMs = timeLeftMs(workflow, nowMs());
-  if (leftMs === undefined) return undefined;
-  if (leftMs > 0) return { requeueAfterMs: leftMs };
+  const remainingMs = timeLeftMs(workflow, nowMs());
+  if (remainingMs === undefined) return undefined;
+  if (remainingMs > 0) return { requeueAfterMs: remainingMs };
   const { namespace, name, uid, resourceVersion } = workflow.metadata;
   await deleteObject(
     client,

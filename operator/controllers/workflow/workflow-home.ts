@@ -17,18 +17,18 @@ import type { PlannedWorkflow } from './workflow-plan.ts';
 import { runRouter, type Routes } from './workflow-router.ts';
 
 /** How soon a waiting Workflow is reconciled again, if no event wakes it earlier. */
-const waitMs = 5_000;
+const waitingRecheckMs = 5_000;
 /** How soon it is reconciled again while a connection or an engine is being opened. */
-const openingMs = 1_000;
+const openingRecheckMs = 1_000;
 
 /** Why a run cannot start yet, and when to check again. */
-export interface Wait {
+export interface StartDelay {
   readonly reason: WorkflowReason;
   readonly message: string;
   readonly againMs: number;
 }
 
-export type FoundHome = { readonly engine: RunEngine; readonly connection: OpenConnection } | Wait;
+export type FoundHome = { readonly engine: RunEngine; readonly connection: OpenConnection } | StartDelay;
 
 export interface HomeDeps extends Pick<ControllerDeps, 'connections' | 'engines'> {
   readonly routesOf: (namespace: string) => Routes;
@@ -41,15 +41,15 @@ export interface HomeDeps extends Pick<ControllerDeps, 'connections' | 'engines'
 export function homeOf(workflow: Workflow, outline: RunOutline, deps: HomeDeps): FoundHome {
   const { namespace } = workflow.metadata;
   const name = workflow.status?.home?.connection ?? firstConnection(namespace, outline, deps);
-  if (typeof name !== 'string') return { ...name, againMs: waitMs };
+  if (typeof name !== 'string') return { ...name, againMs: waitingRecheckMs };
   const state = deps.connections.get({ namespace, name });
   const error = mayUseReserve(workflow, state) ? undefined : homeError(name, state);
-  if (error !== undefined) return { ...error, againMs: waitMs };
+  if (error !== undefined) return { ...error, againMs: waitingRecheckMs };
   if (state.state !== 'Ready') {
-    return { reason: 'Pending', message: `connection ${name} is being opened`, againMs: openingMs };
+    return { reason: 'Pending', message: `connection ${name} is being opened`, againMs: openingRecheckMs };
   }
   const home = deps.engines.get(state.connection);
-  if ('waiting' in home) return { reason: 'Pending', message: home.waiting, againMs: openingMs };
+  if ('waiting' in home) return { reason: 'Pending', message: home.waiting, againMs: openingRecheckMs };
   return { engine: home.engine, connection: state.connection };
 }
 
@@ -71,9 +71,9 @@ function mayUseReserve(workflow: Workflow, state: ConnectionState): boolean {
 /** Why a run cannot be stored on its connection, or cannot send tasks there. */
 export function sendingError(name: string, state: ConnectionState): HomeError | undefined {
   const failure = failureOf(state);
-  const isOther =
+  const isIrrelevantToRun =
     state.state === 'Ready' && state.refusal?.isHome === false && state.refusal.isReportedByBroker !== true;
-  if (failure === undefined || isOther) return undefined;
+  if (failure === undefined || isIrrelevantToRun) return undefined;
   return { reason: 'ConnectionNotReady', message: `connection ${name}: ${failure.message}` };
 }
 

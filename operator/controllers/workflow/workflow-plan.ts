@@ -5,14 +5,14 @@ import type { Canvas } from '#core/canvas/element.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { asCopy } from '#core/from-celery/canvas-of-spec.ts';
+import { copyCanvasWithoutClientIds } from '#core/from-celery/canvas-of-spec.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { outlineOf, type RunOutline } from '#core/workflow/admission/run-outline.ts';
-import { frozenText } from '#core/workflow/publish/digest.ts';
-import { lateEta } from '#core/workflow/decide/late-eta.ts';
+import { frozenSpecText } from '#core/workflow/publish/digest.ts';
+import { lateEtaError } from '#core/workflow/decide/late-eta.ts';
 import { canvasOfSpec, isReference, outlinedSpec } from '#io/compression/packed-canvas.ts';
 import { resultExpiryOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
 import { callerOf } from '../canvas/template-caller.ts';
@@ -27,7 +27,7 @@ export interface PlannedWorkflow {
 }
 
 /** Whether the canvas of this Workflow is offloaded to Redis, because it has hidden arguments or is too large. */
-export function isKeptApart({ spec }: Workflow): boolean {
+export function hasOffloadedCanvas({ spec }: Workflow): boolean {
   return isReference((spec as WorkflowSpec | undefined)?.celeryCanvas);
 }
 
@@ -35,7 +35,7 @@ export function isKeptApart({ spec }: Workflow): boolean {
  * Returns the Workflow with the outline of its canvas, for code that needs steps and ids but no arguments. That works
  * even when Redis no longer has the offloaded canvas with the hidden arguments.
  */
-export function outlined(workflow: Workflow): Workflow {
+export function withOutlinedSpec(workflow: Workflow): Workflow {
   return { ...workflow, spec: outlinedSpec(workflow.spec) };
 }
 
@@ -43,17 +43,17 @@ export function outlined(workflow: Workflow): Workflow {
  * Parses and plans a Workflow and computes its digest. The error is the message for a condition. `offloaded` is the
  * packed canvas, if the Workflow `isKeptApart`.
  */
-export function plannedWorkflow(workflow: Workflow, apart?: string): Result<PlannedWorkflow, string> {
+export function planWorkflow(workflow: Workflow, offloaded?: string): Result<PlannedWorkflow, string> {
   const template = unresolvedTemplateOf(workflow.spec);
   if (template !== undefined) return fail(`it does not have the steps of WorkflowTemplate ${template.name}`);
   const parsed = parseWorkflowSpec(workflow.spec);
   if (!parsed.ok) return fail(summariseProblems(parsed.error));
-  const canvas = canvasOfSpec(parsed.value, apart);
+  const canvas = canvasOfSpec(parsed.value, offloaded);
   if (!canvas.ok) return fail(`spec.celeryCanvas: ${canvas.error}`);
-  const made = planFor(workflow, canvas.value);
-  if (!made.ok) return made;
-  const plan = made.value;
-  const late = lateEta(plan, Date.parse(workflow.metadata.creationTimestamp));
+  const planned = planFor(workflow, canvas.value);
+  if (!planned.ok) return planned;
+  const plan = planned.value;
+  const late = lateEtaError(plan, Date.parse(workflow.metadata.creationTimestamp));
   if (late !== undefined) return fail(late);
   return ok({
     plan,
@@ -65,7 +65,7 @@ export function plannedWorkflow(workflow: Workflow, apart?: string): Result<Plan
 
 export function digestOf({ spec }: Workflow): string {
   return createHash('sha256')
-    .update(frozenText(spec as object))
+    .update(frozenSpecText(spec as object))
     .digest('hex');
 }
 
@@ -78,7 +78,7 @@ export function sentPlanOf(workflow: Workflow, canvas: Canvas): Plan {
 function planFor(workflow: Workflow, canvas: Canvas): Result<Plan, string> {
   const taskId = sentCanvasOf(workflow)?.taskId;
   if (canvas.sent !== undefined) {
-    if (canvas.sent.id !== taskId) return ok(planOf(asCopy(canvas, workflow.metadata.uid)));
+    if (canvas.sent.id !== taskId) return ok(planOf(copyCanvasWithoutClientIds(canvas, workflow.metadata.uid)));
     return ok(sentPlanOf(workflow, canvas));
   }
   if (taskId === undefined || (workflow.spec as WorkflowSpec).template === undefined) return ok(planOf(canvas));

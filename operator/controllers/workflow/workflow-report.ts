@@ -3,7 +3,7 @@
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
-import { restoredState, restoredText } from '#core/resources/restored-workflow.ts';
+import { restoredState, describeRestore } from '#core/resources/restored-workflow.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { LostStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
@@ -23,7 +23,7 @@ import type { RunDriver } from '../../runs/driver/run-driver.ts';
 import { reportOf } from '../../runs/driver/run-report.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { movedQueueOf } from './moved-queue.ts';
-import { silentWorkerOf } from './silent-worker.ts';
+import { unresponsiveWorkerOf } from './silent-worker.ts';
 import { stallCauseOf } from './stalled-tasks.ts';
 import { sendingError } from './workflow-home.ts';
 import { settingsOf, showsResult } from './workflow-settings.ts';
@@ -39,11 +39,11 @@ export function runStatus(
   lostBefore: LostStatus | undefined,
   deps: RunReportDeps,
 ): WorkflowStatus {
-  const report = { ...reportOf(driver), lost: lostInAll(lostBefore, driver) };
-  const error = troubleOfHome(workflow, deps) ?? report.error ?? movedQueueOf(workflow, driver, deps);
+  const report = { ...reportOf(driver), lost: totalLosses(lostBefore, driver) };
+  const error = homeConnectionErrorOf(workflow, deps) ?? report.error ?? movedQueueOf(workflow, driver, deps);
   const waits = {
     causeOf: stallCauseOf(workflow, driver, deps),
-    silentWorker: silentWorkerOf(workflow, driver, deps.silent),
+    silentWorker: unresponsiveWorkerOf(workflow, driver, deps.silent),
   };
   return statusOf({ ...report, error, ...waits }, contextOf(workflow, deps));
 }
@@ -52,14 +52,14 @@ export function runStatus(
  * The problem of the home connection, as the connection reports it. The driver would notice it only with its next
  * write, which may be much later. An unavailable broker does not stop tasks that are already running.
  */
-function troubleOfHome({ metadata, status }: Workflow, { connections }: RunReportDeps): RunReport['error'] {
+function homeConnectionErrorOf({ metadata, status }: Workflow, { connections }: RunReportDeps): RunReport['error'] {
   const name = status?.home?.connection;
   if (name === undefined) return undefined;
   const state = connections.get({ namespace: metadata.namespace, name });
   return hasReserve(state) ? undefined : sendingError(name, state);
 }
 
-function lostInAll(before: LostStatus | undefined, { losses }: RunDriver): LostStatus | undefined {
+function totalLosses(before: LostStatus | undefined, { losses }: RunDriver): LostStatus | undefined {
   const { times = 0, sentAgain = 0, runAgain = 0 } = before ?? {};
   if (times + losses.times === 0) return undefined;
   return {
@@ -73,7 +73,7 @@ function lostInAll(before: LostStatus | undefined, { losses }: RunDriver): LostS
  * Adds the checkpoint and fits the status into its size limit. This is done only for a status that is written, since
  * the cost grows with the number of state slots.
  */
-export function completed(status: WorkflowStatus, { run }: RunDriver): WorkflowStatus {
+export function withCheckpoint(status: WorkflowStatus, { run }: RunDriver): WorkflowStatus {
   // A run that succeeded needs a checkpoint only if it has a failed item that `retryItems` could retry.
   if (status.state === 'Succeeded' && (status.failed ?? 0) === 0) return fitStatus(status);
   const { head, slots, maps } = run.remembered;
@@ -97,7 +97,7 @@ export function restoredStatus(workflow: Workflow, deps: ReportDeps): WorkflowSt
   if (state === undefined) return undefined;
   const [status, message] = [
     state === 'Succeeded' ? 'True' : 'False',
-    restoredText(state, workflow.metadata.name),
+    describeRestore(state, workflow.metadata.name),
   ] as const;
   return verdictStatus({ status, reason: 'Restored', message }, contextOf(workflow, deps), undefined);
 }

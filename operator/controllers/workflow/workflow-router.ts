@@ -28,7 +28,7 @@ export interface RouteToQueue {
 export class NamespaceRoutes {
   readonly #table: RouteTable;
   /** The queues that only Arpeggio's TypeScript workers consume. */
-  readonly #own: ReadonlySet<string>;
+  readonly #typeScriptOnly: ReadonlySet<string>;
   readonly #retries: ReadonlyMap<string, RetryPolicy>;
   readonly #withOwnResults: ReadonlySet<string>;
   readonly #paused: ReadonlySet<string>;
@@ -43,12 +43,12 @@ export class NamespaceRoutes {
     this.#paused = new Set(queues.filter(({ spec }) => spec.paused === true).map(({ metadata }) => metadata.name));
     this.#keyed = new Set(queues.flatMap(({ metadata, spec }) => (keyRulesOf(spec) ? metadata.name : [])));
     const { Celery = [], TypeScript = [] } = Object.groupBy(pools, ({ spec }) => spec.runtime);
-    const celerys = new Set(Celery.flatMap(({ spec }) => spec.queues));
-    this.#own = new Set(TypeScript.flatMap(({ spec }) => spec.queues).filter((queue) => !celerys.has(queue)));
+    const celeryQueues = new Set(Celery.flatMap(({ spec }) => spec.queues));
+    this.#typeScriptOnly = new Set(TypeScript.flatMap(({ spec }) => spec.queues).filter((queue) => !celeryQueues.has(queue)));
   }
 
-  find(asked: { task: string; queue?: string | undefined; defaultQueue?: string | undefined }): RouteToQueue | NoRoute {
-    const { task, queue, defaultQueue } = asked;
+  find(request: { task: string; queue?: string | undefined; defaultQueue?: string | undefined }): RouteToQueue | NoRoute {
+    const { task, queue, defaultQueue } = request;
     const found = resolveQueue(this.#table, {
       task,
       ...(queue === undefined ? {} : { queue }),
@@ -60,7 +60,7 @@ export class NamespaceRoutes {
     const [retry, hasOwnResults] = [this.#retries.get(name), this.#withOwnResults.has(name)];
     const paused = this.#paused.has(name) ? { isPaused: true } : {};
     const keyed = this.#keyed.has(name) ? { hasKeyRules: true as const } : {};
-    return { queue: found.value, carriesErrbacks: !this.#own.has(name), retry, hasOwnResults, ...paused, ...keyed };
+    return { queue: found.value, carriesErrbacks: !this.#typeScriptOnly.has(name), retry, hasOwnResults, ...paused, ...keyed };
   }
 }
 
@@ -85,10 +85,10 @@ export function runRouter({ routes, defaultQueue, home, connectionNamed }: RunRo
       return noRoute('ConnectionNotReady', `TaskQueue ${name} uses connection ${connectionName}, which is not ready`);
     }
     if (!readsResultsOf(home, connection)) {
-      const homes = `TaskQueue ${name} stores results elsewhere than the run's connection ${home.ref.name}`;
+      const mismatch = `TaskQueue ${name} stores results elsewhere than the run's connection ${home.ref.name}`;
       return noRoute(
         'QueuesWithDifferentResults',
-        `${homes}: give both connections the same results, or the queue that connection`,
+        `${mismatch}: give both connections the same results, or the queue that connection`,
       );
     }
     if (connection !== home && connection.brokerRunId !== home.resultsRunId) {
@@ -125,7 +125,7 @@ function routeTo(
     sentBy: connection.brokerRunId === home.resultsRunId ? 'Store' : 'Outbox',
     ...(hasOwnResults && connection === home ? { hasOwnResults } : {}),
     ...(isPaused === true ? { isPaused } : {}),
-    ...(connection.broker.traits.servesHighestFirst ? { usualPriority: 0 } : {}),
+    ...(connection.broker.traits.servesHighestFirst ? { defaultPriority: 0 } : {}),
     ...defined({ retry, hasKeyRules, valuesAbove: connection.settings.values && queue.valuesAbove }),
   };
 }

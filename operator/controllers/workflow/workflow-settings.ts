@@ -37,7 +37,7 @@ export function ttlMsOf({ spec }: Workflow): number | undefined {
 }
 
 /** Whether the user has requested that an ended Workflow reruns its failed tasks, or starts if it never could. */
-function isAskedAgain(workflow: Workflow): boolean {
+function isRetryRequested(workflow: Workflow): boolean {
   const { state, home, retried = 0 } = workflow.status ?? {};
   // A canvas without tasks has no home either, and would fail again.
   const hasRun = home !== undefined || state !== 'Failed';
@@ -45,14 +45,14 @@ function isAskedAgain(workflow: Workflow): boolean {
 }
 
 /** Whether `retryFailed` was raised while `cancel` is still set. No round starts then. */
-export function isAskedInVain(workflow: Workflow): boolean {
-  return isAskedAgain(workflow) && settingsOf(workflow).cancel;
+export function isRetryBlockedByCancel(workflow: Workflow): boolean {
+  return isRetryRequested(workflow) && settingsOf(workflow).cancel;
 }
 
 /** Whether the run of a Workflow still has work to do. */
 export function isLive(workflow: Workflow): boolean {
   if (workflow.status?.finishedAt === undefined) return true;
-  return isAskedAgain(workflow) && !settingsOf(workflow).cancel;
+  return isRetryRequested(workflow) && !settingsOf(workflow).cancel;
 }
 
 function durationOf(value: unknown): number | undefined {

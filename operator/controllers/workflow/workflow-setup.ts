@@ -8,7 +8,7 @@ import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { RunningController } from '../../control/controller.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { causeOfStall } from '../../observed/stall-cause.ts';
-import { ForgottenRuns } from './forgotten-runs.ts';
+import { OrphanedRuns } from './forgotten-runs.ts';
 import { onListed } from './scheduled-runs.ts';
 import { UsedRoutes } from './used-routes.ts';
 import { WorkflowController } from './workflow.ts';
@@ -26,10 +26,10 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
   let running: RunningController | undefined;
   const enqueue = (key: string): void => running?.enqueue(key);
   const { enqueueLive, reroute, enqueueOn, close } = workflowWakers(deps, enqueue);
-  const forgotten = new ForgottenRuns(deps);
+  const orphanedRuns = new OrphanedRuns(deps);
   engines.onOpen(({ ref }, engine) => {
     enqueueOn(ref);
-    forgotten.watch(ref, engine);
+    orphanedRuns.watch(ref, engine);
   });
   const admission = new WorkflowAdmission(deps, enqueue);
   const changed = (key: string): void => {
@@ -39,7 +39,7 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
   const controller = new WorkflowController({
     ...{ ...deps, admission, enqueue },
     writer: new WorkflowStatusWriter(deps),
-    routesOf: (namespace) => remembered(routes, namespace, () => new UsedRoutes(namespace, reflectors)),
+    routesOf: (namespace) => getOrCreate(routes, namespace, () => new UsedRoutes(namespace, reflectors)),
   });
   const subscriptions = [close];
   return {
@@ -50,12 +50,12 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
       subscriptions.push(
         ...onSpecChange(deps, routes, reroute),
         onConnectionChange(deps, enqueueOn),
-        ...onUnserved(deps, enqueueLive),
+        ...onBlockingChange(deps, enqueueLive),
         ...onCanvasRunChange(deps, changed, enqueueOn),
-        deps.objectless.onLoaded(({ namespace }) => forgotten.searchSoon(namespace)),
+        deps.objectless.onLoaded(({ namespace }) => orphanedRuns.searchSoon(namespace)),
         onNewTemplate(deps, enqueue),
         onListed(reflectors, enqueue),
-        onWorkflowChange(deps, changed, forgotten),
+        onWorkflowChange(deps, changed, orphanedRuns),
       );
     },
     close: () => {
@@ -70,7 +70,7 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
  * in a way that shows in Workflow status. A stalled queue that is not paused and whose pool can run its pods shows in
  * no Workflow, however long its messages wait.
  */
-function onUnserved(
+function onBlockingChange(
   { stalled, stuckPools, reflectors, silent, deletedNamespaces }: ControllerDeps,
   changed: (namespace: string) => void,
 ): readonly (() => void)[] {
@@ -103,11 +103,11 @@ function onNewTemplate({ reflectors }: ControllerDeps, enqueue: (key: string) =>
 function onWorkflowChange(
   { reflectors }: ControllerDeps,
   changed: (key: string) => void,
-  forgotten: ForgottenRuns,
+  orphanedRuns: OrphanedRuns,
 ): () => void {
   return reflectors.workflows.subscribe(({ key, object }) => {
     changed(key);
-    if (object === undefined) forgotten.searchSoon(nameOf(key).namespace);
+    if (object === undefined) orphanedRuns.searchSoon(nameOf(key).namespace);
   });
 }
 
@@ -140,12 +140,12 @@ function onSpecChange(
   changed: (namespace: string) => void,
 ): readonly (() => void)[] {
   const listener =
-    <T extends KubeObject>(concerns: (used: UsedRoutes, versions: readonly T[]) => boolean) =>
+    <T extends KubeObject>(affectsRuns: (used: UsedRoutes, versions: readonly T[]) => boolean) =>
     ({ key, object, previous }: Change<T>): void => {
       if (object?.metadata.generation === previous?.metadata.generation) return;
       const { namespace } = nameOf(key);
       const [used, versions] = [routes.get(namespace), [object, previous].filter((each) => each !== undefined)];
-      if (used !== undefined && concerns(used, versions)) changed(namespace);
+      if (used !== undefined && affectsRuns(used, versions)) changed(namespace);
     };
   return [
     reflectors.taskQueues.subscribe(listener((used, versions) => used.onQueueChange(versions))),
@@ -153,7 +153,7 @@ function onSpecChange(
   ];
 }
 
-function remembered<V>(map: Map<string, V>, key: string, make: () => V): V {
+function getOrCreate<V>(map: Map<string, V>, key: string, make: () => V): V {
   const value = map.get(key) ?? make();
   map.set(key, value);
   return value;

@@ -20,7 +20,7 @@ import { WriteRateLimiter } from './write-turns.ts';
  * The status fields that describe a run in progress. They are wrong once the Workflow has ended, even if its run is
  * lost.
  */
-const ofLiveRun = [
+const liveRunFields = [
   'nextDueAt',
   'expectedEnd',
   'pausedQueue',
@@ -31,8 +31,8 @@ const ofLiveRun = [
 ] as const;
 
 /** The status fields that a run has only at times. If the new status lacks one, it is removed. */
-const passing = [
-  ...ofLiveRun,
+const transientFields = [
+  ...liveRunFields,
   'finishedAt',
   'cached',
   'cachedByOtherImage',
@@ -61,7 +61,7 @@ export class WorkflowStatusWriter {
   readonly #deps: WriterDeps;
   readonly #writtenAtMs = new Map<string, number>();
   /** The Workflows whose last write was a transition: the first one of its state and round. */
-  readonly #turned = new Set<string>();
+  readonly #transitioned = new Set<string>();
   readonly #computedAtMs = new Map<string, number>();
   readonly #knownSinceMs = new Map<string, number>();
   readonly #progressRateLimiter = new WriteRateLimiter(limits.reportsPerSecond);
@@ -85,17 +85,17 @@ export class WorkflowStatusWriter {
     this.#computedAtMs.set(uid, nowMs);
     const begunAtMs =
       next.startedAt === undefined ? undefined : this.#begunAtMs(uid, Date.parse(next.startedAt), nowMs);
-    const times = { writtenAtMs: this.#writtenAtMs.get(uid), begunAtMs, nowMs, wasTurn: this.#turned.has(uid) };
-    const due = this.#sooner(workflow, next, statusDue(workflow.status, next, { ...times, isAwaited }));
-    if (due.write !== 'Now') return { written: false, ...comingBack(workflow.status, due, nowMs) };
+    const times = { writtenAtMs: this.#writtenAtMs.get(uid), begunAtMs, nowMs, wasTurn: this.#transitioned.has(uid) };
+    const due = this.#expediteProgress(workflow, next, statusDue(workflow.status, next, { ...times, isAwaited }));
+    if (due.write !== 'Now') return { written: false, ...nextRequeue(workflow.status, due, nowMs) };
     await this.write(workflow, complete(), ranMs);
-    return { written: true, ...comingBack(next, due, nowMs) };
+    return { written: true, ...nextRequeue(next, due, nowMs) };
   }
 
   /**
    * Writes the progress that tasks report sooner than other changes, within a rate limit for all Workflows together.
    */
-  #sooner(workflow: Workflow, next: WorkflowStatus, due: StatusDue): StatusDue {
+  #expediteProgress(workflow: Workflow, next: WorkflowStatus, due: StatusDue): StatusDue {
     const uid = runUidOf(workflow);
     const pauseMs = reportDueMs(workflow.status, next);
     if (pauseMs === undefined || due.write === 'Now') return due;
@@ -142,20 +142,20 @@ export class WorkflowStatusWriter {
   async write(workflow: Workflow, next: WorkflowStatus, ranMs?: number): Promise<void> {
     const { nowMs, telemetry = noTelemetry } = this.#deps;
     const [uid, { namespace }] = [runUidOf(workflow), workflow.metadata];
-    await this.#store(workflow, { ...goneFrom(workflow.status, next), ...next });
+    await this.#store(workflow, { ...removedFields(workflow.status, next), ...next });
     this.#writtenAtMs.set(uid, nowMs());
     telemetry.statusWritten(namespace, next, workflow.status);
     if (next.finishedAt !== undefined && workflow.status?.finishedAt === undefined)
-      telemetry.workflowEnded(namespace, next.state ?? '', Math.max(0, ranMs ?? shownSpanMs(next)) / 1_000);
-    if (isStateTransition(workflow.status, next)) this.#turned.add(uid);
-    else this.#turned.delete(uid);
+      telemetry.workflowEnded(namespace, next.state ?? '', Math.max(0, ranMs ?? durationInStatusMs(next)) / 1_000);
+    if (isStateTransition(workflow.status, next)) this.#transitioned.add(uid);
+    else this.#transitioned.delete(uid);
   }
 
   /**
    * Marks the current generation of an ended Workflow as observed and leaves the rest of its status. Throws
    * `KubeError`.
    */
-  async observe(workflow: Workflow): Promise<void> {
+  async markGenerationObserved(workflow: Workflow): Promise<void> {
     const { status, metadata } = workflow;
     const observedGeneration = metadata.generation;
     if (status === undefined || status.observedGeneration === observedGeneration) return;
@@ -165,7 +165,7 @@ export class WorkflowStatusWriter {
 
   forget(uid: string): void {
     this.#writtenAtMs.delete(uid);
-    this.#turned.delete(uid);
+    this.#transitioned.delete(uid);
     this.#computedAtMs.delete(uid);
     this.#knownSinceMs.delete(uid);
     this.#progressRateLimiter.forget(uid);
@@ -191,13 +191,13 @@ export class WorkflowStatusWriter {
 }
 
 /** The duration according to status, for a Workflow that ends without a run. */
-function shownSpanMs({ finishedAt = '', startedAt = finishedAt }: WorkflowStatus): number {
+function durationInStatusMs({ finishedAt = '', startedAt = finishedAt }: WorkflowStatus): number {
   return Date.parse(finishedAt) - Date.parse(startedAt);
 }
 
 /** When to reconcile again: when a write is due, or when the `expectedEnd` in status passes. */
-function comingBack(shown: WorkflowStatus | undefined, due: StatusDue, nowMs: number): { readonly again?: Requeue } {
-  const untilEndMs = Date.parse(shown?.expectedEnd ?? '') - nowMs;
+function nextRequeue(current: WorkflowStatus | undefined, due: StatusDue, nowMs: number): { readonly again?: Requeue } {
+  const untilEndMs = Date.parse(current?.expectedEnd ?? '') - nowMs;
   // A timer cannot be set for weeks.
   const times = [
     ...(untilEndMs > 0 ? [Math.min(untilEndMs, 86_400_000)] : []),
@@ -210,10 +210,10 @@ function comingBack(shown: WorkflowStatus | undefined, due: StatusDue, nowMs: nu
  * The fields to remove, as `null`. A status without a revision does not come from a run, so it keeps what the run
  * wrote. If it ends the Workflow, it removes `ofLiveRun`.
  */
-function goneFrom(shown: WorkflowStatus | undefined, next: WorkflowStatus): object {
-  if (shown === undefined || (next.rev === undefined && next.finishedAt === undefined)) return {};
-  const removable = next.rev === undefined ? ofLiveRun : passing;
+function removedFields(current: WorkflowStatus | undefined, next: WorkflowStatus): object {
+  if (current === undefined || (next.rev === undefined && next.finishedAt === undefined)) return {};
+  const removable = next.rev === undefined ? liveRunFields : transientFields;
   return Object.fromEntries(
-    removable.filter((key) => shown[key] !== undefined && next[key] === undefined).map((key) => [key, null]),
+    removable.filter((key) => current[key] !== undefined && next[key] === undefined).map((key) => [key, null]),
   );
 }

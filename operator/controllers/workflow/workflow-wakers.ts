@@ -42,6 +42,6 @@ export function workflowWakers(deps: ControllerDeps, enqueue: (key: string) => v
 }
 
 function liveIn(group: string, { reflectors, objectless }: ControllerDeps): readonly Workflow[] {
-  const withoutObject = objectless.list().filter((each) => workflowGroups(each).includes(group));
-  return [...reflectors.workflows.group(group), ...withoutObject].filter(isLive);
+  const canvasRuns = objectless.list().filter((each) => workflowGroups(each).includes(group));
+  return [...reflectors.workflows.group(group), ...canvasRuns].filter(isLive);
 }

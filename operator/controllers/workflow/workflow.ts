@@ -14,33 +14,33 @@ import type { Controller, Requeue } from '../../control/controller.ts';
 import { NotBegun } from '../../runs/recovery/not-begun.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
-import { BegunRuns } from './begun-runs.ts';
+import { ActiveRuns } from './begun-runs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { copyTemplate } from './copy-template.ts';
-import { RunlessStatuses } from './runless-statuses.ts';
+import { UndrivenStatusWriter } from './runless-statuses.ts';
 import { isUnlisted } from './scheduled-runs.ts';
-import { loss, shownRun } from './shown-run.ts';
+import { dataLostFailure, runFromStatus } from './shown-run.ts';
 import type { WorkflowAdmission } from './workflow-admission.ts';
 import { WorkflowEvents } from './workflow-events.ts';
 import { expireIfDue } from './workflow-expiry.ts';
 import { homeOf, routerFor, type FoundHome, type HomeDeps } from './workflow-home.ts';
-import { plannedWithApart } from './planned-with-apart.ts';
+import { planWithOffloadedCanvas } from './planned-with-apart.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
-import { completed, emptyStatus, runStatus, restoredStatus, waitingStatus } from './workflow-report.ts';
-import { isAskedInVain, isLive, settingsOf } from './workflow-settings.ts';
+import { withCheckpoint, emptyStatus, runStatus, restoredStatus, waitingStatus } from './workflow-report.ts';
+import { isRetryBlockedByCancel, isLive, settingsOf } from './workflow-settings.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 
 /** How soon to retry starting a run that another operator drives, in case this one is the leader after all. */
-const beginAgainMs = 1_000;
+const beginRetryMs = 1_000;
 
 /** How soon to retry recording an ended run in the history. */
-const recordAgainMs = 1_000;
+const historyRetryMs = 1_000;
 
 /** How soon to check again for a missing template, if its creation does not wake the Workflow earlier. */
-const templateAgainMs = 5_000;
+const templateRecheckMs = 5_000;
 
 /** The typical duration of a write of a run's state to Redis. */
-const acknowledgedMs = 50;
+const typicalRedisWriteMs = 50;
 
 export interface WorkflowControllerDeps extends ControllerDeps, HomeDeps {
   readonly writer: WorkflowStatusWriter;
@@ -54,58 +54,58 @@ export class WorkflowController implements Controller {
   readonly name = 'workflow';
   readonly #deps: WorkflowControllerDeps;
   readonly #events: WorkflowEvents;
-  readonly #begun: BegunRuns;
-  readonly #runless: RunlessStatuses;
+  readonly #activeRuns: ActiveRuns;
+  readonly #undriven: UndrivenStatusWriter;
 
   constructor(deps: WorkflowControllerDeps) {
     this.#deps = deps;
     this.#events = new WorkflowEvents(deps.events);
-    this.#begun = new BegunRuns(deps);
-    this.#runless = new RunlessStatuses(deps, this.#events);
+    this.#activeRuns = new ActiveRuns(deps);
+    this.#undriven = new UndrivenStatusWriter(deps, this.#events);
   }
 
   async reconcile(key: string): Promise<Requeue | undefined> {
-    const workflow = this.#wanted(key);
-    await this.#begun.dropPredecessor(key, workflow);
-    this.#runless.forgetPredecessor(key, workflow);
-    const isGone = workflow === undefined || workflow.metadata.deletionTimestamp !== undefined;
-    if (isGone || isUnlisted(workflow, this.#deps.reflectors)) {
+    const workflow = this.#workflowAt(key);
+    await this.#activeRuns.dropPredecessor(key, workflow);
+    this.#undriven.forgetPredecessor(key, workflow);
+    const isDeleted = workflow === undefined || workflow.metadata.deletionTimestamp !== undefined;
+    if (isDeleted || isUnlisted(workflow, this.#deps.reflectors)) {
       this.#deps.admission.release(key);
       return undefined;
     }
-    if (!isLive(workflow)) return this.#close(key, workflow);
-    this.#begun.forgetIfOutdated(workflow);
-    const driver = this.#begun.driverOf(runUidOf(workflow))?.driver;
-    const isShown = driver !== undefined && workflow.status?.home !== undefined;
-    return isShown ? this.#show(key, workflow, driver) : this.#begin(key, workflow);
+    if (!isLive(workflow)) return this.#cleanUp(key, workflow);
+    this.#activeRuns.forgetIfOutdated(workflow);
+    const driver = this.#activeRuns.driverOf(runUidOf(workflow))?.driver;
+    const hasStarted = driver !== undefined && workflow.status?.home !== undefined;
+    return hasStarted ? this.#syncStatus(key, workflow, driver) : this.#begin(key, workflow);
   }
 
   /** A Workflow counts as deleted as soon as its namespace is being deleted. */
-  #wanted(key: string): Workflow | undefined {
+  #workflowAt(key: string): Workflow | undefined {
     const workflow = this.#deps.objectless.workflowAt(key);
-    return workflow !== undefined && this.#deps.deletedNamespaces.isGoing(workflow) ? undefined : workflow;
+    return workflow !== undefined && this.#deps.deletedNamespaces.isTerminating(workflow) ? undefined : workflow;
   }
 
-  async #close(key: string, workflow: Workflow): Promise<Requeue | undefined> {
+  async #cleanUp(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     const isNewGeneration = workflow.status?.observedGeneration !== workflow.metadata.generation;
-    if (isNewGeneration && isAskedInVain(workflow)) this.#events.recordAskedInVain(workflow);
-    await this.#deps.writer.observe(workflow);
-    await this.#begun.end(runUidOf(workflow));
+    if (isNewGeneration && isRetryBlockedByCancel(workflow)) this.#events.recordRetryRefused(workflow);
+    await this.#deps.writer.markGenerationObserved(workflow);
+    await this.#activeRuns.end(runUidOf(workflow));
     this.#deps.admission.release(key);
     return isStoredCanvasRun(workflow) ? undefined : expireIfDue(workflow, this.#deps);
   }
 
   async #begin(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     const restored = restoredStatus(workflow, this.#deps);
-    if (restored !== undefined) return this.#runless.finish(workflow, restored);
-    if (unresolvedTemplateOf(workflow.spec) !== undefined) return this.#resolve(workflow);
+    if (restored !== undefined) return this.#undriven.finish(workflow, restored);
+    if (unresolvedTemplateOf(workflow.spec) !== undefined) return this.#resolveTemplate(workflow);
     // Reuse the cached outline: a change of one queue wakes all waiting Workflows, and planning a thousand steps takes
     // 14 ms.
-    const known = this.#deps.admission.waitingOutlineOf(workflow);
-    const home = known && this.#admittedHomeOf(workflow, known);
+    const cachedOutline = this.#deps.admission.waitingOutlineOf(workflow);
+    const home = cachedOutline && this.#admittedHomeOf(workflow, cachedOutline);
     return home !== undefined && 'reason' in home
-      ? this.#runless.wait(workflow, home)
-      : this.#planAndTake(key, workflow);
+      ? this.#undriven.wait(workflow, home)
+      : this.#planAndStart(key, workflow);
   }
 
   /** Returns the run's home if the run is admitted, or why it waits. */
@@ -114,28 +114,28 @@ export class WorkflowController implements Controller {
     return 'reason' in home ? home : (this.#deps.admission.waitOf(workflow, outline, home.engine) ?? home);
   }
 
-  async #planAndTake(key: string, workflow: Workflow): Promise<Requeue | undefined> {
-    const planned = await plannedWithApart(workflow, this.#deps);
-    if (!planned.ok) return this.#runless.finish(workflow, waitingStatus(workflow, refusal(planned.error), this.#deps));
+  async #planAndStart(key: string, workflow: Workflow): Promise<Requeue | undefined> {
+    const planned = await planWithOffloadedCanvas(workflow, this.#deps);
+    if (!planned.ok) return this.#undriven.finish(workflow, waitingStatus(workflow, invalidSpec(planned.error), this.#deps));
     const { plan, outline } = planned.value;
-    if (outline === undefined) return this.#runless.finish(workflow, emptyStatus(workflow, plan, this.#deps));
+    if (outline === undefined) return this.#undriven.finish(workflow, emptyStatus(workflow, plan, this.#deps));
     const home = this.#admittedHomeOf(workflow, outline);
-    if ('reason' in home) return this.#runless.wait(workflow, home);
+    if ('reason' in home) return this.#undriven.wait(workflow, home);
     const [driver] = await Promise.all([
-      this.#take(key, workflow, { planned: planned.value, ...home }),
+      this.#beginInEngine(key, workflow, { planned: planned.value, ...home }),
       this.#deps.history.prepare(workflow, plan, home.connection.ref.name),
     ]);
-    if (driver === 'Later') return { requeueAfterMs: beginAgainMs };
+    if (driver === 'Later') return { requeueAfterMs: beginRetryMs };
     if (driver === undefined)
-      return this.#runless.finish(workflow, waitingStatus(workflow, loss(workflow), this.#deps));
+      return this.#undriven.finish(workflow, waitingStatus(workflow, dataLostFailure(workflow), this.#deps));
     return this.#start(key, workflow, { driver, connection: home.connection });
   }
 
-  async #resolve(workflow: Workflow): Promise<Requeue | undefined> {
+  async #resolveTemplate(workflow: Workflow): Promise<Requeue | undefined> {
     const why = await copyTemplate(workflow, this.#deps);
     if (why === undefined) return undefined;
-    if (why.reason === 'Invalid') return this.#runless.finish(workflow, waitingStatus(workflow, why, this.#deps));
-    return this.#runless.wait(workflow, { ...why, againMs: templateAgainMs });
+    if (why.reason === 'Invalid') return this.#undriven.finish(workflow, waitingStatus(workflow, why, this.#deps));
+    return this.#undriven.wait(workflow, { ...why, againMs: templateRecheckMs });
   }
 
   async #start(
@@ -145,18 +145,18 @@ export class WorkflowController implements Controller {
   ): Promise<Requeue | undefined> {
     const { home, lost } = workflow.status ?? {};
     const wasDriven = this.#deps.engines.rememberedRun(runUidOf(workflow))?.wasReleased === true;
-    const isInDoubt = !wasDriven && home?.runId !== connection.resultsRunId;
-    this.#begun.track(key, { run: driver.run.key, home: connection.ref, lost, isInDoubt });
+    const mayHaveLostData = !wasDriven && home?.runId !== connection.resultsRunId;
+    this.#activeRuns.track(key, { run: driver.run.key, home: connection.ref, lost, mayHaveLostData });
     const { settings, view } = driver.run;
     if (settings.cancel && view.state.cancelled === '') this.#events.recordCancel(workflow, view.evaluation);
     // Only a run without a home gets one, since a home never changes. If another server replaces it, the data in Redis
     // shows that, not the connection's name.
     const newHome = home === undefined ? connection : undefined;
     const wasWritten = await this.#recordRound(key, workflow, driver, newHome);
-    return wasWritten ? undefined : this.#show(key, workflow, driver);
+    return wasWritten ? undefined : this.#syncStatus(key, workflow, driver);
   }
 
-  async #take(
+  async #beginInEngine(
     key: string,
     workflow: Workflow,
     at: { readonly planned: PlannedWorkflow; readonly engine: RunEngine; readonly connection: OpenConnection },
@@ -167,7 +167,7 @@ export class WorkflowController implements Controller {
       ...{ uid, plan, digest, recordsRoundsInStatus: true },
       router: routerFor(workflow, at.planned, at.connection, this.#deps),
       settings: settingsOf(workflow),
-      shown: shownRun(workflow),
+      shown: runFromStatus(workflow),
       remembered: this.#deps.engines.rememberedRun(uid),
       onChange: () => this.#deps.enqueue(key),
     };
@@ -180,23 +180,23 @@ export class WorkflowController implements Controller {
     }
   }
 
-  async #show(key: string, workflow: Workflow, driver: RunDriver): Promise<Requeue | undefined> {
+  async #syncStatus(key: string, workflow: Workflow, driver: RunDriver): Promise<Requeue | undefined> {
     this.#configure(workflow, driver);
     // Status never shows changes that Redis has not confirmed, because Redis rejects them if this operator is no longer
     // the leader.
-    if (driver.run.isAhead) return { requeueAfterMs: acknowledgedMs };
+    if (driver.run.isAhead) return { requeueAfterMs: typicalRedisWriteMs };
     if (await this.#recordRound(key, workflow, driver)) return undefined;
     const slots = driver.run.view.state.slots.length / slotBytes;
     const { writer } = this.#deps;
     const delayMs = Math.max(writer.computeDelayMs(runUidOf(workflow), slots), writer.canvasRunDelayMs(workflow));
-    if (delayMs > 0 && driver.isGoingOn) return { requeueAfterMs: delayMs };
+    if (delayMs > 0 && driver.isActive) return { requeueAfterMs: delayMs };
     const status = this.#statusOf(key, workflow, driver);
     if (status.finishedAt !== undefined) {
       if (!hasEnded(driver)) return undefined;
       if ((await this.#deps.history.add(workflow, status, driver)) === 'Later')
-        return { requeueAfterMs: recordAgainMs };
+        return { requeueAfterMs: historyRetryMs };
     }
-    const complete = (): WorkflowStatus => completed(status, driver);
+    const complete = (): WorkflowStatus => withCheckpoint(status, driver);
     const facts = { ranMs: driver.run.nowTicks * tickMs, isAwaited: driver.awaitsStatus };
     const { again, written } = await writer.writeIfDue(workflow, status, complete, facts);
     if (!written) return again;
@@ -207,7 +207,7 @@ export class WorkflowController implements Controller {
 
   #configure(workflow: Workflow, driver: RunDriver): void {
     const settings = settingsOf(workflow);
-    if (settings.cancel && !driver.run.settings.cancel && driver.isGoingOn)
+    if (settings.cancel && !driver.run.settings.cancel && driver.isActive)
       this.#events.recordCancel(workflow, driver.run.view.evaluation);
     driver.configure(settings);
   }
@@ -218,14 +218,14 @@ export class WorkflowController implements Controller {
    */
   async #recordRound(key: string, workflow: Workflow, driver: RunDriver, home?: OpenConnection): Promise<boolean> {
     const { round } = driver.run.identity;
-    const isRecorded = isRoundRecorded(workflow, round) && !this.#begun.needsWrite(key, driver);
+    const isRecorded = isRoundRecorded(workflow, round) && !this.#activeRuns.needsWrite(key, driver);
     const next = isRecorded ? undefined : this.#statusOf(key, workflow, driver);
     // A round that has already ended sends nothing. Its status is written in the normal way, once its result can be
     // read.
     const isWritten = next !== undefined && (home !== undefined || next.finishedAt === undefined);
     if (isWritten) {
       const where = home === undefined ? {} : { home: { connection: home.ref.name, runId: home.resultsRunId } };
-      await this.#deps.writer.write(workflow, { ...completed(next, driver), ...where }, driver.run.nowTicks * tickMs);
+      await this.#deps.writer.write(workflow, { ...withCheckpoint(next, driver), ...where }, driver.run.nowTicks * tickMs);
       this.#events.recordChange(workflow, next);
     }
     driver.release(round);
@@ -234,10 +234,10 @@ export class WorkflowController implements Controller {
   }
 
   #statusOf(key: string, workflow: Workflow, driver: RunDriver): WorkflowStatus {
-    const status = runStatus(workflow, driver, this.#begun.lostBefore(key), this.#deps);
+    const status = runStatus(workflow, driver, this.#activeRuns.lostBefore(key), this.#deps);
     const { history, runCosts } = this.#deps;
     const { plan, taskReports: told } = driver.run;
-    const cost = runCosts.shownOf(workflow, status, { plan, heardTasks: told.workers.size });
+    const cost = runCosts.statusCostOf(workflow, status, { plan, heardTasks: told.workers.size });
     return { ...status, ...defined({ expectedEnd: history.expectedEnd(driver), cost }) };
   }
 }
@@ -253,6 +253,6 @@ function isRoundRecorded({ status }: Workflow, round: number): boolean {
   return status?.home !== undefined && (status.round ?? -1) >= round;
 }
 
-function refusal(message: string) {
+function invalidSpec(message: string) {
   return { reason: 'Invalid', message } as const;
 }

@@ -14,18 +14,18 @@ export class WriteRateLimiter {
   }
 
   /** How long the caller must wait for its token. 0 means that it may write now, and consumes the token. */
-  waitMs(who: string, nowMs: number): number {
-    const tokenAtMs = this.#reservedAtMs.get(who) ?? this.#next(nowMs);
-    if (tokenAtMs > nowMs) this.#reservedAtMs.set(who, tokenAtMs);
-    else this.#reservedAtMs.delete(who);
+  waitMs(caller: string, nowMs: number): number {
+    const tokenAtMs = this.#reservedAtMs.get(caller) ?? this.#reserve(nowMs);
+    if (tokenAtMs > nowMs) this.#reservedAtMs.set(caller, tokenAtMs);
+    else this.#reservedAtMs.delete(caller);
     return Math.max(0, tokenAtMs - nowMs);
   }
 
-  forget(who: string): void {
-    this.#reservedAtMs.delete(who);
+  forget(caller: string): void {
+    this.#reservedAtMs.delete(caller);
   }
 
-  #next(nowMs: number): number {
+  #reserve(nowMs: number): number {
     const tokenAtMs = Math.max(nowMs - 1_000, this.#nextMs);
     this.#nextMs = tokenAtMs + 1_000 / this.#perSecond;
     return tokenAtMs;

@@ -5,10 +5,10 @@ import type { Caller } from '#io/kube/caller.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isAllowed } from '#io/kube/reviews.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import type { Target } from '../serving/api-path.ts';
+import type { RequestTarget } from '../serving/api-path.ts';
 
 /** Throws `Forbidden` unless the caller may perform the request. */
-export async function requireAccess(client: KubeClient, caller: Caller, target: Target): Promise<void> {
+export async function requireAccess(client: KubeClient, caller: Caller, target: RequestTarget): Promise<void> {
   const { verb, resource, namespace = '', name = '', subresource = '' } = target;
   const group = { group: dataApiGroup, version: dataApiVersion };
   if (await isAllowed(client, caller, { ...group, verb, resource, namespace, name, subresource })) return;
@@ -18,7 +18,7 @@ export async function requireAccess(client: KubeClient, caller: Caller, target: 
 }
 
 /** Throws `Forbidden` unless the caller may read the logs of all pods in the target's namespace, or in the cluster. */
-export async function requirePodLogs(client: KubeClient, caller: Caller, { namespace = '' }: Target): Promise<void> {
+export async function requirePodLogs(client: KubeClient, caller: Caller, { namespace = '' }: RequestTarget): Promise<void> {
   if (await isAllowed(client, caller, { group: '', verb: 'get', resource: 'pods', subresource: 'log', namespace }))
     return;
   const where = namespace === '' ? 'at the cluster scope' : `in the namespace "${namespace}"`;

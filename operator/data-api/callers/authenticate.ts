@@ -4,21 +4,21 @@ import type { IncomingMessage } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import type { Caller } from '#io/kube/caller.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { callerIn } from './caller.ts';
+import { callerFromHeaders } from './caller.ts';
 import type { FrontProxy } from './front-proxy.ts';
 
 /**
  * Returns the caller. Throws `Unauthorized` unless the API server itself has proxied the request and names the user.
  */
 export function authenticate({ socket, headersDistinct }: IncomingMessage, proxy: FrontProxy | undefined): Caller {
-  const isFromProxy = proxy !== undefined && socket instanceof TLSSocket && isShown(socket, proxy);
-  const caller = isFromProxy ? callerIn(headersDistinct, proxy.headers) : undefined;
+  const isFromProxy = proxy !== undefined && socket instanceof TLSSocket && hasProxyCertificate(socket, proxy);
+  const caller = isFromProxy ? callerFromHeaders(headersDistinct, proxy.headers) : undefined;
   if (caller !== undefined) return caller;
   throw new ApiFailure('Unauthorized', 'only the API server of the cluster may ask: use kubectl, or its address');
 }
 
 /** Whether the peer has presented the client certificate of the front proxy. */
-function isShown(socket: TLSSocket, { allowedNames }: FrontProxy): boolean {
+function hasProxyCertificate(socket: TLSSocket, { allowedNames }: FrontProxy): boolean {
   if (!socket.authorized) return false;
   const { CN: name } = socket.getPeerCertificate().subject;
   return allowedNames.length === 0 || allowedNames.includes(String(name));

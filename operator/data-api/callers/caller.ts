@@ -17,12 +17,12 @@ type Headers = Readonly<Record<string, readonly string[] | undefined>>;
  * Returns undefined if the headers name no user. Use it only for requests that are verified to come from the API
  * server.
  */
-export function callerIn(headers: Headers, names: CallerHeaders): Caller | undefined {
+export function callerFromHeaders(headers: Headers, names: CallerHeaders): Caller | undefined {
   const [user = ''] = firstOf(headers, names.user);
   if (user === '') return undefined;
   const extra = Object.entries(headers).flatMap(([name, values = []]) => {
     const prefix = names.extraPrefixes.find((each) => name.startsWith(each));
-    return prefix === undefined ? [] : [[keyOf(name.slice(prefix.length)), values] as const];
+    return prefix === undefined ? [] : [[decodeExtraKey(name.slice(prefix.length)), values] as const];
   });
   const [uid = ''] = firstOf(headers, names.uid);
   return { user, uid, groups: firstOf(headers, names.groups), extra: Object.fromEntries(extra) };
@@ -36,7 +36,7 @@ function firstOf(headers: Headers, names: readonly string[]): readonly string[] 
  * Decodes the key of an extra attribute. It is percent-encoded, because it may contain characters that header names may
  * not.
  */
-function keyOf(text: string): string {
+function decodeExtraKey(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

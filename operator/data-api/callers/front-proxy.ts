@@ -32,7 +32,7 @@ export async function readFrontProxy(client: KubeClient, log: Log): Promise<Fron
     log.warn(configMapName, 'the API server has no front proxy (--requestheader-client-ca-file): nobody can be let in');
     return undefined;
   }
-  const list = (name: string): readonly string[] => listIn(data[`requestheader-${name}`]);
+  const list = (name: string): readonly string[] => parseList(data[`requestheader-${name}`]);
   const headers = (name: string): readonly string[] => list(name).map((each) => each.toLowerCase());
   return {
     ca,
@@ -46,7 +46,7 @@ export async function readFrontProxy(client: KubeClient, log: Log): Promise<Fron
   };
 }
 
-function listIn(text = '[]'): readonly string[] {
+function parseList(text = '[]'): readonly string[] {
   const list: unknown = JSON.parse(text);
   return Array.isArray(list) ? list.filter((each) => typeof each === 'string') : [];
 }

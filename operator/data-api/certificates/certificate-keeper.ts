@@ -16,7 +16,7 @@ export interface ServingCertificate {
   readonly authorities: string;
 }
 
-export interface CertificateKeeperOptions {
+export interface ServingCertificateOptions {
   readonly client: KubeClient;
   /** The Secret, which the chart creates empty. */
   readonly secret: ObjectName;
@@ -33,7 +33,7 @@ interface Secret extends KubeObject {
  * Returns the certificate in the Secret, and renews it first if that is due. If two pods renew it at the same time, the
  * first write wins and the other pod adopts it.
  */
-export async function currentCertificate(options: CertificateKeeperOptions): Promise<ServingCertificate> {
+export async function currentCertificate(options: ServingCertificateOptions): Promise<ServingCertificate> {
   const { client, secret: name, host, lifeMs } = options;
   const secret = await readObject<Secret>(client, resources.secrets, name);
   if (secret === undefined) {
@@ -59,14 +59,14 @@ export async function currentCertificate(options: CertificateKeeperOptions): Pro
 async function write(client: KubeClient, { metadata }: Secret, made: ServingCertificate): Promise<void> {
   const { name, namespace = '', resourceVersion } = metadata;
   const data = { 'tls.crt': made.certificate, 'tls.key': made.key, 'ca.crt': made.authorities };
-  const coded = Object.fromEntries(
+  const encoded = Object.fromEntries(
     Object.entries(data).map(([key, text]) => [key, Buffer.from(text).toString('base64')]),
   );
   await client.call({
     method: 'PATCH',
     path: objectPath(resources.secrets, { namespace, name }),
     contentType: 'application/merge-patch+json',
-    body: JSON.stringify({ metadata: { resourceVersion }, data: coded }),
+    body: JSON.stringify({ metadata: { resourceVersion }, data: encoded }),
   });
 }
 
@@ -77,7 +77,7 @@ function certificateIn({ data = {} }: Secret): ServingCertificate | undefined {
   return certificate === '' || key === '' || authorities === '' ? undefined : { certificate, key, authorities };
 }
 
-function isFresh({ certificate }: ServingCertificate, { host, lifeMs }: CertificateKeeperOptions): boolean {
+function isFresh({ certificate }: ServingCertificate, { host, lifeMs }: ServingCertificateOptions): boolean {
   try {
     const read = new X509Certificate(certificate);
     return read.checkHost(host) !== undefined && Date.parse(read.validTo) - Date.now() > lifeMs / 3;

@@ -14,7 +14,7 @@ import {
 } from '@peculiar/x509';
 
 /** A certificate for one host, and the CA that signed it. All fields are PEM. */
-export interface MadeCertificate {
+export interface GeneratedCertificate {
   readonly certificate: string;
   readonly key: string;
   readonly authority: string;
@@ -24,18 +24,18 @@ const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const;
 const signingAlgorithm = { name: 'ECDSA', hash: 'SHA-256' } as const;
 
 /** Certificates are backdated by this much, because the clocks of other machines may be behind. */
-const EARLIER_MS = 3_600_000;
+const BACKDATE_MS = 3_600_000;
 
 /**
  * Generates a certificate and a new CA for it. The CA's key is discarded immediately, so nobody can ever sign another
  * certificate with it.
  */
-export async function makeCertificate(host: string, lifeMs: number, nowMs = Date.now()): Promise<MadeCertificate> {
-  const [authority, own] = await Promise.all([makeKeys(), makeKeys()]);
+export async function makeCertificate(host: string, lifeMs: number, nowMs = Date.now()): Promise<GeneratedCertificate> {
+  const [authority, serverKeys] = await Promise.all([makeKeys(), makeKeys()]);
   const issuer = `CN=Arpeggio data API ${new Date(nowMs).toISOString()}`;
   const shared = {
     issuer,
-    notBefore: new Date(nowMs - EARLIER_MS),
+    notBefore: new Date(nowMs - BACKDATE_MS),
     notAfter: new Date(nowMs + lifeMs),
     signingKey: authority.privateKey,
     signingAlgorithm,
@@ -54,7 +54,7 @@ export async function makeCertificate(host: string, lifeMs: number, nowMs = Date
     ...shared,
     // A common name is limited to 64 characters. Host names may be longer, and clients no longer read them from there.
     subject: 'CN=arpeggio-data-api',
-    publicKey: own.publicKey,
+    publicKey: serverKeys.publicKey,
     extensions: [
       new BasicConstraintsExtension(false, undefined, true),
       new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true),
@@ -65,7 +65,7 @@ export async function makeCertificate(host: string, lifeMs: number, nowMs = Date
   });
   return {
     certificate: signed.toString('pem'),
-    key: await pemOf(own.privateKey),
+    key: await pemOf(serverKeys.privateKey),
     authority: signer.toString('pem'),
   };
 }

@@ -18,7 +18,7 @@ export interface RegistrationOptions {
 }
 
 /** The backoff before the APIService is created again after the operator has removed it. It doubles each time. */
-const [FIRST_WAIT_MS, MAX_BACKOFF_MS] = [30_000, 3_600_000];
+const [INITIAL_BACKOFF_MS, MAX_BACKOFF_MS] = [30_000, 3_600_000];
 
 /**
  * Makes the API server proxy requests for our group to this server. The chart cannot do that: an APIService whose
@@ -26,10 +26,10 @@ const [FIRST_WAIT_MS, MAX_BACKOFF_MS] = [30_000, 3_600_000];
  * before it. The operator removes it when the API server cannot reach this server
  * (`operator/maintenance/unreachable-data-api.ts`).
  */
-export class Registration {
+export class ApiServiceRegistration {
   readonly #options: RegistrationOptions;
-  #isMade = false;
-  #waitMs = FIRST_WAIT_MS;
+  #isRegistered = false;
+  #backoffMs = INITIAL_BACKOFF_MS;
   #notBeforeMs = 0;
 
   constructor(options: RegistrationOptions) {
@@ -37,22 +37,22 @@ export class Registration {
   }
 
   /** Creates or updates the APIService with these CAs, unless it is up to date. */
-  async keep(authorities: string): Promise<void> {
+  async ensure(authorities: string): Promise<void> {
     const { client, log, port } = this.#options;
     const found = await readClusterObject<ApiService>(client, resources.apiServices, dataApiRegistration);
     const caBundle = Buffer.from(authorities).toString('base64');
-    if (found !== undefined && unreachableSince(found) === undefined) this.#waitMs = FIRST_WAIT_MS;
-    if (found?.spec?.caBundle === caBundle) return void (this.#isMade = true);
-    if (found === undefined && this.#isMade) {
-      this.#isMade = false;
-      this.#notBeforeMs = Date.now() + this.#waitMs;
+    if (found !== undefined && unreachableSince(found) === undefined) this.#backoffMs = INITIAL_BACKOFF_MS;
+    if (found?.spec?.caBundle === caBundle) return void (this.#isRegistered = true);
+    if (found === undefined && this.#isRegistered) {
+      this.#isRegistered = false;
+      this.#notBeforeMs = Date.now() + this.#backoffMs;
       const why = `may the API server connect to the pods of the data API, at port ${port}? See dataApi.port and dataApi.hostNetwork of the chart`;
-      log.warn({ againInSeconds: this.#waitMs / 1000 }, `the registration at the API server was removed: ${why}`);
-      this.#waitMs = Math.min(this.#waitMs * 2, MAX_BACKOFF_MS);
+      log.warn({ againInSeconds: this.#backoffMs / 1000 }, `the registration at the API server was removed: ${why}`);
+      this.#backoffMs = Math.min(this.#backoffMs * 2, MAX_BACKOFF_MS);
     }
     if (found === undefined && Date.now() < this.#notBeforeMs) return;
     await this.#write(caBundle);
-    this.#isMade = true;
+    this.#isRegistered = true;
   }
 
   async #write(caBundle: string): Promise<void> {

@@ -7,11 +7,11 @@ import { readFrontProxy, type FrontProxy } from '../callers/front-proxy.ts';
 import type { DataApiConfig } from '../config.ts';
 import type { ApiServer } from '../serving/server.ts';
 import { currentCertificate, type ServingCertificate } from './certificate-keeper.ts';
-import { Registration } from './registration.ts';
+import { ApiServiceRegistration } from './registration.ts';
 
-const TRY_AGAIN_MS = 2_000;
+const RETRY_DELAY_MS = 2_000;
 
-export interface UpkeepOptions {
+export interface TlsManagerOptions {
   readonly client: KubeClient;
   readonly config: DataApiConfig;
   readonly log: Log;
@@ -19,59 +19,59 @@ export interface UpkeepOptions {
 }
 
 /** What mutual TLS needs: this server's certificate, and the configuration of the front proxy. */
-export interface Acquaintance {
+export interface TlsSettings {
   readonly certificate: ServingCertificate;
   readonly frontProxy: FrontProxy | undefined;
 }
 
 /** Loads the TLS settings at startup, and refreshes them in the background. */
-export class Upkeep {
-  readonly #options: UpkeepOptions;
-  readonly #registration: Registration;
+export class TlsManager {
+  readonly #options: TlsManagerOptions;
+  readonly #registration: ApiServiceRegistration;
 
-  constructor(options: UpkeepOptions) {
+  constructor(options: TlsManagerOptions) {
     this.#options = options;
     const { client, log, config } = options;
     const service = { namespace: config.namespace, name: config.serviceName };
-    this.#registration = new Registration({ client, log, service, port: config.port, owner: config.ownerName });
+    this.#registration = new ApiServiceRegistration({ client, log, service, port: config.port, owner: config.ownerName });
   }
 
   /** Loads what the server needs to start listening. Retries until it succeeds. */
-  begin(): Promise<Acquaintance> {
-    return this.#untilDone(() => this.#read());
+  load(): Promise<TlsSettings> {
+    return this.#withRetries(() => this.#read());
   }
 
   /** Registers the server, and then renews whatever is due until the signal aborts. */
-  async keep(server: ApiServer, known: Acquaintance): Promise<{ readonly running: Promise<void> }> {
-    await this.#untilDone(() => this.#registration.keep(known.certificate.authorities));
+  async start(server: ApiServer, known: TlsSettings): Promise<{ readonly running: Promise<void> }> {
+    await this.#withRetries(() => this.#registration.ensure(known.certificate.authorities));
     return { running: this.#run(server, known) };
   }
 
-  async #run(server: ApiServer, begun: Acquaintance): Promise<void> {
+  async #run(server: ApiServer, initial: TlsSettings): Promise<void> {
     const { config, signal } = this.#options;
-    let known = begun;
-    while (await hasRested(config.checkIntervalMs, signal)) {
+    let known = initial;
+    while (await sleepUnlessAborted(config.checkIntervalMs, signal)) {
       // A failure is logged and retried. The current certificates remain valid for days.
-      known = await this.#untilDone(() => this.#renew(server, known)).catch(() => known);
+      known = await this.#withRetries(() => this.#renew(server, known)).catch(() => known);
     }
   }
 
-  async #renew(server: ApiServer, known: Acquaintance): Promise<Acquaintance> {
+  async #renew(server: ApiServer, known: TlsSettings): Promise<TlsSettings> {
     const next = await this.#read();
-    await this.#registration.keep(next.certificate.authorities);
+    await this.#registration.ensure(next.certificate.authorities);
     if (!isSame(next.frontProxy, known.frontProxy)) {
       server.setFrontProxy(next.frontProxy);
     }
     if (next.certificate.certificate !== known.certificate.certificate) {
       // The API server learns of the new CA within moments. Until then it accepts only the old certificate.
-      await hasRested(Math.min(5_000, this.#options.config.checkIntervalMs), this.#options.signal);
+      await sleepUnlessAborted(Math.min(5_000, this.#options.config.checkIntervalMs), this.#options.signal);
       server.setCertificate(next.certificate);
       this.#options.log.info({}, 'the certificate of the data API was renewed');
     }
     return next;
   }
 
-  async #read(): Promise<Acquaintance> {
+  async #read(): Promise<TlsSettings> {
     const { client, log, config } = this.#options;
     const { namespace, serviceName: name, certificateLifeMs: lifeMs } = config;
     const host = `${name}.${namespace}.svc`;
@@ -79,7 +79,7 @@ export class Upkeep {
     return { certificate, frontProxy: await readFrontProxy(client, log) };
   }
 
-  async #untilDone<T>(work: () => Promise<T>): Promise<T> {
+  async #withRetries<T>(work: () => Promise<T>): Promise<T> {
     const { log, signal } = this.#options;
     for (;;) {
       signal.throwIfAborted();
@@ -87,7 +87,7 @@ export class Upkeep {
         return await work();
       } catch (error) {
         log.warn({ err: error }, 'the data API could not be introduced to the API server; trying again');
-        await hasRested(TRY_AGAIN_MS, signal);
+        await sleepUnlessAborted(RETRY_DELAY_MS, signal);
       }
     }
   }
@@ -97,7 +97,7 @@ function isSame(one: unknown, other: unknown): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
-function hasRested(ms: number, signal: AbortSignal): Promise<boolean> {
+function sleepUnlessAborted(ms: number, signal: AbortSignal): Promise<boolean> {
   return abortableSleep(processTimers, ms, signal).then(
     () => true,
     () => false,

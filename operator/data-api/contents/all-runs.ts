@@ -10,33 +10,33 @@ import type { CanvasRunReader } from '#io/objectless/objectless-store.ts';
 import { oldestFirst, type CanvasRunRequest } from '#io/objectless/run-queries.ts';
 import type { CanvasRunList, ListedCanvasRun } from '#io/objectless/objectless-store.ts';
 import type { RunListCursor, RunListQuery } from '#io/objectless/run-queries.ts';
-import { abridged } from '#io/objectless/objectless-text.ts';
+import { withMutableSpecOnly } from '#io/objectless/objectless-text.ts';
 import type { RedisCanvasRunStore } from '#io/objectless/redis/redis-objectless-store.ts';
-import { parseSmallState } from '#io/objectless/released-small-runs.ts';
+import { parseLegacyRunState } from '#io/objectless/released-small-runs.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import { showsResult } from '../../controllers/workflow/workflow-settings.ts';
 import { finishedStatus, observeSteps, SHOWN_BYTES, stateOfRecord } from '../../sent-canvases/recorded-run.ts';
 import { translateRecord, type ReadingContext } from '../../sent-canvases/recorded-run.ts';
 
-export interface RunSources extends ReadingContext {
+export interface CanvasRunSources extends ReadingContext {
   readonly store: RedisCanvasRunStore;
-  readonly results: Pick<ResultStore, 'read' | 'glance'>;
+  readonly results: Pick<ResultStore, 'read' | 'preview'>;
 }
 
 /** One instance serves one request. */
-export class AllRuns implements CanvasRunReader {
-  readonly #sources: RunSources;
+export class CombinedCanvasRunReader implements CanvasRunReader {
+  readonly #sources: CanvasRunSources;
   #showsResults: Promise<boolean> | undefined;
 
-  constructor(sources: RunSources) {
+  constructor(sources: CanvasRunSources) {
     this.#sources = sources;
   }
 
-  async list(listName: CanvasRunList, asked: RunListQuery): Promise<readonly ListedCanvasRun[]> {
+  async list(listName: CanvasRunList, query: RunListQuery): Promise<readonly ListedCanvasRun[]> {
     const { store } = this.#sources;
-    const { most, skipsSmall = false, smallWith = '' } = asked;
-    const marks = listName === 'Failed' || (listName === 'Live' && skipsSmall) ? [] : await store.records.list(listName, asked);
-    const stored = await store.list(listName, asked);
+    const { most, skipsSmall = false, smallWith = '' } = query;
+    const marks = listName === 'Failed' || (listName === 'Live' && skipsSmall) ? [] : await store.records.list(listName, query);
+    const stored = await store.list(listName, query);
     const all = new Map<string, RunListCursor & { readonly run?: StoredCanvasRun }>(marks.map((mark) => [mark.name, mark]));
     for (const { atMs, run } of stored) all.set(run.metadata.name, { name: run.metadata.name, atMs, run });
     const page = [...all.values()].sort((one, other) => oldestFirst(other, one)).slice(0, most);
@@ -45,10 +45,10 @@ export class AllRuns implements CanvasRunReader {
     const wanted = records.filter(({ name, id }) => `${name} ${id}`.toLowerCase().includes(smallWith));
     const shown = new Map(await Promise.all(wanted.map(async (each) => [each.name, await this.#show(each)] as const)));
     const listed = page.flatMap(({ name, atMs, run = shown.get(name)?.run }) =>
-      run ? [{ atMs, run: abridged(run) }] : [],
+      run ? [{ atMs, run: withMutableSpecOnly(run) }] : [],
     );
     // Continues with the next page, because an empty page would look like the end of the list.
-    return listed.length > 0 || page.length === 0 ? listed : this.list(listName, { ...asked, after: page.at(-1) });
+    return listed.length > 0 || page.length === 0 ? listed : this.list(listName, { ...query, after: page.at(-1) });
   }
 
   async counts(): Promise<Readonly<Record<CanvasRunList, number>>> {
@@ -72,7 +72,7 @@ export class AllRuns implements CanvasRunReader {
     const [record] = await store.records.read([name], 'WithMessage');
     if (record !== undefined) return record.uid === uid ? (await this.#show(record))?.stored : undefined;
     const released = await store.released.readSmall(name);
-    return released?.uid === uid ? parseSmallState(released)?.stored : undefined;
+    return released?.uid === uid ? parseLegacyRunState(released)?.stored : undefined;
   }
 
   apart(uid: string): Promise<string | undefined> {

@@ -2,14 +2,14 @@
 // It is rejected with advice if the message is unreadable, has expired or belongs to a Workflow.
 import { msOf } from '#core/base/iso-date.ts';
 import { fieldsOf } from '#core/base/json-fields.ts';
-import type { FoundLetter } from '#core/queue-contents/show-dead-letter.ts';
+import type { FoundDeadLetter } from '#core/queue-contents/show-dead-letter.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 
 /** Throws `Invalid` unless the patch requests a resend, and a resend makes sense. */
-export function requireSendAgain(change: unknown, { object, facts }: FoundLetter): void {
+export function requireSendAgain(change: unknown, { object, facts }: FoundDeadLetter): void {
   if (!isSendAgain(change)) {
-    const way = `kubectl label deadletter ${object.metadata.name} send=again`;
-    throw new ApiFailure('Invalid', `a dead letter cannot be changed, only sent again: ${way}`);
+    const command = `kubectl label deadletter ${object.metadata.name} send=again`;
+    throw new ApiFailure('Invalid', `a dead letter cannot be changed, only sent again: ${command}`);
   }
   if (object.reason === 'Unreadable') {
     throw new ApiFailure('Invalid', 'this entry holds no message, so there is nothing to send: delete it');

@@ -16,7 +16,7 @@ import { backlogSchema, type BacklogFields } from '#core/resources/queue-content
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { ParkedCount } from '#io/brokers/queue-contents.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { strayQueues } from '../waiting/stray-queues.ts';
+import { findStrayQueues } from '../waiting/stray-queues.ts';
 import type { OpenQueue, QueueGateway } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
@@ -44,7 +44,7 @@ export class Backlogs implements ServedResource<Backlog> {
   async list({ namespace, labels, fields }: Selection): Promise<Page<Backlog>> {
     const [items, warnings]: [Backlog[], string[]] = [[], []];
     if (labels.some(({ key, operator }) => key === strayLabel && ['Exists', 'In'].includes(operator))) {
-      const strays = await strayQueues(this.#gateway, await this.#gateway.list(namespace), warnings);
+      const strays = await findStrayQueues(this.#gateway, await this.#gateway.list(namespace), warnings);
       const isWanted = ({ metadata: { name, namespace: home, labels: own } }: Backlog): boolean =>
         isSelected(own, labels) && isSelected({ 'metadata.name': name, 'metadata.namespace': home }, fields);
       const all = strays.map((each) => showStrayBacklog(each.namespace, each.name, each.stray));
@@ -127,8 +127,8 @@ function keyedCounts(
   { connection }: OpenQueue,
 ): Pick<BacklogFields, 'parked' | 'merged' | 'beyondMaxParked'> {
   // A broker that can list its waiting messages has them in Redis already, so `maxParked` keeps none out.
-  const isBound = isFull && !connection.broker.traits.canListWaiting && inBroker > parked;
-  return { parked, merged, ...(isBound ? { beyondMaxParked: inBroker - parked } : {}) };
+  const isAtMaxParked = isFull && !connection.broker.traits.canListWaiting && inBroker > parked;
+  return { parked, merged, ...(isAtMaxParked ? { beyondMaxParked: inBroker - parked } : {}) };
 }
 
 async function countNames({ contents }: OpenQueue): Promise<Pick<Backlog, 'tasks' | 'counted'>> {
@@ -141,5 +141,5 @@ async function countNames({ contents }: OpenQueue): Promise<Pick<Backlog, 'tasks
     if (step === undefined || search.place.stage > 0) break;
     counted += step.looked;
   }
-  return counted === 0 ? {} : { tasks: [...search.names.fewOf(counted)], counted };
+  return counted === 0 ? {} : { tasks: [...search.names.topNames(counted)], counted };
 }

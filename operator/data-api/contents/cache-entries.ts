@@ -1,6 +1,6 @@
 // Serves the CacheEntry resource of the data API (`kubectl get cacheentries`): the cached results of tasks with
 // `cache`, read from the Redis of each connection. Deleting an entry invalidates it.
-import { entryColumns, showEntry, type ShownEntry } from '#core/cache/show-entry.ts';
+import { cacheEntryColumns, toCacheEntryObject, type CacheEntryObject } from '#core/cache/show-entry.ts';
 import { isSelected } from '#core/queue-contents/selector.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { cacheEntrySchema } from '#core/resources/queue-contents/cache-entry.ts';
@@ -24,14 +24,14 @@ interface CacheLocation {
 }
 
 /** Lists, gets and deletes cache entries. */
-export class CacheEntries implements ServedResource<ShownEntry> {
+export class CacheEntries implements ServedResource<CacheEntryObject> {
   readonly kind = 'CacheEntry';
   readonly plural = 'cacheentries';
   readonly singular = 'cacheentry';
   readonly shortNames = [];
   readonly verbs = ['get', 'list', 'delete', 'deletecollection'] as const;
   readonly schema = toOpenApiSchema(cacheEntrySchema);
-  readonly columns = entryColumns;
+  readonly columns = cacheEntryColumns;
   readonly #gateway: QueueGateway;
 
   constructor(gateway: QueueGateway) {
@@ -39,28 +39,28 @@ export class CacheEntries implements ServedResource<ShownEntry> {
   }
 
   /** The continue token `after` is the name of a cache plus a Redis cursor. */
-  async list(selection: Selection): Promise<Page<ShownEntry>> {
+  async list(selection: Selection): Promise<Page<CacheEntryObject>> {
     const { namespace, limit = MAX_PAGE_SIZE, after = ' 0' } = selection;
     const [, first = '', begin] = /^(\S*) (\d+)$/.exec(after) ?? [];
     if (begin === undefined) throw invalidToken();
-    const [items, warnings]: [ShownEntry[], string[]] = [[], []];
+    const [items, warnings]: [CacheEntryObject[], string[]] = [[], []];
     const locations = await this.#locationsIn(namespace, warnings);
     for (const location of locations.filter(({ name }) => name >= first)) {
       let cursor = location.name === first ? begin : '0';
       do {
         if (items.length >= Math.min(limit, MAX_PAGE_SIZE)) return { items, warnings, next: `${location.name} ${cursor}` };
-        const { entries, next } = await answered(location.store.page(cursor, Date.now()));
-        items.push(...entries.map((entry) => showEntry(entry, location.namespace)).filter(isWantedBy(selection)));
+        const { entries, next } = await orServiceUnavailable(location.store.page(cursor, Date.now()));
+        items.push(...entries.map((entry) => toCacheEntryObject(entry, location.namespace)).filter(isWantedBy(selection)));
         cursor = next;
       } while (cursor !== '0');
     }
     return { items, warnings };
   }
 
-  async get({ namespace, name }: ObjectRef): Promise<ShownEntry | undefined> {
+  async get({ namespace, name }: ObjectRef): Promise<CacheEntryObject | undefined> {
     for (const { store } of await this.#locationsIn(namespace, [])) {
-      const entry = await answered(store.get(name, Date.now()));
-      if (entry !== undefined) return showEntry(entry, namespace);
+      const entry = await orServiceUnavailable(store.get(name, Date.now()));
+      if (entry !== undefined) return toCacheEntryObject(entry, namespace);
     }
     return undefined;
   }
@@ -73,7 +73,7 @@ export class CacheEntries implements ServedResource<ShownEntry> {
   async removeAll(namespace: string, names: readonly string[]): Promise<number> {
     const warnings: string[] = [];
     let dropped = 0;
-    for (const { store } of await this.#locationsIn(namespace, warnings)) dropped += await answered(store.drop(names));
+    for (const { store } of await this.#locationsIn(namespace, warnings)) dropped += await orServiceUnavailable(store.drop(names));
     if (warnings.length > 0)
       throw new ApiFailure('ServiceUnavailable', `not all caches were reached: ${warnings.join('; ')}`);
     return dropped;
@@ -93,14 +93,14 @@ export class CacheEntries implements ServedResource<ShownEntry> {
   }
 }
 
-function isWantedBy({ labels, fields }: Selection): (entry: ShownEntry) => boolean {
+function isWantedBy({ labels, fields }: Selection): (entry: CacheEntryObject) => boolean {
   return ({ metadata, task, version, workflow }) => {
     const own = { 'metadata.name': metadata.name, 'metadata.namespace': metadata.namespace, task, version, workflow };
     return isSelected(own, fields) && isSelected(metadata.labels, labels);
   };
 }
 
-async function answered<T>(call: Promise<T>): Promise<T> {
+async function orServiceUnavailable<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
   } catch (error) {

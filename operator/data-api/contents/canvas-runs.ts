@@ -1,10 +1,10 @@
 // Serves the CanvasRun resource of the data API (`kubectl get canvasruns`): the runs of sent canvases that have no
 // Workflow object and exist only in Redis. A patch asks the operator to cancel, retry or promote one.
 import { errorText } from '#core/base/error-text.ts';
-import { uidIn, actionOfPatch } from '#core/queue-contents/canvas-run-change.ts';
+import { uidOfPatch, actionOfPatch } from '#core/queue-contents/canvas-run-change.ts';
 import {
   canvasRunSelectionOf,
-  runShelves,
+  canvasRunListNames,
   type CanvasRunSelection,
   type CanvasRunListName,
 } from '#core/queue-contents/select-canvas-runs.ts';
@@ -17,10 +17,10 @@ import {
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { canvasRunSchema } from '#core/resources/queue-contents/canvas-run.ts';
-import { withHoldOfQueues } from '#core/why/small-hold.ts';
+import { withQueueBlockers } from '#core/why/small-hold.ts';
 import { canvasRunsWithCosts } from '#io/cost/with-costs.ts';
 import type { RunListQuery } from '#io/objectless/run-queries.ts';
-import { abridged } from '#io/objectless/objectless-text.ts';
+import { withMutableSpecOnly } from '#io/objectless/objectless-text.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { sentCanvasOf } from '../../controllers/canvas/canvas-workflow.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
@@ -33,10 +33,10 @@ const MAX_PAGE_SIZE = 10_000;
 const [MIN_BATCH_SIZE, MAX_BATCH_SIZE] = [100, 500];
 
 /** A page ends after this time even if it is not full, because the dashboard searches as the user types. */
-const PAGE_MS = 5_000;
+const PAGE_TIMEOUT_MS = 5_000;
 
 /** One list of runs in one Redis. The lists are read in the order of their keys. */
-interface Part {
+interface RunListSource {
   readonly key: string;
   readonly shelf: CanvasRunListName;
   readonly place: CanvasRunLocation;
@@ -44,7 +44,7 @@ interface Part {
 }
 
 /** Where a page ended. */
-type Mark = NonNullable<RunListQuery['after']> & { readonly key: string };
+type PageCursor = NonNullable<RunListQuery['after']> & { readonly key: string };
 
 /** Lists live runs first, then failed ones, then successful ones. */
 export class CanvasRuns implements ServedResource<CanvasRun> {
@@ -62,24 +62,24 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
   }
 
   async list({ namespace, labels, fields, limit = MAX_PAGE_SIZE, after }: Selection): Promise<Page<CanvasRun>> {
-    const asked = canvasRunSelectionOf(labels, fields);
-    if (!asked.ok) throw new ApiFailure('BadRequest', asked.error);
-    const { name, isWanted } = asked.value;
+    const selection = canvasRunSelectionOf(labels, fields);
+    if (!selection.ok) throw new ApiFailure('BadRequest', selection.error);
+    const { name, isWanted } = selection.value;
     if (name !== undefined) return this.#named(namespace, name, isWanted);
-    const from = after === undefined ? undefined : markIn(after);
+    const from = after === undefined ? undefined : decodeCursor(after);
     // Keyed by UID, because a run may end and move to another list during the request.
     const items = new Map<string, CanvasRun>();
     const warnings: string[] = [];
-    const endsAtMs = performance.now() + PAGE_MS;
-    let last: Mark | undefined;
+    const endsAtMs = performance.now() + PAGE_TIMEOUT_MS;
+    let last: PageCursor | undefined;
     for await (const { run, mark } of runsIn(
-      partsOf(await this.#gateway.locations(namespace, warnings), asked.value, limit),
+      sourcesOf(await this.#gateway.locations(namespace, warnings), selection.value, limit),
       from,
       warnings,
     )) {
       const isFull = items.size >= Math.min(limit, MAX_PAGE_SIZE);
       if (last !== undefined && (isFull || performance.now() > endsAtMs))
-        return { items: [...items.values()], warnings, next: textOf(last) };
+        return { items: [...items.values()], warnings, next: encodeCursor(last) };
       if (isWanted(run)) items.set(run.metadata.uid, abridgeCanvasRun(run));
       last = mark;
     }
@@ -96,7 +96,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     if (found?.shown === undefined) return undefined;
     const { shown, store } = found;
     const { name, uid } = shown.metadata;
-    if ((uidIn(change) ?? uid) !== uid) throw new ApiFailure('Conflict', `${name} is another run by now`);
+    if ((uidOfPatch(change) ?? uid) !== uid) throw new ApiFailure('Conflict', `${name} is another run by now`);
     const action = actionOfPatch(change, shown);
     if (!action.ok) throw new ApiFailure('Invalid', action.error);
     const isThere = isDryRun || action.value === undefined || (await store.ask(name, action.value));
@@ -112,10 +112,10 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     for (const place of await this.#gateway.locations(namespace, warnings)) {
       try {
         const found = await place.store.read(name);
-        const runs = await canvasRunsWithCosts(place.costs, found === undefined ? [] : [abridged(found)]);
-        items.push(...runs.flatMap((run) => shownIn(place, run) ?? []));
+        const runs = await canvasRunsWithCosts(place.costs, found === undefined ? [] : [withMutableSpecOnly(found)]);
+        items.push(...runs.flatMap((run) => toCanvasRun(place, run) ?? []));
       } catch (error) {
-        warnings.push(whyUnread(place, error));
+        warnings.push(unreadableWarning(place, error));
       }
     }
     return { items: items.filter(isWanted).map(abridgeCanvasRun), warnings };
@@ -127,51 +127,51 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     const found = named ?? (await this.#gateway.find({ namespace, name: workflowNameOf(name) }));
     if (found === undefined) return undefined;
     const [run = found.run] = await canvasRunsWithCosts(found.costs, [found.run]);
-    return { store: found.store, shown: shownIn(found, run) };
+    return { store: found.store, shown: toCanvasRun(found, run) };
   }
 }
 
-function partsOf(
+function sourcesOf(
   places: readonly CanvasRunLocation[],
   { shelves, skipsSmall, smallWith }: CanvasRunSelection,
   limit: number,
-): readonly Part[] {
+): readonly RunListSource[] {
   // One more than the limit shows that there is a next page.
   const asked = { most: Math.max(MIN_BATCH_SIZE, Math.min(MAX_BATCH_SIZE, limit + 1)), skipsSmall, smallWith };
-  const parts = shelves.flatMap((shelf) =>
+  const sources = shelves.flatMap((shelf) =>
     places.map((place) => ({
       shelf,
       place,
       asked,
-      key: `${runShelves.indexOf(shelf)}/${place.namespace}/${place.connection}`,
+      key: `${canvasRunListNames.indexOf(shelf)}/${place.namespace}/${place.connection}`,
     })),
   );
-  return parts.sort((one, other) => (one.key < other.key ? -1 : 1));
+  return sources.sort((one, other) => (one.key < other.key ? -1 : 1));
 }
 
 /** Skips lists that cannot be read, and adds a warning for each. */
 async function* runsIn(
-  parts: readonly Part[],
-  from: Mark | undefined,
+  sources: readonly RunListSource[],
+  from: PageCursor | undefined,
   warnings: string[],
-): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: Mark }> {
-  for (const part of parts.filter(({ key }) => key >= (from?.key ?? ''))) {
+): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: PageCursor }> {
+  for (const source of sources.filter(({ key }) => key >= (from?.key ?? ''))) {
     try {
-      yield* runsOf(part, part.key === from?.key ? from : undefined);
+      yield* runsOf(source, source.key === from?.key ? from : undefined);
     } catch (error) {
-      warnings.push(whyUnread(part.place, error));
+      warnings.push(unreadableWarning(source.place, error));
     }
   }
 }
 
-function whyUnread({ connection }: CanvasRunLocation, error: unknown): string {
+function unreadableWarning({ connection }: CanvasRunLocation, error: unknown): string {
   return `runs in connection ${connection} cannot be read: ${errorText(error)}`;
 }
 
 async function* runsOf(
-  { key, shelf, place, asked }: Part,
-  from: Mark | undefined,
-): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: Mark }> {
+  { key, shelf, place, asked }: RunListSource,
+  from: PageCursor | undefined,
+): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: PageCursor }> {
   for (let after = from; ;) {
     const page = await place.store.list(shelf, { ...asked, after });
     if (page.length === 0) return;
@@ -181,26 +181,26 @@ async function* runsOf(
     );
     for (const [at, { atMs, run }] of page.entries()) {
       after = { key, atMs, name: run.metadata.name };
-      const shown = shownIn(place, costed[at] ?? run);
+      const shown = toCanvasRun(place, costed[at] ?? run);
       if (shown !== undefined) yield { run: shown, mark: after };
     }
   }
 }
 
 /** Returns undefined for malformed data. A list across all namespaces must not fail because of the Redis of one. */
-function shownIn({ namespace, queues }: CanvasRunLocation, run: StoredCanvasRun): CanvasRun | undefined {
+function toCanvasRun({ namespace, queues }: CanvasRunLocation, run: StoredCanvasRun): CanvasRun | undefined {
   const sent = sentCanvasOf(run);
-  const isSound = Array.isArray(run.status?.conditions ?? []);
-  if (sent === undefined || !isSound) return undefined;
-  const held = run.objectless.isSmall && run.status && { status: withHoldOfQueues(run.status, queues) };
+  const isValid = Array.isArray(run.status?.conditions ?? []);
+  if (sent === undefined || !isValid) return undefined;
+  const held = run.objectless.isSmall && run.status && { status: withQueueBlockers(run.status, queues) };
   return showCanvasRun({ ...run, ...held }, { ...sent, namespace });
 }
 
-function textOf({ key, atMs, name }: Mark): string {
+function encodeCursor({ key, atMs, name }: PageCursor): string {
   return `${key}/${atMs}/${name}`;
 }
 
-function markIn(text: string): Mark {
+function decodeCursor(text: string): PageCursor {
   const [, key, atMs, name] = /^(\d\/[^/]+\/[^/]+)\/([\d.]+)\/([^/]+)$/.exec(text) ?? [];
   if (key === undefined || name === undefined) throw invalidToken();
   return { key, atMs: Number(atMs), name };

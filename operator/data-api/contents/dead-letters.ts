@@ -4,23 +4,23 @@ import {
   deadLetterColumns,
   showDeadLetter,
   type DeadLetter,
-  type FoundLetter,
+  type FoundDeadLetter,
 } from '#core/queue-contents/show-dead-letter.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { deadLetterSchema } from '#core/resources/queue-contents/dead-letter.ts';
 import { requireSendAgain } from './asked-change.ts';
-import { findEntryOf, type Finder, type FoundEntry } from './find-entry-of.ts';
+import { findDeadLetterEntry, type EntryFinderDeps, type FoundEntry } from './find-entry-of.ts';
 import { pageOfEntries, type ListedKind } from './page-of-entries.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
-import { alone, inList } from './shown-arguments.ts';
+import { argumentsInDetail, argumentsInList } from './shown-arguments.ts';
 import type { WorkflowNames } from './workflow-names.ts';
 
-export interface ContentsOptions extends Finder {
+export interface ContentsOptions extends EntryFinderDeps {
   readonly workflows: WorkflowNames;
 }
 
-const listed: ListedKind<DeadLetter> = {
-  show: (entry, { namespace, name }) => showDeadLetter(entry, { namespace, queue: name }, inList).object,
+const deadLetterKind: ListedKind<DeadLetter> = {
+  show: (entry, { namespace, name }) => showDeadLetter(entry, { namespace, queue: name }, argumentsInList).object,
   fieldsOf: ({ queue, task, taskId, reason }) => ({ queue, task, taskId, reason }),
 };
 
@@ -41,17 +41,17 @@ export class DeadLetters implements ServedResource<DeadLetter> {
 
   async list(selection: Selection): Promise<Page<DeadLetter>> {
     const { door, workflows } = this.#options;
-    const page = await pageOfEntries(door, selection, listed);
-    return { ...page, items: await workflows.nameIn(page.items) };
+    const page = await pageOfEntries(door, selection, deadLetterKind);
+    return { ...page, items: await workflows.withWorkflowNames(page.items) };
   }
 
   async get(ref: ObjectRef): Promise<DeadLetter | undefined> {
-    const found = await findEntryOf(this.#options, ref);
+    const found = await findDeadLetterEntry(this.#options, ref);
     return found && (await this.#show(found)).object;
   }
 
   async remove(ref: ObjectRef): Promise<boolean> {
-    const found = await findEntryOf(this.#options, ref);
+    const found = await findDeadLetterEntry(this.#options, ref);
     if (found === undefined) return false;
     const wasThere = await found.remove();
     this.#options.gone.add(ref);
@@ -59,7 +59,7 @@ export class DeadLetters implements ServedResource<DeadLetter> {
   }
 
   async change(ref: ObjectRef, change: unknown, isDryRun: boolean): Promise<DeadLetter | undefined> {
-    const found = await findEntryOf(this.#options, ref);
+    const found = await findDeadLetterEntry(this.#options, ref);
     if (found === undefined) return undefined;
     const letter = await this.#show(found);
     requireSendAgain(change, letter);
@@ -70,9 +70,9 @@ export class DeadLetters implements ServedResource<DeadLetter> {
     return { ...letter.object, metadata: { ...metadata, labels: { ...metadata.labels, send: 'again' } } };
   }
 
-  async #show({ queue, entry }: FoundEntry): Promise<FoundLetter> {
-    const found = showDeadLetter(entry, { namespace: queue.namespace, queue: queue.name }, alone);
-    const [object = found.object] = await this.#options.workflows.nameIn([found.object]);
+  async #show({ queue, entry }: FoundEntry): Promise<FoundDeadLetter> {
+    const found = showDeadLetter(entry, { namespace: queue.namespace, queue: queue.name }, argumentsInDetail);
+    const [object = found.object] = await this.#options.workflows.withWorkflowNames([found.object]);
     return { ...found, object };
   }
 }

@@ -2,7 +2,7 @@
 // Redis on demand, out of the results from which the maps took them.
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import type { ShownItem } from '#core/resources/queue-contents/workflow-task.ts';
+import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { TextsLeft } from '#core/workflow/state/left-texts.ts';
 import { itemsWithoutValues, itemsWithValues } from '#core/workflow/status/member-items.ts';
@@ -31,7 +31,7 @@ export class FailedItems {
     this.#read = read;
   }
 
-  async of(task: TaskSlot, maxCharacters: number): Promise<readonly ShownItem[]> {
+  async of(task: TaskSlot, maxCharacters: number): Promise<readonly MapItemView[]> {
     while (this.#shownLength < maxShownLength) {
       try {
         const items = itemsWithValues(this.#view, task, maxCharacters);
@@ -50,9 +50,9 @@ export class FailedItems {
     const known = this.#texts.size;
     const wanted = slots.filter((slot) => !this.#texts.has(slot));
     for (let from = 0; from < wanted.length && this.#readLength < maxReadLength; from += readBatchSize) {
-      const asked = wanted.slice(from, from + readBatchSize);
-      const found = await this.#read(asked);
-      for (const slot of asked) this.#texts.set(slot, found.get(slot));
+      const batch = wanted.slice(from, from + readBatchSize);
+      const found = await this.#read(batch);
+      for (const slot of batch) this.#texts.set(slot, found.get(slot));
       for (const text of found.values()) this.#readLength += text.length;
     }
     return this.#texts.size > known;

@@ -5,16 +5,16 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { RemovableEntry } from '#io/brokers/queue-contents.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { OpenQueue, QueueGateway } from './queue-door.ts';
-import type { RecentlyGone } from './recently-gone.ts';
+import type { RecentlyDeleted } from './recently-gone.ts';
 import type { ObjectRef } from './served-resource.ts';
 
 export interface FoundEntry extends RemovableEntry {
   readonly queue: OpenQueue;
 }
 
-export interface Finder {
+export interface EntryFinderDeps {
   readonly door: QueueGateway;
-  readonly gone: RecentlyGone;
+  readonly gone: RecentlyDeleted;
 }
 
 export interface ResolvedEntry {
@@ -24,7 +24,7 @@ export interface ResolvedEntry {
 }
 
 /** Opens the queue that an object's name refers to. Throws `ServiceUnavailable` if its broker is unavailable. */
-export async function resolveEntryName({ door, gone }: Finder, ref: ObjectRef): Promise<ResolvedEntry | undefined> {
+export async function resolveEntryName({ door, gone }: EntryFinderDeps, ref: ObjectRef): Promise<ResolvedEntry | undefined> {
   const { namespace, name } = ref;
   const entryRef = gone.has(ref) ? undefined : parseEntryName(name);
   const taskQueue = entryRef && (await door.find(namespace, entryRef.queue));
@@ -35,8 +35,8 @@ export async function resolveEntryName({ door, gone }: Finder, ref: ObjectRef): 
 }
 
 /** Finds a dead letter by the name of its object. */
-export async function findEntryOf(finder: Finder, ref: ObjectRef): Promise<FoundEntry | undefined> {
-  const resolved = await resolveEntryName(finder, ref);
+export async function findDeadLetterEntry(deps: EntryFinderDeps, ref: ObjectRef): Promise<FoundEntry | undefined> {
+  const resolved = await resolveEntryName(deps, ref);
   const found = await resolved?.queue.contents.dead.find(resolved.mark);
   return resolved && found && { ...found, queue: resolved.queue };
 }

@@ -33,9 +33,9 @@ export async function historyLocationsOf(
 ): Promise<readonly NamespaceHistoryStore[]> {
   const queues = await door.list(namespace);
   const named = namespace !== undefined && (await door.mayShow(namespace)) ? [namespace] : [];
-  const homes = new Set([...named, ...queues.map(({ metadata }) => metadata.namespace)]);
+  const namespaces = new Set([...named, ...queues.map(({ metadata }) => metadata.namespace)]);
   const uids = new Map(
-    await Promise.all([...homes].map(async (home) => [home, await readNamespaceUid(client, home)] as const)),
+    await Promise.all([...namespaces].map(async (home) => [home, await readNamespaceUid(client, home)] as const)),
   );
   const locations = new Map<string, NamespaceHistoryStore>();
   const connections = new Map(queues.map((each) => [`${each.metadata.namespace}/${each.spec.connection}`, each]));

@@ -9,7 +9,7 @@ export interface ListedWorkflow {
   readonly hasEnded: boolean;
 }
 
-export interface Listed {
+export interface WorkflowListing {
   /** In alphabetical order. */
   readonly workflows: readonly ListedWorkflow[];
   /** How many live CanvasRuns are omitted. */
@@ -22,7 +22,7 @@ interface Table {
 }
 
 /** How long the list of a namespace is cached. */
-const FRESH_MS = 2_000;
+const CACHE_TTL_MS = 2_000;
 
 /**
  * Maximum number of the newest live CanvasRuns that are listed per connection, and likewise of worker-driven ones. Each
@@ -33,28 +33,28 @@ const MAX_LIVE_RUNS = 10_000;
 /** Requests only the columns that kubectl prints, which is cheaper than the full objects. */
 export class ListedWorkflows {
   readonly #client: KubeClient;
-  readonly #known = new Map<string, { readonly atMs: number; readonly listed: Promise<Listed> }>();
+  readonly #cache = new Map<string, { readonly atMs: number; readonly listed: Promise<WorkflowListing> }>();
 
-  readonly #canvasRuns: Pick<CanvasRunGateway, 'askNames'>;
+  readonly #canvasRuns: Pick<CanvasRunGateway, 'queryNames'>;
 
-  constructor(client: KubeClient, canvasRuns: Pick<CanvasRunGateway, 'askNames'>) {
+  constructor(client: KubeClient, canvasRuns: Pick<CanvasRunGateway, 'queryNames'>) {
     this.#canvasRuns = canvasRuns;
     this.#client = client;
   }
 
-  in(namespace: string): Promise<Listed> {
+  inNamespace(namespace: string): Promise<WorkflowListing> {
     const nowMs = performance.now();
-    for (const [key, { atMs }] of this.#known) if (nowMs - atMs > FRESH_MS) this.#known.delete(key);
-    const known = this.#known.get(namespace) ?? { atMs: nowMs, listed: this.#read(namespace) };
-    this.#known.set(namespace, known);
+    for (const [key, { atMs }] of this.#cache) if (nowMs - atMs > CACHE_TTL_MS) this.#cache.delete(key);
+    const known = this.#cache.get(namespace) ?? { atMs: nowMs, listed: this.#read(namespace) };
+    this.#cache.set(namespace, known);
     // A failure is not cached, so the next caller tries again.
-    known.listed.catch(() => this.#known.delete(namespace));
+    known.listed.catch(() => this.#cache.delete(namespace));
     return known.listed;
   }
 
   /** Of the CanvasRuns only the live ones are listed, because thousands may end each minute. */
-  async #read(namespace: string): Promise<Listed> {
-    const live = await this.#canvasRuns.askNames(namespace, (names) => names.live(MAX_LIVE_RUNS));
+  async #read(namespace: string): Promise<WorkflowListing> {
+    const live = await this.#canvasRuns.queryNames(namespace, (names) => names.live(MAX_LIVE_RUNS));
     const listed = [
       ...live.flatMap(({ names }) => names).map((name) => ({ name, hasEnded: false })),
       ...(await readTable(this.#client, namespace)),

@@ -2,14 +2,14 @@
 // one for each connection that has a TaskQueue for canvases.
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { KeptCosts } from '#io/cost/kept-costs.ts';
+import { CostStore } from '#io/cost/kept-costs.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { RedisCanvasRunStore } from '#io/objectless/redis/redis-objectless-store.ts';
-import { RunNames } from '#io/objectless/redis/run-names.ts';
+import { CanvasRunNames } from '#io/objectless/redis/run-names.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { AllRuns } from './all-runs.ts';
+import { CombinedCanvasRunReader } from './all-runs.ts';
 import type { QueueGateway } from './queue-door.ts';
 import type { ObjectRef } from './served-resource.ts';
 
@@ -17,9 +17,9 @@ import type { ObjectRef } from './served-resource.ts';
 export interface CanvasRunLocation {
   readonly namespace: string;
   readonly connection: string;
-  readonly store: AllRuns;
-  readonly names: RunNames;
-  readonly costs: KeptCosts;
+  readonly store: CombinedCanvasRunReader;
+  readonly names: CanvasRunNames;
+  readonly costs: CostStore;
   /** All TaskQueues of the namespace, from a short-lived cache. */
   readonly queues: readonly TaskQueue[];
 }
@@ -31,13 +31,13 @@ interface Home {
 }
 
 /** How long the queues of a namespace are cached, because one list of tasks opens hundreds of runs. */
-const FRESH_MS = 1_000;
+const CACHE_TTL_MS = 1_000;
 
 /** Finds the stores of CanvasRuns, and single runs in them. */
 export class CanvasRunGateway {
   readonly #client: KubeClient;
   readonly #gateway: Pick<QueueGateway, 'list' | 'visit'>;
-  readonly #known = new Map<string | undefined, { readonly atMs: number; readonly homes: Promise<readonly Home[]> }>();
+  readonly #cache = new Map<string | undefined, { readonly atMs: number; readonly homes: Promise<readonly Home[]> }>();
 
   constructor(client: KubeClient, gateway: Pick<QueueGateway, 'list' | 'visit'>) {
     this.#client = client;
@@ -51,14 +51,14 @@ export class CanvasRunGateway {
     await this.#gateway.visit([...homes.keys()], warnings, ({ connection: { ref, results, settings, broker } }, queue) => {
       const { namespaceUid = ref.namespace, queues = [] } = homes.get(queue) ?? {};
       const where = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
-      const store = new AllRuns({
+      const store = new CombinedCanvasRunReader({
         ref,
         store: new RedisCanvasRunStore(where),
         results: new RedisResultStore({ ...where, openSubscriber: () => results.duplicate() }),
         queues: queues.filter(({ spec }) => spec.connection === ref.name),
         servesHighestFirst: broker.traits.servesHighestFirst,
       });
-      const [names, costs] = [new RunNames(where), new KeptCosts(where)];
+      const [names, costs] = [new CanvasRunNames(where), new CostStore(where)];
       locations.push({ namespace: ref.namespace, connection: ref.name, store, names, costs, queues });
       return Promise.resolve(false);
     });
@@ -79,16 +79,16 @@ export class CanvasRunGateway {
   }
 
   /** Runs a query for run names on each store of a namespace. Skips stores that cannot be read. */
-  async askNames<T>(namespace: string, ask: (names: RunNames) => Promise<T>): Promise<readonly T[]> {
-    const read = await Promise.allSettled((await this.locations(namespace, [])).map(({ names }) => ask(names)));
+  async queryNames<T>(namespace: string, query: (names: CanvasRunNames) => Promise<T>): Promise<readonly T[]> {
+    const read = await Promise.allSettled((await this.locations(namespace, [])).map(({ names }) => query(names)));
     return read.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   }
 
   #homesIn(namespace: string | undefined): Promise<readonly Home[]> {
     const nowMs = performance.now();
-    for (const [key, { atMs }] of this.#known) if (nowMs - atMs > FRESH_MS) this.#known.delete(key);
-    const known = this.#known.get(namespace) ?? { atMs: nowMs, homes: this.#readHomes(namespace) };
-    this.#known.set(namespace, known);
+    for (const [key, { atMs }] of this.#cache) if (nowMs - atMs > CACHE_TTL_MS) this.#cache.delete(key);
+    const known = this.#cache.get(namespace) ?? { atMs: nowMs, homes: this.#readHomes(namespace) };
+    this.#cache.set(namespace, known);
     return known.homes;
   }
 

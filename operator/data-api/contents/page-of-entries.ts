@@ -32,7 +32,7 @@ export async function pageOfEntries<Item extends ApiObject>(
 ): Promise<Page<Item>> {
   const [items, warnings]: [Item[], string[]] = [[], []];
   const after = decodeCursor(selection.after);
-  const queues = (await gateway.list(selection.namespace)).filter((each) => mayHold(each, selection, after));
+  const queues = (await gateway.list(selection.namespace)).filter((each) => mayHaveMatches(each, selection, after));
   let next: string | undefined;
   await gateway.visit(queues, warnings, async (queue, taskQueue) => {
     const start = after?.queue === keyOf(taskQueue) ? await resume(queue, after) : 0;
@@ -74,7 +74,7 @@ async function resume(queue: OpenQueue, { passed, mark }: PageCursor): Promise<n
 }
 
 /** Whether the selectors can match an object of this queue, and earlier pages have not finished the queue. */
-function mayHold(taskQueue: TaskQueue, { labels, fields }: Selection, after: PageCursor | undefined): boolean {
+function mayHaveMatches(taskQueue: TaskQueue, { labels, fields }: Selection, after: PageCursor | undefined): boolean {
   if (after !== undefined && keyOf(taskQueue) < after.queue) return false;
   const isOfQueue = ({ key }: Requirement): boolean => key === 'queue';
   return isSelected({ queue: taskQueue.metadata.name }, [...labels, ...fields].filter(isOfQueue));

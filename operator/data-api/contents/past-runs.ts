@@ -2,7 +2,7 @@
 // PostgreSQL, into one stream without duplicates, latest first.
 import { errorText } from '#core/base/error-text.ts';
 import type { PastDetails } from '#core/history/past-run.ts';
-import { namedRunOf } from '#core/queue-contents/show-past-workflow.ts';
+import { parsePastWorkflowName } from '#core/queue-contents/show-past-workflow.ts';
 import { latestFirst, type PastRunKey, type StoredSummary } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { historyLocationsOf, type HistoryDeps, type NamespaceHistoryStore } from './history-places.ts';
@@ -80,7 +80,7 @@ export async function findPastRun(
   history: HistoryDeps,
   { namespace, name }: ObjectRef,
 ): Promise<(PastRun & { readonly details: PastDetails }) | undefined> {
-  const { workflow, uidStart } = namedRunOf(name);
+  const { workflow, uidStart } = parsePastWorkflowName(name);
   const warnings: string[] = [];
   for await (const run of pastRuns(history, { namespace, workflow }, warnings)) {
     if (run.summary.workflow === workflow && run.uid.startsWith(uidStart))

@@ -15,7 +15,7 @@ import type { ObjectRef, Page, Selection, ServedResource } from './served-resour
 const MAX_PAGE_SIZE = 10_000;
 
 /** A page ends after this time even if it is not full, because the API server waits only a minute for a response. */
-const PAGE_MS = 15_000;
+const PAGE_TIMEOUT_MS = 15_000;
 
 /** Lists and gets past runs. */
 export class PastWorkflows implements ServedResource<PastWorkflow> {
@@ -33,20 +33,20 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
   }
 
   async list({ namespace, labels, fields, limit = MAX_PAGE_SIZE, after }: Selection): Promise<Page<PastWorkflow>> {
-    const asked = pastSelectionOf(labels, fields, Date.now());
-    if (!asked.ok) throw new ApiFailure('BadRequest', asked.error);
-    const { sinceMs, untilMs, workflow, isWanted } = asked.value;
+    const selection = pastSelectionOf(labels, fields, Date.now());
+    if (!selection.ok) throw new ApiFailure('BadRequest', selection.error);
+    const { sinceMs, untilMs, workflow, isWanted } = selection.value;
     const [items, warnings]: [PastWorkflow[], string[]] = [[], []];
     // No UID is greater than this one.
     const latest = untilMs === Infinity ? undefined : { endedAtMs: untilMs, uid: 'z' };
-    const last = after === undefined ? latest : keyIn(after);
-    const endsAtMs = performance.now() + PAGE_MS;
+    const last = after === undefined ? latest : decodeCursor(after);
+    const endsAtMs = performance.now() + PAGE_TIMEOUT_MS;
     for await (const run of pastRuns(this.#history, { namespace, last, workflow }, warnings)) {
       if (run.endedAtMs < sinceMs) break;
       const object = showPastWorkflow(run.summary, run.place.namespace);
       if (isWanted(object)) items.push(object);
       if (items.length >= Math.min(limit, MAX_PAGE_SIZE) || performance.now() > endsAtMs)
-        return { items, warnings, next: textOf(run) };
+        return { items, warnings, next: encodeCursor(run) };
     }
     return { items, warnings };
   }
@@ -57,11 +57,11 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
   }
 }
 
-function textOf({ endedAtMs, uid }: PastRunKey): string {
+function encodeCursor({ endedAtMs, uid }: PastRunKey): string {
   return `${endedAtMs}.${uid}`;
 }
 
-function keyIn(text: string): PastRunKey {
+function decodeCursor(text: string): PastRunKey {
   const [, endedAtMs, uid] = /^(\d+)\.([0-9a-f-]+)$/.exec(text) ?? [];
   if (endedAtMs === undefined || uid === undefined) throw invalidToken();
   return { endedAtMs: Number(endedAtMs), uid };

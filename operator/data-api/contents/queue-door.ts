@@ -12,7 +12,7 @@ import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import type { ConnectionRegistry } from '../../connections/connection-registry.ts';
 import { connectionKeyOf, type ConnectionRef, type OpenConnection } from '../../connections/connection-state.ts';
-import { mayBeGoing } from '../../observed/going-namespace.ts';
+import { mayBeTerminating } from '../../observed/going-namespace.ts';
 
 /** A TaskQueue whose connection is open. */
 export interface OpenQueue {
@@ -36,10 +36,10 @@ export interface QueueGatewayOptions {
 }
 
 /** The timeout for opening a connection. The API server waits only a minute for a response. */
-const OPEN_WITHIN_MS = 15_000;
+const OPEN_TIMEOUT_MS = 15_000;
 
 /** The number of queues that are opened concurrently, because an unresponsive connection takes long to fail. */
-const OPEN_AHEAD = 20;
+const OPEN_CONCURRENCY = 20;
 
 /** Finds TaskQueues and opens their connections. */
 export class QueueGateway {
@@ -58,21 +58,21 @@ export class QueueGateway {
     const wanted = namespace === undefined && watchNamespaces.length === 0 ? [undefined] : [];
     const named = namespace === undefined ? watchNamespaces : [namespace].filter((each) => this.#isServed(each));
     const lists = await Promise.all([...wanted, ...named].map((each) => this.#listIn(client, each)));
-    const going = new Map<string, boolean>();
-    const kept: TaskQueue[] = [];
+    const terminating = new Map<string, boolean>();
+    const visible: TaskQueue[] = [];
     for (const queue of lists.flat()) {
       const { namespace: home } = queue.metadata;
-      if (!going.has(home)) going.set(home, await mayBeGoing(client, home, log));
-      if (going.get(home) === false) kept.push(queue);
+      if (!terminating.has(home)) terminating.set(home, await mayBeTerminating(client, home, log));
+      if (terminating.get(home) === false) visible.push(queue);
     }
-    return kept.sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1));
+    return visible.sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1));
   }
 
   /**
    * Returns the TaskQueues of the namespaces that may share a database with this one, whether served or not. Undefined
    * if they cannot be read.
    */
-  async listOfSharers(namespace: string): Promise<readonly TaskQueue[] | undefined> {
+  async listInSharingNamespaces(namespace: string): Promise<readonly TaskQueue[] | undefined> {
     const { client, sharedConnections } = this.#options;
     const sharers = new Set(sharedConnections.filter((group) => group.includes(namespace)).flat());
     sharers.delete(namespace);
@@ -93,7 +93,7 @@ export class QueueGateway {
   /** Whether the namespace is served and is not being deleted. */
   async mayShow(namespace: string): Promise<boolean> {
     const { client, log } = this.#options;
-    return this.#isServed(namespace) && !(await mayBeGoing(client, namespace, log));
+    return this.#isServed(namespace) && !(await mayBeTerminating(client, namespace, log));
   }
 
   /** Opens the connection of a TaskQueue. Fails with a message that names the queue. */
@@ -115,10 +115,10 @@ export class QueueGateway {
     warnings: string[],
     work: (queue: OpenQueue, taskQueue: TaskQueue) => Promise<boolean>,
   ): Promise<void> {
-    const opening = taskQueues.slice(0, OPEN_AHEAD).map((each) => this.open(each));
+    const opening = taskQueues.slice(0, OPEN_CONCURRENCY).map((each) => this.open(each));
     for (const [at, taskQueue] of taskQueues.entries()) {
       const opened = await (opening[at] ?? this.open(taskQueue));
-      const ahead = taskQueues[at + OPEN_AHEAD];
+      const ahead = taskQueues[at + OPEN_CONCURRENCY];
       if (ahead !== undefined) opening.push(this.open(ahead));
       try {
         if (!opened.ok) warnings.push(opened.error);
@@ -155,15 +155,15 @@ export class QueueGateway {
       if (connectionKeyOf(changed) === key) onChange();
     });
     try {
-      const endsAtMs = performance.now() + OPEN_WITHIN_MS;
+      const endsAtMs = performance.now() + OPEN_TIMEOUT_MS;
       for (;;) {
         const changed = new Promise<void>((resolve) => (onChange = resolve));
         const state = connections.get(ref);
         if (state.state === 'Ready') return ok(state.connection);
         if (state.state === 'Failed') return fail(state.failure.message);
-        const leftMs = endsAtMs - performance.now();
-        if (leftMs <= 0) return fail(`connection ${ref.name} did not open within ${OPEN_WITHIN_MS / 1000} s`);
-        await Promise.race([changed, new Promise((resolve) => (timer = setTimeout(resolve, leftMs)))]);
+        const remainingMs = endsAtMs - performance.now();
+        if (remainingMs <= 0) return fail(`connection ${ref.name} did not open within ${OPEN_TIMEOUT_MS / 1000} s`);
+        await Promise.race([changed, new Promise((resolve) => (timer = setTimeout(resolve, remainingMs)))]);
         clearTimeout(timer);
       }
     } finally {

@@ -10,21 +10,21 @@ import type { ObjectRef } from './served-resource.ts';
 const REMEMBERED_MS = 600_000;
 
 /** A set of object names whose entries expire. */
-export class RecentlyGone {
-  readonly #goneAtMs = new Map<string, number>();
+export class RecentlyDeleted {
+  readonly #deletedAtMs = new Map<string, number>();
 
   add({ namespace, name }: ObjectRef): void {
     const nowMs = performance.now();
     // A Map iterates in insertion order, so the oldest entries come first.
-    for (const [key, atMs] of this.#goneAtMs) {
+    for (const [key, atMs] of this.#deletedAtMs) {
       if (nowMs - atMs < REMEMBERED_MS) break;
-      this.#goneAtMs.delete(key);
+      this.#deletedAtMs.delete(key);
     }
-    this.#goneAtMs.set(`${namespace}/${name}`, nowMs);
+    this.#deletedAtMs.set(`${namespace}/${name}`, nowMs);
   }
 
   has({ namespace, name }: ObjectRef): boolean {
-    const atMs = this.#goneAtMs.get(`${namespace}/${name}`);
+    const atMs = this.#deletedAtMs.get(`${namespace}/${name}`);
     return atMs !== undefined && performance.now() - atMs < REMEMBERED_MS;
   }
 }

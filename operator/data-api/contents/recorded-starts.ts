@@ -3,13 +3,13 @@
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
 import { latestAttempts } from '#io/attempts/find-attempts.ts';
-import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import type { OpenRun } from './run-door.ts';
 
 /** The allowed clock skew. Attempts have the times of the workers' clocks, and a run has those of the operator's. */
-const CLOCKS_APART_MS = 60_000;
+const MAX_CLOCK_SKEW_MS = 60_000;
 
 /** A task without a recorded attempt is returned unchanged. */
 export async function withRecordedStarts(
@@ -22,9 +22,9 @@ export async function withRecordedStarts(
   const namespaceUid = (await readNamespaceUid(client, run.namespace)) || run.namespace;
   const times = ended.flatMap(({ finishedAt = '', dueAt = finishedAt }) => [Date.parse(dueAt), Date.parse(finishedAt)]);
   const attempts = await latestAttempts(
-    new KeptAttempts({ ...place, namespaceUid }),
+    new AttemptStatsStore({ ...place, namespaceUid }),
     ended.map(({ taskId = '' }) => taskId),
-    { sinceMs: Math.min(...times) - CLOCKS_APART_MS, untilMs: Math.max(...times) + CLOCKS_APART_MS },
+    { sinceMs: Math.min(...times) - MAX_CLOCK_SKEW_MS, untilMs: Math.max(...times) + MAX_CLOCK_SKEW_MS },
   );
   return tasks.map((task) => {
     const attempt = attempts.get(task.taskId ?? '');

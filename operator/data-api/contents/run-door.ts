@@ -16,8 +16,8 @@ import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import { readRevision, readSlots, type ReadSlots, type RunLocation } from '#io/runs/redis/read-slots.ts';
-import { isKeptApart, outlined, plannedWorkflow } from '../../controllers/workflow/workflow-plan.ts';
+import { readRevision, readSlots, type RunSlotsSnapshot, type RunLocation } from '#io/runs/redis/read-slots.ts';
+import { hasOffloadedCanvas, withOutlinedSpec, planWorkflow } from '../../controllers/workflow/workflow-plan.ts';
 import type { HistoryDeps } from './history-places.ts';
 import type { CanvasRunGateway } from './objectless-door.ts';
 import { findPastRun } from './past-runs.ts';
@@ -42,7 +42,7 @@ export type Freshness =
   | 'Same';
 
 /** How long a cached snapshot may be used for `Soon` and `Same`. */
-const KNOWN_MS = 20_000;
+const SNAPSHOT_TTL_MS = 20_000;
 
 /** Opens runs, with or without a Workflow, each in its own Redis. */
 export class RunGateway {
@@ -72,15 +72,15 @@ export class RunGateway {
     freshness: Freshness = 'Now',
   ): Promise<Result<OpenRun, string> | undefined> {
     const known = this.#snapshots.get(namespace, name);
-    const served = known === undefined || freshness === 'Now' ? undefined : await this.#serve(known, freshness);
+    const served = known === undefined || freshness === 'Now' ? undefined : await this.#fromCache(known, freshness);
     if (served !== undefined) return served;
-    const workflow = (await this.#present({ namespace, name })) ?? (await this.#past({ namespace, name }));
+    const workflow = (await this.#findExisting({ namespace, name })) ?? (await this.#findPast({ namespace, name }));
     if (workflow === undefined) return undefined;
-    return this.#readRun(outlined(workflow), known?.identity.uid === runUidOf(workflow) ? known : undefined);
+    return this.#readRun(withOutlinedSpec(workflow), known?.identity.uid === runUidOf(workflow) ? known : undefined);
   }
 
   /** A promoted run leaves the CanvasRun store only after its Workflow exists, so the store is read first. */
-  async #present(ref: ObjectRef): Promise<Workflow | undefined> {
+  async #findExisting(ref: ObjectRef): Promise<Workflow | undefined> {
     // An unavailable Redis must not hide the Workflows of other connections.
     const inRedis = ref.name.startsWith('canvas-')
       ? await this.#canvasRuns.find(ref).catch(() => undefined)
@@ -89,15 +89,15 @@ export class RunGateway {
   }
 
   /** Serves a run from its cached snapshot. Returns undefined if it has to be read again. */
-  async #serve(known: RunSnapshot, freshness: Freshness): Promise<Result<OpenRun, string> | undefined> {
-    if (Date.now() - known.readAtMs > KNOWN_MS) return undefined;
-    const opened = await this.#at(known);
+  async #fromCache(known: RunSnapshot, freshness: Freshness): Promise<Result<OpenRun, string> | undefined> {
+    if (Date.now() - known.readAtMs > SNAPSHOT_TTL_MS) return undefined;
+    const opened = await this.#locate(known);
     if (freshness === 'Same' || !opened.ok || opened.value.place === undefined) return opened;
     return known.rev === (await readRevision(opened.value.place)) ? opened : undefined;
   }
 
   /** Rebuilds a deleted Workflow from its history record. */
-  async #past(ref: ObjectRef): Promise<Workflow | undefined> {
+  async #findPast(ref: ObjectRef): Promise<Workflow | undefined> {
     const found = await findPastRun(this.#history, ref);
     // Redis no longer has the tasks of a run that only PostgreSQL remembers.
     const connection = found?.place.connection;
@@ -117,14 +117,14 @@ export class RunGateway {
   async #readRun(workflow: Workflow, known: RunSnapshot | undefined): Promise<Result<OpenRun, string>> {
     const { name } = workflow.metadata;
     // The plan of a run never changes.
-    const plan = known === undefined ? planIn(workflow, await this.#apart(workflow)) : ok(known.view.plan);
+    const plan = known === undefined ? planIn(workflow, await this.#readOffloaded(workflow)) : ok(known.view.plan);
     if (!plan.ok) return plan;
-    const opened = await this.#at(snapshotOf(workflow, plan.value, undefined));
+    const opened = await this.#locate(snapshotOf(workflow, plan.value, undefined));
     if (!opened.ok || opened.value.place === undefined) return opened;
     const { place } = opened.value;
     if (known !== undefined && known.rev === (await readRevision(place))) return ok({ run: known, place });
-    const read = (await this.#small(workflow)) ?? (await readSlots(place));
-    if (read === undefined) return fail(whyGone(workflow));
+    const read = (await this.#readWorkerDriven(workflow)) ?? (await readSlots(place));
+    if (read === undefined) return fail(missingStateMessage(workflow));
     if (read.head.planVersion !== planVersion)
       return fail(`Workflow ${name}: another version of Arpeggio runs it, and this one cannot read its tasks`);
     const run = snapshotOf(workflow, plan.value, read);
@@ -136,7 +136,7 @@ export class RunGateway {
    * Derives the state slots of a worker-driven run from its record. Returns undefined if the record no longer exists: a
    * run that the engine has taken over is in the run store by then.
    */
-  async #small(workflow: Workflow): Promise<ReadSlots | undefined> {
+  async #readWorkerDriven(workflow: Workflow): Promise<RunSlotsSnapshot | undefined> {
     if (!isStoredCanvasRun(workflow) || workflow.objectless.isSmall !== true) return undefined;
     const { namespace, uid } = workflow.metadata;
     const locations = await this.#canvasRuns.locations(namespace, []);
@@ -146,14 +146,14 @@ export class RunGateway {
   }
 
   /** Reads the offloaded canvas of a run, if it is too large for a Workflow. */
-  async #apart(workflow: Workflow): Promise<string | undefined> {
-    if (!isKeptApart(workflow)) return undefined;
+  async #readOffloaded(workflow: Workflow): Promise<string | undefined> {
+    if (!hasOffloadedCanvas(workflow)) return undefined;
     const locations = await this.#canvasRuns.locations(workflow.metadata.namespace, []);
     const found = await Promise.all(locations.map(({ store }) => store.apart(runUidOf(workflow))));
     return found.find((text) => text !== undefined);
   }
 
-  async #at(run: RunSnapshot): Promise<Result<OpenRun, string>> {
+  async #locate(run: RunSnapshot): Promise<Result<OpenRun, string>> {
     const { namespace, workflow, home, identity } = run;
     if (home === undefined) return ok({ run, place: undefined });
     const connected = await this.#gateway.connect({ namespace, name: home });
@@ -163,13 +163,13 @@ export class RunGateway {
   }
 }
 
-function planIn(workflow: Workflow, apart: string | undefined): Result<Plan, string> {
-  const planned = plannedWorkflow(workflow, apart);
+function planIn(workflow: Workflow, offloaded: string | undefined): Result<Plan, string> {
+  const planned = planWorkflow(workflow, offloaded);
   return planned.ok ? ok(planned.value.plan) : fail(`Workflow ${workflow.metadata.name} cannot run: ${planned.error}`);
 }
 
 /** A run that has not begun is shown in its initial state. */
-function snapshotOf(workflow: Workflow, plan: Plan, read: ReadSlots | undefined): RunSnapshot {
+function snapshotOf(workflow: Workflow, plan: Plan, read: RunSlotsSnapshot | undefined): RunSnapshot {
   const { name, namespace } = workflow.metadata;
   const uid = runUidOf(workflow);
   const nowMs = Date.now();
@@ -187,7 +187,7 @@ function snapshotOf(workflow: Workflow, plan: Plan, read: ReadSlots | undefined)
   };
 }
 
-function stateOf({ head: { begunAtMs, cancelled }, slots, maps }: ReadSlots): RunState {
+function stateOf({ head: { begunAtMs, cancelled }, slots, maps }: RunSlotsSnapshot): RunState {
   return { ...initialState(begunAtMs), slots, maps, cancelled };
 }
 
@@ -195,9 +195,9 @@ function notBegun({ status }: Workflow, nowMs: number): RunState {
   return { ...initialState(nowMs), cancelled: status?.finishedAt === undefined ? '' : 'Cancelled' };
 }
 
-function whyGone({ metadata: { name }, status }: Workflow): string {
+function missingStateMessage({ metadata: { name }, status }: Workflow): string {
   if (status?.finishedAt === undefined)
     return `Workflow ${name}: its Redis has nothing of its run, which the operator is about to notice`;
-  const way = `kubectl get pastworkflow ${name} -o yaml shows what is left`;
-  return `Workflow ${name} ended at ${status.finishedAt}, and Redis keeps the tasks of a run for seven days, or until its Workflow is deleted: ${way}`;
+  const advice = `kubectl get pastworkflow ${name} -o yaml shows what is left`;
+  return `Workflow ${name} ended at ${status.finishedAt}, and Redis keeps the tasks of a run for seven days, or until its Workflow is deleted: ${advice}`;
 }

@@ -2,12 +2,12 @@
 // error, failed items and result. It reads more for a single task than for a page.
 import { decodeResultMeta, type StoredResult } from '#core/celery/result-meta.ts';
 import { showWorkflowTask, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
-import type { ShownItem } from '#core/resources/queue-contents/workflow-task.ts';
+import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
 import { buildRouteTable, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
 import { workerOf } from '#core/workflow/decide/observe-meta.ts';
 import { hasEnded, slotStateAt } from '#core/workflow/state/slots.ts';
-import { shownSlot, type TaskSlot } from '#core/workflow/status/step-rows.ts';
-import { readKept } from '#io/results/redis/kept-results.ts';
+import { taskStatusFieldsOf, type TaskSlot } from '#core/workflow/status/step-rows.ts';
+import { readStoredResults } from '#io/results/redis/kept-results.ts';
 import { readTexts } from '#io/runs/redis/read-slots.ts';
 import { routedQueueOf } from '../../observed/routed-queue.ts';
 import { FailedItems } from './failed-items.ts';
@@ -15,7 +15,7 @@ import type { QueueGateway } from './queue-door.ts';
 import type { OpenRun } from './run-door.ts';
 
 /** How much of a task is shown. */
-interface Extent {
+interface DetailLevel {
   readonly maxCharacters: number;
   /** Maximum number of bytes that are read of its stored result. */
   readonly maxBytes: number;
@@ -23,13 +23,13 @@ interface Extent {
   readonly isAlone: boolean;
 }
 
-const inList: Extent = { maxCharacters: 256, maxBytes: 2 * 1024, isAlone: false };
-const alone: Extent = { maxCharacters: 64 * 1024, maxBytes: 1024 * 1024, isAlone: true };
+const listLevel: DetailLevel = { maxCharacters: 256, maxBytes: 2 * 1024, isAlone: false };
+const singleLevel: DetailLevel = { maxCharacters: 64 * 1024, maxBytes: 1024 * 1024, isAlone: true };
 
 export type WithStarts = (open: OpenRun, tasks: readonly WorkflowTask[]) => Promise<readonly WorkflowTask[]>;
 
 /** Loads the details of tasks, and builds their objects. */
-export class TaskDetails {
+export class TaskDetailsLoader {
   readonly #gateway: Pick<QueueGateway, 'list'>;
   readonly #withStarts: WithStarts | undefined;
   readonly #routes = new Map<string, Promise<RouteTable>>();
@@ -42,21 +42,21 @@ export class TaskDetails {
 
   /** Shows a page of tasks. The result store is read only for running tasks, to find their worker. */
   showAll(open: OpenRun, tasks: readonly TaskSlot[]): Promise<readonly WorkflowTask[]> {
-    return this.#show(open, tasks, inList);
+    return this.#show(open, tasks, listLevel);
   }
 
   async showOne(open: OpenRun, task: TaskSlot): Promise<WorkflowTask | undefined> {
-    const [shown] = await this.#show(open, [task], alone);
+    const [shown] = await this.#show(open, [task], singleLevel);
     return shown;
   }
 
-  async #show(open: OpenRun, tasks: readonly TaskSlot[], extent: Extent): Promise<readonly WorkflowTask[]> {
+  async #show(open: OpenRun, tasks: readonly TaskSlot[], level: DetailLevel): Promise<readonly WorkflowTask[]> {
     const { run, place } = open;
     const { slots, maps } = run.view.state;
     const ended = tasks.map(({ at }) => at).filter((at) => mayHaveFailed(slots, at));
     const failures = place === undefined ? undefined : await readTexts(place, maps, ended);
-    const stored = await readStored(open, tasks, extent);
-    const items = await itemsOfFailed(open, tasks, extent);
+    const stored = await readStored(open, tasks, level);
+    const items = await itemsOfFailed(open, tasks, level);
     const routes = await this.#routesIn(run.namespace);
     const shown = tasks.map((task) =>
       showWorkflowTask(run, task, {
@@ -67,11 +67,11 @@ export class TaskDetails {
         queueOf: ({ task: name, queue, retry }, attempt) => {
           const named = (attempt > 0 ? retry?.escalateTo : undefined) ?? queue;
           const { defaultQueue } = run;
-          const asked = { task: name, ...(named && { queue: named }), ...(defaultQueue && { defaultQueue }) };
-          const found = resolveQueue(routes, asked);
+          const routing = { task: name, ...(named && { queue: named }), ...(defaultQueue && { defaultQueue }) };
+          const found = resolveQueue(routes, routing);
           return found.ok ? found.value.name : undefined;
         },
-        ...extent,
+        ...level,
       }),
     );
     return this.#withStarts?.(open, shown) ?? shown;
@@ -95,14 +95,14 @@ function mayHaveFailed(slots: Uint8Array, at: number): boolean {
 async function itemsOfFailed(
   { run: { view }, place }: OpenRun,
   tasks: readonly TaskSlot[],
-  { maxCharacters }: Extent,
-): Promise<ReadonlyMap<number, readonly ShownItem[]>> {
-  const found = new Map<number, readonly ShownItem[]>();
+  { maxCharacters }: DetailLevel,
+): Promise<ReadonlyMap<number, readonly MapItemView[]>> {
+  const found = new Map<number, readonly MapItemView[]>();
   if (place === undefined) return found;
   const items = new FailedItems(view, (slots) => readTexts(place, view.state.maps, slots));
   for (const task of tasks) {
-    const stands = view.evaluation.states[task.at];
-    if (task.step.map !== -1 && (stands === 'Failed' || stands === 'Continued'))
+    const state = view.evaluation.states[task.at];
+    if (task.step.map !== -1 && (state === 'Failed' || state === 'Continued'))
       found.set(task.at, await items.of(task, maxCharacters));
   }
   return found;
@@ -112,17 +112,17 @@ async function itemsOfFailed(
 async function readStored(
   { run, place }: OpenRun,
   tasks: readonly TaskSlot[],
-  { isAlone, maxBytes: mostBytes }: Extent,
+  { isAlone, maxBytes: mostBytes }: DetailLevel,
 ): Promise<ReadonlyMap<number, StoredResult>> {
   const slots = new Map(
     tasks.flatMap((task) => {
-      const { taskId, state } = shownSlot(run.identity, run.view, task);
+      const { taskId, state } = taskStatusFieldsOf(run.identity, run.view, task);
       return taskId !== undefined && (isAlone || state === 'Running') ? [[taskId, task.at] as const] : [];
     }),
   );
   const stored = new Map<number, StoredResult>();
   if (place === undefined || slots.size === 0) return stored;
-  for (const { id, text, isWhole } of await readKept(place, [...slots.keys()], mostBytes)) {
+  for (const { id, text, isWhole } of await readStoredResults(place, [...slots.keys()], mostBytes)) {
     const decoded = isWhole ? decodeResultMeta(text) : undefined;
     if (decoded?.ok === true) stored.set(slots.get(id) ?? -1, { ...decoded.value, worker: workerOf(decoded.value) });
   }

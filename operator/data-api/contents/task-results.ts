@@ -5,13 +5,13 @@ import { isSelected } from '#core/queue-contents/selector.ts';
 import {
   showTaskResult,
   taskResultColumns,
-  type KeptResult,
+  type RawResult,
   type TaskResult,
 } from '#core/queue-contents/show-task-result.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskResultSchema } from '#core/resources/queue-contents/task-result.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
-import { findKept, readKept, type ResultStoreLocation } from '#io/results/redis/kept-results.ts';
+import { scanResultIds, readStoredResults, type ResultStoreLocation } from '#io/results/redis/kept-results.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { ContentsOptions } from './dead-letters.ts';
 import type { OpenQueue } from './queue-door.ts';
@@ -51,12 +51,12 @@ export class TaskResults implements ServedResource<TaskResult> {
     const warnings: string[] = [];
     const items: TaskResult[] = [];
     for (const location of await this.#locations(namespace, warnings)) {
-      const ids = await findKept(location, MAX_RESULTS).catch((error: unknown) => {
+      const ids = await scanResultIds(location, MAX_RESULTS).catch((error: unknown) => {
         warnings.push(whyNotListed(location, error));
         return [];
       });
       if (ids.length === MAX_RESULTS) warnings.push(`connection ${location.connection} has more results; name the id of a task`);
-      items.push(...(await this.#show(await readKept(location, ids, LIST_BYTES), location, LIST_CHARACTERS)));
+      items.push(...(await this.#show(await readStoredResults(location, ids, LIST_BYTES), location, LIST_CHARACTERS)));
     }
     const isWanted = ({ metadata, state, workflow = '' }: TaskResult): boolean =>
       isSelected(metadata.labels, labels) && isSelected({ 'metadata.name': metadata.name, state, workflow }, fields);
@@ -66,8 +66,8 @@ export class TaskResults implements ServedResource<TaskResult> {
   async get({ namespace, name }: ObjectRef): Promise<TaskResult | undefined> {
     const warnings: string[] = [];
     for (const location of await this.#locations(namespace, warnings)) {
-      const [kept] = await readKept(location, [name], BYTES);
-      if (kept !== undefined) return (await this.#show([kept], location, CHARACTERS))[0];
+      const [raw] = await readStoredResults(location, [name], BYTES);
+      if (raw !== undefined) return (await this.#show([raw], location, CHARACTERS))[0];
     }
     const [unreachable] = warnings;
     if (unreachable !== undefined) throw new ApiFailure('ServiceUnavailable', unreachable);
@@ -87,7 +87,7 @@ export class TaskResults implements ServedResource<TaskResult> {
   }
 
   async #show(
-    all: readonly KeptResult[],
+    all: readonly RawResult[],
     { namespace }: ResultLocation,
     maxCharacters: number,
   ): Promise<TaskResult[]> {
@@ -96,8 +96,8 @@ export class TaskResults implements ServedResource<TaskResult> {
       namespace,
       run48s.filter((each) => each !== undefined),
     );
-    return all.map((kept, at) =>
-      showTaskResult(kept, { namespace, workflow: names.get(run48s[at] ?? ''), maxCharacters }),
+    return all.map((raw, at) =>
+      showTaskResult(raw, { namespace, workflow: names.get(run48s[at] ?? ''), maxCharacters }),
     );
   }
 }

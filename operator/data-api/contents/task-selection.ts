@@ -7,27 +7,27 @@ import { decodeToken, encodeToken, invalidToken } from '../serving/continue-toke
 import type { ObjectRef, Selection } from './served-resource.ts';
 
 /** The parsed parameters of a list request. */
-export interface TaskSelection {
+export interface WorkflowTaskSelection {
   readonly wanted: readonly Requirement[];
   readonly failedFirst: boolean;
   /** The Workflows that the selectors name. Undefined if they name none. */
   readonly workflows: readonly string[] | undefined;
   /** Whether only unfinished tasks can match, so that ended Workflows can be skipped. */
   readonly isLive: boolean;
-  readonly after: AfterTask | undefined;
+  readonly after: WorkflowTaskCursor | undefined;
 }
 
 const liveStates: ReadonlySet<string> = new Set(['Waiting', 'Scheduled', 'Held', 'Queued', 'Running', 'Retrying']);
 
 /** Where a page ended: in which Workflow, and after which of its tasks. */
-export interface AfterTask extends TaskCursor, ObjectRef {}
+export interface WorkflowTaskCursor extends TaskCursor, ObjectRef {}
 
 const fields = ['workflow', 'state', 'task', 'member', 'path', 'name', 'metadata.name', 'metadata.namespace'];
 
 /** `order` is not a field of a task, but selects another sort order. Throws `BadRequest`. */
-export function taskSelectionOf({ labels, fields: asked, after }: Selection): TaskSelection {
-  const orders = asked.filter(({ key }) => key === 'order');
-  const others = asked.filter(({ key }) => key !== 'order');
+export function workflowTaskSelectionOf({ labels, fields: requested, after }: Selection): WorkflowTaskSelection {
+  const orders = requested.filter(({ key }) => key === 'order');
+  const others = requested.filter(({ key }) => key !== 'order');
   const unknown = others.find(({ key }) => !fields.includes(key));
   if (unknown !== undefined)
     throw new ApiFailure('BadRequest', `there is no field ${unknown.key} to select by: ${fields.join(', ')}`);
@@ -41,13 +41,13 @@ export function taskSelectionOf({ labels, fields: asked, after }: Selection): Ta
   return { wanted, failedFirst: orders.length > 0, workflows: named?.values, isLive, after: decodeTaskCursor(after) };
 }
 
-export function encodeTaskCursor(cursor: AfterTask): string {
+export function encodeTaskCursor(cursor: WorkflowTaskCursor): string {
   return encodeToken(cursor);
 }
 
-function decodeTaskCursor(text: string | undefined): AfterTask | undefined {
+function decodeTaskCursor(text: string | undefined): WorkflowTaskCursor | undefined {
   if (text === undefined) return undefined;
-  const { namespace, name, ...at } = decodeToken(text) as AfterTask;
+  const { namespace, name, ...at } = decodeToken(text) as WorkflowTaskCursor;
   const { pass, step, member } = at;
   const isValid = [pass, step, member].every((each) => Number.isSafeInteger(each) && each >= -1);
   if (isValid && typeof namespace === 'string' && typeof name === 'string')

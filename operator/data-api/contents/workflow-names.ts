@@ -8,9 +8,9 @@ import { collectionPath, resources } from '#io/kube/resource.ts';
 import type { CanvasRunGateway } from './objectless-door.ts';
 
 /** How long the names of a namespace's Workflows are cached. */
-const FRESH_MS = 5_000;
+const CACHE_TTL_MS = 5_000;
 
-interface Known {
+interface CachedNames {
   readonly atMs: number;
   /** Keyed by run id: the start of the UID, which task ids contain. */
   readonly ofObjects: Promise<ReadonlyMap<string, string>>;
@@ -26,17 +26,17 @@ interface OfWorkflow {
 /** Finds the names of Workflows by their UIDs, because a message contains only the UID. */
 export class WorkflowNames {
   readonly #client: KubeClient;
-  readonly #known = new Map<string, Known>();
+  readonly #cache = new Map<string, CachedNames>();
 
-  readonly #canvasRuns: Pick<CanvasRunGateway, 'askNames'>;
+  readonly #canvasRuns: Pick<CanvasRunGateway, 'queryNames'>;
 
-  constructor(client: KubeClient, canvasRuns: Pick<CanvasRunGateway, 'askNames'>) {
+  constructor(client: KubeClient, canvasRuns: Pick<CanvasRunGateway, 'queryNames'>) {
     this.#canvasRuns = canvasRuns;
     this.#client = client;
   }
 
   /** Replaces UIDs by names. The UID of a deleted Workflow stays. */
-  async nameIn<Item extends OfWorkflow>(items: readonly Item[]): Promise<readonly Item[]> {
+  async withWorkflowNames<Item extends OfWorkflow>(items: readonly Item[]): Promise<readonly Item[]> {
     const names = new Map<string, ReadonlyMap<string, string>>();
     for (const [namespace, own] of Map.groupBy(items, ({ metadata }) => metadata.namespace)) {
       const run48s = own.flatMap(({ workflow = '' }) => (workflow === '' ? [] : [run48Of(workflow)]));
@@ -56,10 +56,10 @@ export class WorkflowNames {
   /** The same for many runs, which costs no more than for one. */
   async namesOfRuns(namespace: string, run48s: readonly string[]): Promise<ReadonlyMap<string, string>> {
     if (run48s.length === 0) return new Map();
-    const { ofObjects, inRedis } = this.#knownIn(namespace);
+    const { ofObjects, inRedis } = this.#cachedIn(namespace);
     const objects = await ofObjects;
     const missing = new Set(run48s.filter((each) => !objects.has(each) && !inRedis.has(each)));
-    const found = missing.size === 0 ? [] : await this.#canvasRuns.askNames(namespace, (names) => names.of(missing));
+    const found = missing.size === 0 ? [] : await this.#canvasRuns.queryNames(namespace, (names) => names.of(missing));
     for (const each of missing) inRedis.set(each, found.find((names) => names.has(each))?.get(each));
     return new Map(
       run48s.flatMap((each) => {
@@ -69,15 +69,15 @@ export class WorkflowNames {
     );
   }
 
-  #knownIn(namespace: string): Known {
+  #cachedIn(namespace: string): CachedNames {
     const nowMs = performance.now();
-    for (const [key, { atMs }] of this.#known) if (nowMs - atMs > FRESH_MS) this.#known.delete(key);
-    const known = this.#known.get(namespace) ?? { atMs: nowMs, ofObjects: this.#read(namespace), inRedis: new Map() };
-    this.#known.set(namespace, known);
+    for (const [key, { atMs }] of this.#cache) if (nowMs - atMs > CACHE_TTL_MS) this.#cache.delete(key);
+    const known = this.#cache.get(namespace) ?? { atMs: nowMs, ofObjects: this.#read(namespace), inRedis: new Map() };
+    this.#cache.set(namespace, known);
     return known;
   }
 
-  async #read(namespace: string): Known['ofObjects'] {
+  async #read(namespace: string): CachedNames['ofObjects'] {
     const names = new Map<string, string>();
     for await (const workflow of workflowsIn(this.#client, namespace)) {
       const { name, uid } = workflow.metadata;

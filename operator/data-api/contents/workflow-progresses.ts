@@ -8,7 +8,7 @@ import {
   workflowProgressSchema,
   type WorkflowProgressFields,
 } from '#core/resources/queue-contents/workflow-progress.ts';
-import { rowsOf } from '#core/workflow/status/step-rows.ts';
+import { stepRowsOf } from '#core/workflow/status/step-rows.ts';
 import { countTasks } from '#core/workflow/status/summary.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { QueueGateway } from './queue-door.ts';
@@ -55,7 +55,7 @@ export class WorkflowProgresses implements ServedResource<WorkflowProgress> {
       kind: 'WorkflowProgress',
       metadata: { name, namespace, uid: identity.uid, creationTimestamp: null, labels: {} },
       ...countTasks(view),
-      steps: [...rowsOf(identity, view, new Map())],
+      steps: [...stepRowsOf(identity, view, new Map())],
     };
   }
 }

@@ -3,7 +3,7 @@
 import { chunksOf } from '#core/base/chunks.ts';
 import { findTasks, type TaskCursor } from '#core/queue-contents/find-tasks.ts';
 import { workflowTaskColumns, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
-import { namedTaskOf, taskPathName } from '#core/queue-contents/workflow-task-name.ts';
+import { parseWorkflowTaskName, taskPathName } from '#core/queue-contents/workflow-task-name.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { workflowTaskSchema } from '#core/resources/queue-contents/workflow-task.ts';
 import { memberOf } from '#core/workflow/state/begun-map.ts';
@@ -14,25 +14,25 @@ import type { ListedWorkflows } from './listed-workflows.ts';
 import type { QueueGateway } from './queue-door.ts';
 import type { OpenRun, RunGateway } from './run-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
-import { TaskDetails, type WithStarts } from './task-details.ts';
-import { taskSelectionOf, encodeTaskCursor, type AfterTask, type TaskSelection } from './task-selection.ts';
+import { TaskDetailsLoader, type WithStarts } from './task-details.ts';
+import { workflowTaskSelectionOf, encodeTaskCursor, type WorkflowTaskCursor, type WorkflowTaskSelection } from './task-selection.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
 const MAX_PAGE_SIZE = 10_000;
 
 /** A page ends after this time even if it is not full, because the API server waits only a minute for a response. */
-const PAGE_MS = 15_000;
+const PAGE_TIMEOUT_MS = 15_000;
 
 /** The number of runs that are opened concurrently. */
 const OPEN_CONCURRENCY = 16;
 
 /** The cursor after the last task of a Workflow. */
-const behindAll: TaskCursor = { pass: 2, step: 0, member: 0 };
+const endOfRun: TaskCursor = { pass: 2, step: 0, member: 0 };
 
 export interface WorkflowTasksOptions {
   readonly door: Pick<QueueGateway, 'list' | 'mayShow'>;
   readonly runs: Pick<RunGateway, 'open'>;
-  readonly workflows: Pick<ListedWorkflows, 'in'>;
+  readonly workflows: Pick<ListedWorkflows, 'inNamespace'>;
   /** Adds start times from the recorded attempts. Default: adds nothing. */
   readonly withStarts?: WithStarts;
 }
@@ -53,58 +53,58 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
   }
 
   async list(selection: Selection): Promise<Page<WorkflowTask>> {
-    const asked = taskSelectionOf(selection);
+    const requested = workflowTaskSelectionOf(selection);
     const [items, warnings]: [WorkflowTask[], string[]] = [[], []];
     const pageSize = Math.min(selection.limit ?? MAX_PAGE_SIZE, MAX_PAGE_SIZE);
-    const endsAtMs = performance.now() + PAGE_MS;
-    const details = new TaskDetails(this.#options);
+    const endsAtMs = performance.now() + PAGE_TIMEOUT_MS;
+    const details = new TaskDetailsLoader(this.#options);
     for await (const { ref, run } of this.#openAll(
-      await this.#workflowsOf(selection, asked, warnings),
-      asked,
+      await this.#workflowsOf(selection, requested, warnings),
+      requested,
       warnings,
     )) {
-      const after = isSame(ref, asked.after) ? asked.after : undefined;
-      const { tasks, last } = findTasks(run.run, { ...asked, limit: pageSize - items.length, after });
+      const after = isSame(ref, requested.after) ? requested.after : undefined;
+      const { tasks, last } = findTasks(run.run, { ...requested, limit: pageSize - items.length, after });
       if (tasks.length > 0) items.push(...(await details.showAll(run, tasks)));
-      const end = last ?? (performance.now() > endsAtMs ? behindAll : undefined);
+      const end = last ?? (performance.now() > endsAtMs ? endOfRun : undefined);
       if (end === undefined) continue;
-      return { items, warnings: fewOf(warnings), next: encodeTaskCursor({ ...end, ...ref }) };
+      return { items, warnings: truncateWarnings(warnings), next: encodeTaskCursor({ ...end, ...ref }) };
     }
-    return { items, warnings: fewOf(warnings) };
+    return { items, warnings: truncateWarnings(warnings) };
   }
 
   async get({ namespace, name }: ObjectRef): Promise<WorkflowTask | undefined> {
-    const { workflow, place } = namedTaskOf(name);
+    const { workflow, place } = parseWorkflowTaskName(name);
     if (!(await this.#options.door.mayShow(namespace))) return undefined;
     const opened = await this.#options.runs.open({ namespace, name: workflow });
     if (opened === undefined) return undefined;
     if (!opened.ok) throw new ApiFailure('NotFound', opened.error);
     const task = taskAt(opened.value, place);
-    return task && new TaskDetails(this.#options).showOne(opened.value, task);
+    return task && new TaskDetailsLoader(this.#options).showOne(opened.value, task);
   }
 
   /** Opens runs in concurrent batches. Adds a warning for each run that cannot be shown. */
   async *#openAll(
     refs: readonly ObjectRef[],
-    { workflows, after }: TaskSelection,
+    { workflows, after }: WorkflowTaskSelection,
     warnings: string[],
   ): AsyncGenerator<{ readonly ref: ObjectRef; readonly run: OpenRun }> {
-    const usual = workflows === undefined ? 'Soon' : 'Now';
-    const leaveOut = (ref: ObjectRef, reason: FailureReason, why: string): void => {
+    const freshness = workflows === undefined ? 'Soon' : 'Now';
+    const skip = (ref: ObjectRef, reason: FailureReason, why: string): void => {
       // Fails, because the caller has only some of this run's tasks and would take them for all.
-      if (isSame(ref, after) && after?.pass !== behindAll.pass)
+      if (isSame(ref, after) && after?.pass !== endOfRun.pass)
         throw new ApiFailure(reason, `the list cannot be continued: ${why}`);
       warnings.push(why);
     };
     for (const part of chunksOf(refs, OPEN_CONCURRENCY)) {
       const opening = part.map(async (ref) => {
-        return { ref, opened: await this.#options.runs.open(ref, isSame(ref, after) ? 'Same' : usual) };
+        return { ref, opened: await this.#options.runs.open(ref, isSame(ref, after) ? 'Same' : freshness) };
       });
       for (const { ref, opened } of await Promise.all(opening)) {
         if (opened?.ok === true) yield { ref, run: opened.value };
-        else if (opened !== undefined) leaveOut(ref, 'ServiceUnavailable', opened.error);
+        else if (opened !== undefined) skip(ref, 'ServiceUnavailable', opened.error);
         // A Workflow that was deleted while its namespace was being listed needs no warning.
-        else if (workflows !== undefined) leaveOut(ref, 'NotFound', `there is no Workflow ${ref.name}`);
+        else if (workflows !== undefined) skip(ref, 'NotFound', `there is no Workflow ${ref.name}`);
       }
     }
   }
@@ -112,18 +112,18 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
   /** Returns the Workflows to list, starting with the one in which the last page ended. */
   async #workflowsOf(
     { namespace }: Selection,
-    asked: TaskSelection,
+    requested: WorkflowTaskSelection,
     warnings: string[],
   ): Promise<readonly ObjectRef[]> {
     const { door } = this.#options;
     const queues = namespace === undefined ? await door.list(undefined) : [];
-    const homes = namespace === undefined ? new Set(queues.map(({ metadata }) => metadata.namespace)) : [namespace];
+    const namespaces = namespace === undefined ? new Set(queues.map(({ metadata }) => metadata.namespace)) : [namespace];
     const refs: ObjectRef[] = [];
-    for (const home of [...homes].sort()) {
-      const { after } = asked;
+    for (const home of [...namespaces].sort()) {
+      const { after } = requested;
       if ((after !== undefined && home < after.namespace) || !(await door.mayShow(home))) continue;
       const first = home === after?.namespace ? after.name : '';
-      const names = (await this.#namesIn(home, asked, warnings)).filter((name) => name >= first);
+      const names = (await this.#namesIn(home, requested, warnings)).filter((name) => name >= first);
       refs.push(...names.map((name) => ({ namespace: home, name })));
     }
     return refs;
@@ -131,11 +131,11 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
 
   async #namesIn(
     namespace: string,
-    { workflows, isLive }: TaskSelection,
+    { workflows, isLive }: WorkflowTaskSelection,
     warnings: string[],
   ): Promise<readonly string[]> {
     if (workflows !== undefined) return [...workflows].sort();
-    const listed = await this.#options.workflows.in(namespace);
+    const listed = await this.#options.workflows.inNamespace(namespace);
     if (listed.others > 0)
       warnings.push(
         `${listed.others} older live runs in namespace ${namespace} are left out; name one with -l workflow=NAME`,
@@ -144,12 +144,12 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
   }
 }
 
-function isSame({ namespace, name }: ObjectRef, after: AfterTask | undefined): boolean {
+function isSame({ namespace, name }: ObjectRef, after: WorkflowTaskCursor | undefined): boolean {
   return after?.namespace === namespace && after.name === name;
 }
 
 /** Truncates the warnings, because a namespace may have thousands of Workflows whose tasks Redis no longer has. */
-function fewOf(warnings: readonly string[]): readonly string[] {
+function truncateWarnings(warnings: readonly string[]): readonly string[] {
   const more = warnings.length - 3;
   return more <= 0 ? warnings : [...warnings.slice(0, 3), `the tasks of ${more} more Workflows cannot be shown`];
 }

@@ -1,44 +1,44 @@
 // The data API's generic handler for get, list, delete and patch requests. It calls the matching `ServedResource`, and
 // formats the response by Kubernetes conventions: as an object, a list, a `Table` or a `Status`.
-import { plainObject } from '#core/queue-contents/plain-object.ts';
+import { sanitizeObject } from '#core/queue-contents/plain-object.ts';
 import { parseSelector, type Requirement } from '#core/queue-contents/selector.ts';
 import { tableOf } from '#core/queue-contents/table.ts';
 import { dataApiGroup, dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { ApiFailure } from './api-failure.ts';
-import type { Target } from './api-path.ts';
-import type { ApiAnswer, ApiRequest } from './respond.ts';
+import type { RequestTarget } from './api-path.ts';
+import type { ApiResponse, ApiRequest } from './respond.ts';
 
 type Item = Awaited<ReturnType<ServedResource['list']>>['items'][number];
 
 /** Handles a request for the objects of one kind. The caller must already be authorized. */
-export async function answerObjects(request: ApiRequest, target: Target, served: ServedResource): Promise<ApiAnswer> {
+export async function handleResourceRequest(request: ApiRequest, target: RequestTarget, served: ServedResource): Promise<ApiResponse> {
   const { verb, namespace, name, subresource } = target;
   if (subresource !== undefined || !served.verbs.includes(verb)) throw notAllowed(target, served);
-  if (name === undefined) return answerCollection(request, target, served);
+  if (name === undefined) return handleCollection(request, target, served);
   const ref = { namespace: namespace ?? '', name };
   if (verb === 'delete') return deleteOne(request, served, ref);
-  const item = verb === 'patch' ? await change(request, served, ref) : await served.get(ref);
+  const item = verb === 'patch' ? await patchOne(request, served, ref) : await served.get(ref);
   if (item === undefined) throw notFound(served, ref);
   return {
-    body: wantsTable(request) ? tableFor(request, served, { items: [item], metadata: {} }) : shown(item, served),
+    body: wantsTable(request) ? tableFor(request, served, { items: [item], metadata: {} }) : sanitized(item, served),
   };
 }
 
-function shown(item: Item, { isForPrograms }: ServedResource): Item {
-  return isForPrograms === true ? item : plainObject(item);
+function sanitized(item: Item, { isForPrograms }: ServedResource): Item {
+  return isForPrograms === true ? item : sanitizeObject(item);
 }
 
-async function answerCollection(request: ApiRequest, target: Target, served: ServedResource): Promise<ApiAnswer> {
+async function handleCollection(request: ApiRequest, target: RequestTarget, served: ServedResource): Promise<ApiResponse> {
   const selection = selectionOf(request.url.searchParams, target.namespace);
   if (target.verb !== 'list' && served.removeSelected !== undefined && !isDryRun(request))
-    return answerList(request, served, await served.removeSelected(selection));
+    return listResponse(request, served, await served.removeSelected(selection));
   const page = (await pageOfNamed(served, selection)) ?? (await served.list(selection));
-  if (target.verb === 'list') return answerList(request, served, page);
+  if (target.verb === 'list') return listResponse(request, served, page);
   if (served.removeAll === undefined || target.namespace === undefined) return deleteAll(request, served, page);
   const names = page.items.map(({ metadata }) => metadata.name);
   if (!isDryRun(request)) await served.removeAll(target.namespace, names);
-  return answerList(request, served, page);
+  return listResponse(request, served, page);
 }
 
 /** Serves a selection that has nothing but a name with `get`. kubectl sends such a request after each deletion. */
@@ -64,16 +64,16 @@ function selectionOf(query: URLSearchParams, namespace: string | undefined): Sel
 }
 
 function requirementsIn(query: URLSearchParams, name: string): readonly Requirement[] {
-  const parsed = parseSelector(query.get(name) ?? '');
-  if (parsed.ok) return parsed.value;
-  throw new ApiFailure('BadRequest', `${name}: ${parsed.error}`);
+  const selector = parseSelector(query.get(name) ?? '');
+  if (selector.ok) return selector.value;
+  throw new ApiFailure('BadRequest', `${name}: ${selector.error}`);
 }
 
-function answerList(request: ApiRequest, served: ServedResource, { items, next, warnings }: Page<Item>): ApiAnswer {
+function listResponse(request: ApiRequest, served: ServedResource, { items, next, warnings }: Page<Item>): ApiResponse {
   const metadata = { resourceVersion: '', ...(next === undefined ? {} : { continue: next }) };
   if (wantsTable(request)) return { body: tableFor(request, served, { items, metadata }), warnings };
   const list = { kind: `${served.kind}List`, apiVersion: dataApiGroupVersion, metadata };
-  return { body: { ...list, items: items.map((item) => shown(item, served)) }, warnings };
+  return { body: { ...list, items: items.map((item) => sanitized(item, served)) }, warnings };
 }
 
 function wantsTable({ accept }: ApiRequest): boolean {
@@ -95,7 +95,7 @@ function tableFor(
   return tableOf(items, columns, { metadata, objectOf, nowMs: Date.now() });
 }
 
-async function deleteOne(request: ApiRequest, served: ServedResource, ref: ObjectRef): Promise<ApiAnswer> {
+async function deleteOne(request: ApiRequest, served: ServedResource, ref: ObjectRef): Promise<ApiResponse> {
   const wasThere = isDryRun(request) ? (await served.get(ref)) !== undefined : await served.remove?.(ref);
   if (wasThere !== true) throw notFound(served, ref);
   const details = { name: ref.name, group: dataApiGroup, kind: served.plural };
@@ -103,7 +103,7 @@ async function deleteOne(request: ApiRequest, served: ServedResource, ref: Objec
 }
 
 /** Deletes what can be deleted, and returns a warning for each object that cannot. */
-async function deleteAll(request: ApiRequest, served: ServedResource, page: Page<Item>): Promise<ApiAnswer> {
+async function deleteAll(request: ApiRequest, served: ServedResource, page: Page<Item>): Promise<ApiResponse> {
   const warnings = [...page.warnings];
   for (const { metadata } of isDryRun(request) ? [] : page.items) {
     try {
@@ -113,25 +113,25 @@ async function deleteAll(request: ApiRequest, served: ServedResource, page: Page
       warnings.push(`${metadata.name}: ${error.message}`);
     }
   }
-  return answerList(request, served, { ...page, warnings });
+  return listResponse(request, served, { ...page, warnings });
 }
 
 /** The patch types that `kubectl label` sends. Other types can express more than may be changed. */
 const mergePatches = new Set(['application/merge-patch+json', 'application/strategic-merge-patch+json']);
 
-async function change(request: ApiRequest, served: ServedResource, ref: ObjectRef): Promise<Item | undefined> {
+async function patchOne(request: ApiRequest, served: ServedResource, ref: ObjectRef): Promise<Item | undefined> {
   const type = request.contentType.split(';')[0] ?? '';
   if (!mergePatches.has(type)) throw new ApiFailure('UnsupportedMediaType', `the change is ${type}, not a merge patch`);
-  return served.change?.(ref, parsed(request.body), isDryRun(request));
+  return served.change?.(ref, parseBody(request.body), isDryRun(request));
 }
 
 function isDryRun({ url, body, method }: ApiRequest): boolean {
   if (url.searchParams.has('dryRun')) return true;
-  const options = method === 'DELETE' && body !== '' ? parsed(body) : {};
+  const options = method === 'DELETE' && body !== '' ? parseBody(body) : {};
   return ((options as { readonly dryRun?: readonly string[] | null } | null)?.dryRun ?? []).length > 0;
 }
 
-function parsed(body: string): unknown {
+function parseBody(body: string): unknown {
   try {
     return JSON.parse(body);
   } catch {
@@ -143,7 +143,7 @@ function notFound({ plural }: ServedResource, { name }: ObjectRef): ApiFailure {
   return new ApiFailure('NotFound', `${plural}.${dataApiGroup} "${name}" not found`);
 }
 
-function notAllowed({ verb, subresource }: Target, { plural, verbs }: ServedResource): ApiFailure {
+function notAllowed({ verb, subresource }: RequestTarget, { plural, verbs }: ServedResource): ApiFailure {
   const what = subresource === undefined ? `${plural} do not know ${verb}` : `${plural} have no ${subresource}`;
   return new ApiFailure('MethodNotAllowed', `${what}: they know ${verbs.join(', ')}`);
 }

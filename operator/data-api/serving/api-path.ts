@@ -6,7 +6,7 @@ import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-gro
 export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection';
 
 /** The attributes of a request, in the terms of RBAC. */
-export interface Target {
+export interface RequestTarget {
   readonly verb: Verb;
   readonly resource: string;
   /** Undefined for all namespaces. */
@@ -27,16 +27,16 @@ const verbs: Readonly<Record<string, readonly [ofAll: Verb, ofOne: Verb]>> = {
 const root = `/apis/${dataApiGroupVersion}/`;
 
 /** Returns undefined if the request is not one for objects. */
-export function targetOf(method: string, { pathname, searchParams }: URL): Target | undefined {
-  const ways = verbs[method];
-  const words = pathname.startsWith(root) ? wordsIn(pathname.slice(root.length)) : undefined;
-  if (ways === undefined || words === undefined) return undefined;
-  const verb = method === 'GET' && asksToWatch(searchParams) ? 'watch' : ways[words.name === undefined ? 0 : 1];
-  return { verb, ...words };
+export function targetOf(method: string, { pathname, searchParams }: URL): RequestTarget | undefined {
+  const candidates = verbs[method];
+  const attributes = pathname.startsWith(root) ? parseResourcePath(pathname.slice(root.length)) : undefined;
+  if (candidates === undefined || attributes === undefined) return undefined;
+  const verb = method === 'GET' && isWatch(searchParams) ? 'watch' : candidates[attributes.name === undefined ? 0 : 1];
+  return { verb, ...attributes };
 }
 
 /** `[namespaces/<namespace>/]<resource>[/<name>[/<subresource>]]`. */
-function wordsIn(path: string): Omit<Target, 'verb'> | undefined {
+function parseResourcePath(path: string): Omit<RequestTarget, 'verb'> | undefined {
   const parts = path.split('/').map(decoded);
   const isNamespaced = parts[0] === 'namespaces' && parts.length > 2;
   const [resource, name, subresource, ...rest] = isNamespaced ? parts.slice(2) : parts;
@@ -44,7 +44,7 @@ function wordsIn(path: string): Omit<Target, 'verb'> | undefined {
   return { resource, namespace: isNamespaced ? parts[1] : undefined, name, subresource };
 }
 
-function asksToWatch(query: URLSearchParams): boolean {
+function isWatch(query: URLSearchParams): boolean {
   return ['true', '1'].includes(query.get('watch') ?? '');
 }
 

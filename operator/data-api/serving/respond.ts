@@ -19,7 +19,7 @@ export interface ApiRequest {
   readonly caller: Caller;
 }
 
-export interface ApiAnswer {
+export interface ApiResponse {
   readonly body: object;
   /** Default: 200. */
   readonly code?: number;
@@ -27,18 +27,18 @@ export interface ApiAnswer {
   readonly warnings?: readonly string[];
 }
 
-export interface Responding {
+export interface RespondOptions {
   /** Undefined if the cluster has none, in which case all requests are rejected. */
   readonly frontProxy: FrontProxy | undefined;
-  readonly answer: (request: ApiRequest) => Promise<ApiAnswer>;
+  readonly answer: (request: ApiRequest) => Promise<ApiResponse>;
   readonly log: Log;
 }
 
 const MAX_BODY_BYTES = 64 * 1024;
 
 /** Handles one request, and responds even if the handler throws. */
-export async function respond(request: IncomingMessage, response: ServerResponse, options: Responding): Promise<void> {
-  const result = await answerTo(request, options);
+export async function respond(request: IncomingMessage, response: ServerResponse, options: RespondOptions): Promise<void> {
+  const result = await responseFor(request, options);
   response.statusCode = result.code ?? 200;
   response.setHeader('content-type', 'application/json');
   const warnings = (result.warnings ?? []).map((text) => `299 - ${JSON.stringify(plainAscii(text))}`);
@@ -46,7 +46,7 @@ export async function respond(request: IncomingMessage, response: ServerResponse
   response.end(request.method === 'HEAD' ? undefined : JSON.stringify(result.body));
 }
 
-async function answerTo(request: IncomingMessage, { answer, frontProxy, log }: Responding): Promise<ApiAnswer> {
+async function responseFor(request: IncomingMessage, { answer, frontProxy, log }: RespondOptions): Promise<ApiResponse> {
   const { method = '', url = '' } = request;
   try {
     const caller = authenticate(request, frontProxy);

@@ -4,18 +4,18 @@ import { dataApiGroup, dataApiGroupVersion } from '#core/resources/queue-content
 import type { KubeClient } from '#io/kube/client.ts';
 import { requireAccess, requirePodLogs } from '../callers/access.ts';
 import type { ServedResource } from '../contents/served-resource.ts';
-import { answerObjects } from './answer-objects.ts';
+import { handleResourceRequest } from './answer-objects.ts';
 import { ApiFailure } from './api-failure.ts';
 import { targetOf } from './api-path.ts';
 import { apiGroup, resourceList } from './discovery.ts';
 import { openApiDocument, openApiIndex, openApiPath, openApiV2 } from './open-api.ts';
-import type { ApiAnswer, ApiRequest } from './respond.ts';
+import type { ApiResponse, ApiRequest } from './respond.ts';
 
 /** Returns the handler for all authenticated requests. */
 export function routerFor(
   client: KubeClient,
   served: readonly ServedResource[],
-): (request: ApiRequest) => Promise<ApiAnswer> {
+): (request: ApiRequest) => Promise<ApiResponse> {
   const descriptions: Readonly<Record<string, object>> = {
     [`/apis/${dataApiGroup}`]: apiGroup(),
     [`/apis/${dataApiGroupVersion}`]: resourceList(served),
@@ -34,6 +34,6 @@ export function routerFor(
     }
     await requireAccess(client, caller, target);
     if (resource.showsPodLogs === true) await requirePodLogs(client, caller, target);
-    return answerObjects(request, target, resource);
+    return handleResourceRequest(request, target, resource);
   };
 }

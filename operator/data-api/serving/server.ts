@@ -4,9 +4,9 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { FrontProxy } from '../callers/front-proxy.ts';
 import type { ServingCertificate } from '../certificates/certificate-keeper.ts';
-import { respond, type Responding } from './respond.ts';
+import { respond, type RespondOptions } from './respond.ts';
 
-export interface ApiServerOptions extends Responding {
+export interface ApiServerOptions extends RespondOptions {
   /** 0 for any free port. */
   readonly port: number;
   /** Default: all addresses. */

@@ -1,15 +1,15 @@
 // Searches one Redis for the running and ended task attempts that match a list request of the data API. Ended attempts
 // come from ring buffers, and a warning says when those no longer cover the requested period.
 import { attemptName, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
-import { secondText } from '#core/attempts/show/record-warnings.ts';
-import { endedAtMsIn, orderOf, showEnded, showRunning, type TaskAttempt } from '#core/attempts/show/show-attempt.ts';
+import { formatTimeToSecond } from '#core/attempts/show/record-warnings.ts';
+import { endTimeOfSortKey, attemptSortKeyOf, showEndedAttempt, showRunningAttempt, type TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import type { TaskSelection } from '#core/attempts/show/task-selection.ts';
 import { unknownCause } from '#core/deaths/death-cause.ts';
 import { attemptStates } from '#core/resources/queue-contents/task-attempt.ts';
-import { searchNames, searchRing, type AttemptRing, type AttemptSearch } from '#io/attempts/find-attempts.ts';
-import { namesOf, type RecordLocation } from './record-door.ts';
+import { searchTaskSamples, searchRing, type AttemptRing, type AttemptSearch } from '#io/attempts/find-attempts.ts';
+import { metadataFieldsOf, type RecordLocation } from './record-door.ts';
 
-export interface AskedAttempts {
+export interface AttemptPageQuery {
   readonly asked: TaskSelection;
   /** The sort key (`attemptSortKeyOf`) of the last attempt of the previous page. Empty for the first page. */
   readonly after: string;
@@ -23,38 +23,38 @@ const ringTexts = { succeeded: 'that succeeded', others: 'that did not succeed' 
 
 export function isAttemptWanted({ isWanted }: TaskSelection, attempt: TaskAttempt): boolean {
   const { metadata, task, taskId, state, queue, pod = '', pool = '', error = '' } = attempt;
-  return isWanted({ ...namesOf(metadata), task, taskId, state, queue, pod, pool }, `${task}\n${taskId}\n${error}`);
+  return isWanted({ ...metadataFieldsOf(metadata), task, taskId, state, queue, pod, pool }, `${task}\n${taskId}\n${error}`);
 }
 
 /** Returns the attempts that may belong on a page. Some may be returned twice. */
 export async function searchAttempts(
   { kept, namespace }: RecordLocation,
-  page: AskedAttempts,
+  query: AttemptPageQuery,
 ): Promise<{ readonly items: readonly TaskAttempt[]; readonly warnings: readonly string[] }> {
-  const { asked, nowMs } = page;
+  const { asked, nowMs } = query;
   const workers = asked.allows('state', 'Running') ? [...(await kept.read('workers')).values()] : [];
   const running = workers.flatMap(({ at, running: own }) =>
     own
       .filter(({ beganAtMs }) => beganAtMs <= (asked.untilMs ?? Infinity))
-      .map((each) => showRunning(each, at, namespace, nowMs)),
+      .map((each) => showRunningAttempt(each, at, namespace, nowMs)),
   );
-  const [search, rings] = [searchFor(page, namespace), ringsFor(asked)];
+  const [search, rings] = [searchFor(query, namespace), ringsFor(asked)];
   const warnings: string[] = [];
   let ended: readonly EndedAttempt[] = [];
   for (const ring of rings) {
-    const [found, cutAtMs = -Infinity] = await Promise.all([searchRing(kept, ring, search), kept.cutAtMs(ring)]);
+    const [found, trimmedUntilMs = -Infinity] = await Promise.all([searchRing(kept, ring, search), kept.trimmedUntilMs(ring)]);
     ended = ended.concat(found);
-    if (found.length < search.most && cutAtMs >= search.sinceMs)
+    if (found.length < search.most && trimmedUntilMs >= search.sinceMs)
       warnings.push(
-        `attempts ${ringTexts[ring]} before ${secondText(cutAtMs + 999)} are only counted, except the last few of each task`,
+        `attempts ${ringTexts[ring]} before ${formatTimeToSecond(trimmedUntilMs + 999)} are only counted, except the last few of each task`,
       );
   }
-  if (warnings.length > 0) ended = ended.concat(await searchNames(kept, asked.valuesOf('task'), search));
+  if (warnings.length > 0) ended = ended.concat(await searchTaskSamples(kept, asked.valuesOf('task'), search));
   const wanted = running.filter((each) => isAttemptWanted(asked, each));
   // Of two ends of one attempt the last wins, so ends without a cause go first. An attempt may have been abandoned
   // before the cause was known.
   const ordered = [...ended.filter(lacksCause), ...ended.filter((each) => !lacksCause(each))];
-  return { items: [...wanted, ...ordered.map((each) => showEnded(each, namespace))], warnings };
+  return { items: [...wanted, ...ordered.map((each) => showEndedAttempt(each, namespace))], warnings };
 }
 
 function lacksCause({ state, error = '' }: EndedAttempt): boolean {
@@ -69,8 +69,8 @@ function ringsFor({ allows }: TaskSelection): readonly AttemptRing[] {
   ];
 }
 
-function searchFor({ asked, after, most }: AskedAttempts, namespace: string): AttemptSearch {
-  const lastMs = endedAtMsIn(after) ?? Infinity;
+function searchFor({ asked, after, most }: AttemptPageQuery, namespace: string): AttemptSearch {
+  const lastMs = endTimeOfSortKey(after) ?? Infinity;
   const exact = ['taskId', 'task', 'pod', 'queue'].map(asked.valuesOf).find((values) => values !== undefined);
   const hasName = asked.keys.includes('metadata.name');
   return {
@@ -82,7 +82,7 @@ function searchFor({ asked, after, most }: AskedAttempts, namespace: string): At
       const fields = { task, taskId, state, queue, pod: at.pod, pool: at.pool, 'metadata.namespace': namespace };
       const named = hasName ? { ...fields, 'metadata.name': attemptName(attempt) } : fields;
       if (!asked.isWanted(named, `${task}\n${taskId}\n${error}`)) return false;
-      return attempt.endedAtMs < lastMs || orderOf(showEnded(attempt, namespace)) > after;
+      return attempt.endedAtMs < lastMs || attemptSortKeyOf(showEndedAttempt(attempt, namespace)) > after;
     },
   };
 }

@@ -1,15 +1,15 @@
 // Serves the PoolCost resource of the data API (`kubectl get poolcosts`): the slot and GPU time of each pool in a
 // period, divided by what it was used for. It sums the daily totals in Redis.
-import { addPoolUse, emptyPoolUse, type PoolUse } from '#core/cost/charges.ts';
+import { addPoolUsage, emptyPoolUsage, type PoolUsage } from '#core/cost/charges.ts';
 import { costLimits, dayMs, dayOf } from '#core/cost/cost-limits.ts';
 import { poolCostColumns, showPoolCost, type PoolCost } from '#core/cost/show-pool-cost.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { poolCostSchema } from '#core/resources/queue-contents/pool-cost.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { askedIn, foundOrUnavailable, namesOf, type AttemptGateway } from './record-door.ts';
-import type { Visited } from './visit-results.ts';
+import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway } from './record-door.ts';
+import type { VisitOutcome } from './visit-results.ts';
 
-const usualMs = 30 * dayMs;
+const defaultPeriodMs = 30 * dayMs;
 
 interface Period {
   readonly sinceMs?: number | undefined;
@@ -32,9 +32,9 @@ export class PoolCosts implements ServedResource<PoolCost> {
   }
 
   async list(selection: Selection): Promise<Page<PoolCost>> {
-    const asked = askedIn(selection, ['pool', 'since', 'until'], Date.now());
+    const asked = parseTaskSelection(selection, ['pool', 'since', 'until'], Date.now());
     const { items, warnings } = await this.#all(selection.namespace, asked);
-    return { items: items.filter(({ metadata, pool }) => asked.isWanted({ ...namesOf(metadata), pool })), warnings };
+    return { items: items.filter(({ metadata, pool }) => asked.isWanted({ ...metadataFieldsOf(metadata), pool })), warnings };
   }
 
   async get({ namespace, name }: ObjectRef): Promise<PoolCost | undefined> {
@@ -43,18 +43,18 @@ export class PoolCosts implements ServedResource<PoolCost> {
     return foundOrUnavailable(found, all);
   }
 
-  async #all(namespace: string | undefined, period: Period): Promise<Visited & Page<PoolCost>> {
+  async #all(namespace: string | undefined, period: Period): Promise<VisitOutcome & Page<PoolCost>> {
     const nowMs = Date.now();
-    const [asked, oldest] = [dayOf(period.sinceMs ?? nowMs - usualMs), dayOf(nowMs) - costLimits.days + 1];
+    const [asked, oldest] = [dayOf(period.sinceMs ?? nowMs - defaultPeriodMs), dayOf(nowMs) - costLimits.days + 1];
     const [first, last] = [Math.max(asked, oldest), dayOf(Math.min(nowMs, (period.untilMs ?? Infinity) - 1))];
     const days = Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => first + at);
-    const sums = new Map<string, { readonly namespace: string; readonly pool: string; readonly use: PoolUse }>();
+    const sums = new Map<string, { readonly namespace: string; readonly pool: string; readonly use: PoolUsage }>();
     // Gaps in the attempt record need no warning here, because they show in the category `unknown`.
     const visited = await this.#records.visit({ namespace, sinceMs: nowMs }, async (location) => {
       const read = await Promise.all(days.map((day) => location.kept.costs.pools(day)));
       for (const [pool, use] of read.flatMap((pools) => [...pools])) {
         const key = `${location.namespace} ${pool}`;
-        sums.set(key, { namespace: location.namespace, pool, use: addPoolUse(sums.get(key)?.use ?? emptyPoolUse(), use) });
+        sums.set(key, { namespace: location.namespace, pool, use: addPoolUsage(sums.get(key)?.use ?? emptyPoolUsage(), use) });
       }
       return undefined;
     });

@@ -2,7 +2,7 @@
 // connection that a namespace's TaskQueues use. It adds warnings if the data has gaps or is stale.
 import { recordWarnings, type RecordState } from '#core/attempts/show/record-warnings.ts';
 import { taskSelectionOf, type TaskSelection } from '#core/attempts/show/task-selection.ts';
-import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
 import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
@@ -10,14 +10,14 @@ import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import type { QueueGateway } from '../contents/queue-door.ts';
 import type { Selection } from '../contents/served-resource.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { visitResults, type Visited } from './visit-results.ts';
+import { visitResultStores, type VisitOutcome } from './visit-results.ts';
 
 /** One Redis with the attempts of one namespace. */
 export interface RecordLocation extends RecordState {
   readonly namespace: string;
   /** The name of the connection Secret. */
   readonly connection: string;
-  readonly kept: KeptAttempts;
+  readonly kept: AttemptStatsStore;
 }
 
 /** Opens the attempt stores of a namespace. */
@@ -30,18 +30,18 @@ export class AttemptGateway {
     this.#gateway = gateway;
   }
 
-  async keptOf({ ref, results, settings }: OpenConnection): Promise<KeptAttempts> {
+  async storeOf({ ref, results, settings }: OpenConnection): Promise<AttemptStatsStore> {
     const namespaceUid = (await readNamespaceUid(this.#client, ref.namespace)) || ref.namespace;
-    return new KeptAttempts({ client: results, prefix: settings.resultKeyPrefix, namespaceUid });
+    return new AttemptStatsStore({ client: results, prefix: settings.resultKeyPrefix, namespaceUid });
   }
 
   /** Calls `work` for each store of a namespace, or of all namespaces. `work` may resolve to warnings of its own. */
   visit(
     { namespace, sinceMs }: { readonly namespace: string | undefined; readonly sinceMs?: number | undefined },
     work: (location: RecordLocation) => Promise<readonly string[] | undefined>,
-  ): Promise<Visited> {
-    return visitResults(this.#gateway, namespace, async (connection, home, inUseSinceMs) => {
-      const kept = await this.keptOf(connection);
+  ): Promise<VisitOutcome> {
+    return visitResultStores(this.#gateway, namespace, async (connection, home, inUseSinceMs) => {
+      const kept = await this.storeOf(connection);
       const state = await new AttemptEventReader(connection.results, connection.settings.resultKeyPrefix).peek();
       const own = await work({ ...state, namespace: home, connection: connection.ref.name, kept });
       return [...recordWarnings(state, { namespace: home, sinceMs, inUseSinceMs, nowMs: Date.now() }), ...(own ?? [])];
@@ -50,23 +50,23 @@ export class AttemptGateway {
 }
 
 /** Parses the selectors of a request, or throws `BadRequest`. `known` are the selectable fields of the kind. */
-export function askedIn({ labels, fields }: Selection, known: readonly string[], nowMs: number): TaskSelection {
-  const asked = taskSelectionOf([...labels, ...fields], known, nowMs);
-  if (asked.ok) return asked.value;
-  throw new ApiFailure('BadRequest', asked.error);
+export function parseTaskSelection({ labels, fields }: Selection, known: readonly string[], nowMs: number): TaskSelection {
+  const parsed = taskSelectionOf([...labels, ...fields], known, nowMs);
+  if (parsed.ok) return parsed.value;
+  throw new ApiFailure('BadRequest', parsed.error);
 }
 
 /**
  * Throws `ServiceUnavailable` instead of returning undefined if a Redis did not respond, because the object may be
  * there.
  */
-export function foundOrUnavailable<Item>(item: Item | undefined, { unreachable }: Visited): Item | undefined {
+export function foundOrUnavailable<Item>(item: Item | undefined, { unreachable }: VisitOutcome): Item | undefined {
   if (item === undefined && unreachable !== undefined) throw new ApiFailure('ServiceUnavailable', unreachable);
   return item;
 }
 
 /** Returns the fields by which every kind can be selected. */
-export function namesOf({
+export function metadataFieldsOf({
   name,
   namespace,
 }: {

@@ -13,7 +13,7 @@ import { TaskSummaries } from './task-summaries.ts';
 import { TaskWorkers } from './task-workers.ts';
 
 /** All of them except the logs share one gateway to the attempt stores. */
-export function recordedTasks(client: KubeClient, contents: ContentsOptions): readonly ServedResource[] {
+export function attemptResources(client: KubeClient, contents: ContentsOptions): readonly ServedResource[] {
   const records = new AttemptGateway(client, contents.door);
   return [
     new PoolCosts(records),

@@ -1,18 +1,18 @@
 // Serves the RunningTask resource of the data API: `kubectl get runningtask ID` shows the arguments of a running task,
 // and deleting it revokes the task.
 import { attemptName, type BegunAttempt } from '#core/attempts/fold/recorded-attempt.ts';
-import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
+import type { TrackedWorker } from '#core/attempts/fold/follow-worker.ts';
 import { taskObject } from '#core/attempts/show/task-object.ts';
 import { defined } from '#core/base/defined.ts';
 import type { ApiObject } from '#core/queue-contents/api-object.ts';
-import { factsOf } from '#core/queue-contents/message-facts.ts';
+import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
 import type { Column } from '#core/queue-contents/table.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { runningTaskSchema, type RunningTaskFields } from '#core/resources/queue-contents/running-task.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
-import type { Finder } from '../contents/find-entry-of.ts';
+import type { EntryFinderDeps } from '../contents/find-entry-of.ts';
 import type { ObjectRef, Page, ServedResource } from '../contents/served-resource.ts';
-import { alone } from '../contents/shown-arguments.ts';
+import { argumentsInDetail } from '../contents/shown-arguments.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { foundOrUnavailable, type AttemptGateway } from './record-door.ts';
 
@@ -20,7 +20,7 @@ type RunningTask = ApiObject<'RunningTask'> & RunningTaskFields;
 
 interface Found {
   readonly attempt: BegunAttempt;
-  readonly worker: FollowedWorker;
+  readonly worker: TrackedWorker;
 }
 
 const columns: readonly Column<RunningTask>[] = [
@@ -44,9 +44,9 @@ export class RunningTasks implements ServedResource<RunningTask> {
   readonly schema = toOpenApiSchema(runningTaskSchema);
   readonly columns = columns;
   readonly #records: AttemptGateway;
-  readonly #finder: Finder;
+  readonly #finder: EntryFinderDeps;
 
-  constructor(records: AttemptGateway, finder: Finder) {
+  constructor(records: AttemptGateway, finder: EntryFinderDeps) {
     [this.#records, this.#finder] = [records, finder];
   }
 
@@ -59,7 +59,7 @@ export class RunningTasks implements ServedResource<RunningTask> {
     if (found === undefined) return undefined;
     const { attempt, worker } = found;
     const text = await (await this.#brokerOf(ref.namespace, found)).heldMessage(worker.podUid, attempt.id);
-    const facts = text === undefined ? undefined : factsOf({ text, isCut: false }, alone);
+    const facts = text === undefined ? undefined : messageFactsOf({ text, isCut: false }, argumentsInDetail);
     return {
       ...taskObject('RunningTask', ref.namespace, ref.name),
       ...{ task: attempt.task, taskId: attempt.id, pod: worker.at.pod },

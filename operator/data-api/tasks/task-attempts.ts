@@ -1,11 +1,11 @@
 // Serves the TaskAttempt resource of the data API (`kubectl get taskattempts`): the running, scheduled and ended
 // attempts of all tasks, whoever sent them, merged from all Redis servers into one sorted, paginated list.
-import { attemptName, latestOf, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
+import { attemptName, latestAttemptsOf, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import {
-  orderOf,
-  showEnded,
-  showRunning,
-  showScheduled,
+  attemptSortKeyOf,
+  showEndedAttempt,
+  showRunningAttempt,
+  showScheduledAttempt,
   taskAttemptColumns,
   type TaskAttempt,
 } from '#core/attempts/show/show-attempt.ts';
@@ -13,14 +13,14 @@ import { defined } from '#core/base/defined.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskAttemptSchema } from '#core/resources/queue-contents/task-attempt.ts';
-import { attemptRings, findTraceback, searchNames, searchRing } from '#io/attempts/find-attempts.ts';
+import { attemptRings, findTraceback, searchTaskSamples, searchRing } from '#io/attempts/find-attempts.ts';
 import type { ContentsOptions } from '../contents/dead-letters.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { invalidToken } from '../serving/continue-token.ts';
 import { searchAttempts, isAttemptWanted } from './attempts-of-place.ts';
-import { askedIn, foundOrUnavailable, type AttemptGateway, type RecordLocation } from './record-door.ts';
+import { parseTaskSelection, foundOrUnavailable, type AttemptGateway, type RecordLocation } from './record-door.ts';
 
-const [usualPage, largestPage] = [500, 2_000];
+const [defaultPageSize, maxPageSize] = [500, 2_000];
 /**
  * Maximum number of scheduled messages that are read per queue. A schedule may hold millions, and users want to see
  * what comes next.
@@ -53,9 +53,9 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
   }
 
   async list(selection: Selection): Promise<Page<TaskAttempt>> {
-    const { namespace, limit = usualPage } = selection;
-    const [nowMs, size, after] = [Date.now(), Math.min(limit, largestPage), orderIn(selection.after)];
-    const asked = askedIn(selection, selectors, nowMs);
+    const { namespace, limit = defaultPageSize } = selection;
+    const [nowMs, size, after] = [Date.now(), Math.min(limit, maxPageSize), decodeCursor(selection.after)];
+    const asked = parseTaskSelection(selection, selectors, nowMs);
     let found: readonly TaskAttempt[] = [];
     const { warnings } = await this.#records.visit({ namespace, sinceMs: asked.sinceMs }, async (location) => {
       const own = await searchAttempts(location, { asked, after, most: size + 1, nowMs });
@@ -65,7 +65,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
     if (asked.valuesOf('state')?.includes('Scheduled') === true) {
       const scheduled = await this.#scheduled(namespace, warnings, {
         hasQueue: (queue) => asked.allows('queue', queue),
-        isWanted: (each) => isAttemptWanted(asked, each) && orderOf(each) > after,
+        isWanted: (each) => isAttemptWanted(asked, each) && attemptSortKeyOf(each) > after,
         most: size + 1,
       });
       found = found.concat(scheduled);
@@ -107,7 +107,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
       if (count > maxScheduled)
         warnings.push(`TaskQueue ${name}: only the next ${maxScheduled} of ${count} scheduled tasks were looked at`);
       if (count === 0) return false;
-      const own = (await waiting.readScheduled(maxScheduled)).flatMap((each) => showScheduled(each, name, home) ?? []);
+      const own = (await waiting.readScheduled(maxScheduled)).flatMap((each) => showScheduledAttempt(each, name, home) ?? []);
       // Two TaskQueues may refer to the same queue in the broker.
       const distinct = new Map([...items, ...own.filter(isWanted)].map((each) => [each.metadata.uid, each]));
       items = inOrder([...distinct.values()])
@@ -124,25 +124,25 @@ async function findIn({ kept, namespace }: RecordLocation, name: string): Promis
   const isWanted = (each: Pick<EndedAttempt, 'id' | 'retries' | 'beganAtMs'>): boolean =>
     each.id === name || attemptName(each) === name;
   const running = [...(await kept.read('workers')).values()].flatMap(({ at, running: own }) =>
-    own.filter(isWanted).map((each) => showRunning(each, at, namespace, Date.now())),
+    own.filter(isWanted).map((each) => showRunningAttempt(each, at, namespace, Date.now())),
   );
   if (running.length > 0) return running;
   const beganAtMs = /\.\d+\.(\d+)$/.exec(name)?.[1];
   const clues = [JSON.stringify(name), ...(beganAtMs === undefined ? [] : [`,${beganAtMs},`])];
   const search = { sinceMs: 0, untilMs: Infinity, most: 1, clues, isWanted };
   const inRings = (await Promise.all(attemptRings.map((ring) => searchRing(kept, ring, search)))).flat();
-  const [ended] = latestOf(inRings.length > 0 ? inRings : await searchNames(kept, undefined, search), 1);
+  const [ended] = latestAttemptsOf(inRings.length > 0 ? inRings : await searchTaskSamples(kept, undefined, search), 1);
   if (ended === undefined) return [];
   const traceback = await findTraceback(kept, ended);
   const tracebackOf = traceback?.id === ended.id ? undefined : traceback?.id;
-  return [{ ...showEnded(ended, namespace), ...defined({ traceback: traceback?.text, tracebackOf }) }];
+  return [{ ...showEndedAttempt(ended, namespace), ...defined({ traceback: traceback?.text, tracebackOf }) }];
 }
 
 function inOrder(items: readonly TaskAttempt[]): readonly { readonly item: TaskAttempt; readonly order: string }[] {
-  return items.map((item) => ({ item, order: orderOf(item) })).sort((one, other) => (one.order < other.order ? -1 : 1));
+  return items.map((item) => ({ item, order: attemptSortKeyOf(item) })).sort((one, other) => (one.order < other.order ? -1 : 1));
 }
 
-function orderIn(text: string | undefined): string {
+function decodeCursor(text: string | undefined): string {
   const order = Buffer.from(text ?? '', 'base64url').toString();
   if (text === undefined || /^[012] \d/.test(order)) return order;
   throw invalidToken();

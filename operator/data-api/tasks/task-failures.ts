@@ -4,10 +4,10 @@ import { showFailure, taskFailureColumns, type TaskFailure } from '#core/attempt
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskFailureSchema } from '#core/resources/queue-contents/task-failure.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { askedIn, foundOrUnavailable, namesOf, type AttemptGateway } from './record-door.ts';
-import type { Visited } from './visit-results.ts';
+import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway } from './record-door.ts';
+import type { VisitOutcome } from './visit-results.ts';
 
-interface Asked {
+interface FailureQuery {
   readonly namespace: string | undefined;
   readonly sinceMs: number | undefined;
   readonly nowMs: number;
@@ -31,7 +31,7 @@ export class TaskFailures implements ServedResource<TaskFailure> {
 
   async list(selection: Selection): Promise<Page<TaskFailure>> {
     const nowMs = Date.now();
-    const { sinceMs, isWanted } = askedIn(selection, ['task', 'errorType', 'text', 'since'], nowMs);
+    const { sinceMs, isWanted } = parseTaskSelection(selection, ['task', 'errorType', 'text', 'since'], nowMs);
     const { items, warnings } = await this.#all({
       namespace: selection.namespace,
       sinceMs,
@@ -40,7 +40,7 @@ export class TaskFailures implements ServedResource<TaskFailure> {
     });
     const wanted = items.filter(({ metadata, task, errorType, error, examples }) =>
       isWanted(
-        { ...namesOf(metadata), task, errorType },
+        { ...metadataFieldsOf(metadata), task, errorType },
         [task, error, ...examples.map((each) => each.error)].join('\n'),
       ),
     );
@@ -55,11 +55,11 @@ export class TaskFailures implements ServedResource<TaskFailure> {
     );
   }
 
-  async #all(asked: Asked): Promise<Visited & { readonly items: readonly TaskFailure[] }> {
+  async #all(query: FailureQuery): Promise<VisitOutcome & { readonly items: readonly TaskFailure[] }> {
     const items: TaskFailure[] = [];
-    const visited = await this.#records.visit(asked, async ({ kept, namespace, connection }) => {
+    const visited = await this.#records.visit(query, async ({ kept, namespace, connection }) => {
       for (const group of [...(await kept.read('failures')).values()].flat())
-        if (group.lastAtMs >= (asked.sinceMs ?? 0)) items.push(showFailure(group, { ...asked, namespace, connection }));
+        if (group.lastAtMs >= (query.sinceMs ?? 0)) items.push(showFailure(group, { ...query, namespace, connection }));
       return undefined;
     });
     return { ...visited, items };

@@ -3,19 +3,19 @@
 import type { TaskSelection } from '#core/attempts/show/task-selection.ts';
 import { rangeOfRun, rangesOfStep, type IdRange } from '#core/logs/id-ranges.ts';
 import { logLimits } from '#core/logs/kept-log.ts';
-import { showTaskLog, taskLogColumns, type TaskLog } from '#core/logs/show-task-log.ts';
+import { toTaskLogObject, taskLogColumns, type TaskLog } from '#core/logs/show-task-log.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskLogSchema } from '#core/resources/queue-contents/task-log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readClusterObject } from '#io/kube/verbs.ts';
-import { KeptLogs } from '#io/logs/kept-logs.ts';
+import { TaskLogStore } from '#io/logs/kept-logs.ts';
 import type { QueueGateway } from '../contents/queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { askedIn, foundOrUnavailable } from './record-door.ts';
-import { visitResults, type Visited } from './visit-results.ts';
+import { parseTaskSelection, foundOrUnavailable } from './record-door.ts';
+import { visitResultStores, type VisitOutcome } from './visit-results.ts';
 
 /** Maximum number of logs per response, which keeps it within a few megabytes. */
 const maxLogs = 200;
@@ -45,7 +45,7 @@ export class TaskLogs implements ServedResource<TaskLog> {
   }
 
   async list(selection: Selection): Promise<Page<TaskLog>> {
-    const ranges = rangesIn(askedIn(selection, Object.keys(rangesBy), Date.now()));
+    const ranges = rangesIn(parseTaskSelection(selection, Object.keys(rangesBy), Date.now()));
     const pageSize = Math.min(selection.limit ?? maxLogs, maxLogs);
     const { items, warnings, unreachable } = await this.#read(selection.namespace, ranges, pageSize + 1);
     if (items.length === 0 && ranges !== undefined && unreachable !== undefined)
@@ -66,12 +66,12 @@ export class TaskLogs implements ServedResource<TaskLog> {
     namespace: string | undefined,
     ranges: readonly IdRange[] | undefined,
     pageSize: number,
-  ): Promise<Visited & { readonly items: readonly TaskLog[] }> {
+  ): Promise<VisitOutcome & { readonly items: readonly TaskLog[] }> {
     let items: readonly TaskLog[] = [];
-    const visited = await visitResults(this.#gateway, namespace, async (connection, home) => {
-      const logs = await new KeptLogs(connection.results, connection.settings.resultKeyPrefix, home).read(ranges, pageSize);
+    const visited = await visitResultStores(this.#gateway, namespace, async (connection, home) => {
+      const logs = await new TaskLogStore(connection.results, connection.settings.resultKeyPrefix, home).read(ranges, pageSize);
       const sinceMs = Math.max(Date.now() - logLimits.ageMs, logs.length === 0 ? 0 : await this.#createdAtMs(home));
-      const own = logs.filter(({ savedAtMs }) => savedAtMs >= sinceMs).map((log) => showTaskLog(log, home));
+      const own = logs.filter(({ savedAtMs }) => savedAtMs >= sinceMs).map((log) => toTaskLogObject(log, home));
       items = [...items, ...own].sort((one, other) => other.startTime.localeCompare(one.startTime)).slice(0, pageSize);
       return undefined;
     });

@@ -1,29 +1,29 @@
 // Serves the TaskSummary resource of the data API (`kubectl get tasksummaries`): the statistics of each task name in a
 // period, summed from the time buckets in Redis.
-import { keptLimits, otherTasks } from '#core/attempts/fold/kept-limits.ts';
+import { attemptRetention, otherTasks } from '#core/attempts/fold/kept-limits.ts';
 import { knownSinceMs } from '#core/attempts/fold/record-gaps.ts';
 import { unpackAttempts } from '#core/attempts/fold/recorded-attempt.ts';
 import { addTally, emptyTally } from '#core/attempts/fold/tally.ts';
-import type { TimeStep } from '#core/attempts/fold/time-steps.ts';
+import type { TimeBucket } from '#core/attempts/fold/time-steps.ts';
 import {
   showSummary,
-  stepsSince,
+  bucketsSince,
   taskSummaryColumns,
-  type TaskFacts,
+  type TaskSummaryData,
   type TaskSummary,
 } from '#core/attempts/show/show-summary.ts';
-import { nameFor } from '#core/attempts/show/task-object.ts';
+import { safeObjectName } from '#core/attempts/show/task-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskSummarySchema } from '#core/resources/queue-contents/task-summary.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { askedIn, foundOrUnavailable, namesOf, type AttemptGateway, type RecordLocation } from './record-door.ts';
-import type { Visited } from './visit-results.ts';
+import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway, type RecordLocation } from './record-door.ts';
+import type { VisitOutcome } from './visit-results.ts';
 
-const usualMs = 3_600_000;
+const defaultPeriodMs = 3_600_000;
 /** The number of time buckets that are read concurrently. */
 const readConcurrency = 24;
 
-interface Asked {
+interface SummaryQuery {
   readonly namespace: string | undefined;
   readonly sinceMs: number | undefined;
   readonly nowMs: number;
@@ -48,15 +48,15 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
 
   list(selection: Selection): Promise<Page<TaskSummary>> {
     const nowMs = Date.now();
-    const { sinceMs, valuesOf, isWanted } = askedIn(selection, ['task', 'text', 'since'], nowMs);
+    const { sinceMs, valuesOf, isWanted } = parseTaskSelection(selection, ['task', 'text', 'since'], nowMs);
     return this.#summarise({
       ...{ namespace: selection.namespace, sinceMs, nowMs, withSeries: valuesOf('task')?.length === 1 },
-      isWanted: (task, namespace) => isWanted({ ...namesOf({ name: nameFor(task), namespace }), task }, task),
+      isWanted: (task, namespace) => isWanted({ ...metadataFieldsOf({ name: safeObjectName(task), namespace }), task }, task),
     });
   }
 
   async get({ namespace, name }: ObjectRef): Promise<TaskSummary | undefined> {
-    const isWanted = (task: string): boolean => nameFor(task) === name;
+    const isWanted = (task: string): boolean => safeObjectName(task) === name;
     const found = await this.#summarise({
       namespace,
       sinceMs: undefined,
@@ -67,14 +67,14 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
     return foundOrUnavailable(found.items[0], found);
   }
 
-  async #summarise(asked: Asked): Promise<Visited & Page<TaskSummary>> {
-    const { namespace, nowMs, sinceMs = nowMs - usualMs, withSeries } = asked;
-    const steps = stepsSince(sinceMs, nowMs);
-    const facts = new Map<string, TaskFacts>();
-    const visited = await this.#records.visit({ namespace, sinceMs }, (location) => gather(facts, location, steps, asked));
+  async #summarise(query: SummaryQuery): Promise<VisitOutcome & Page<TaskSummary>> {
+    const { namespace, nowMs, sinceMs = nowMs - defaultPeriodMs, withSeries } = query;
+    const steps = bucketsSince(sinceMs, nowMs);
+    const facts = new Map<string, TaskSummaryData>();
+    const visited = await this.#records.visit({ namespace, sinceMs }, (location) => gather(facts, location, steps, query));
     const ordered = [...facts].sort(([one], [other]) => (one < other ? -1 : 1));
     const tooOld =
-      nowMs - sinceMs > keptLimits.ageMs ? [`figures are kept for ${keptLimits.ageMs / 3_600_000} hours`] : [];
+      nowMs - sinceMs > attemptRetention.ageMs ? [`figures are kept for ${attemptRetention.ageMs / 3_600_000} hours`] : [];
     return {
       ...{ ...visited, warnings: [...visited.warnings, ...tooOld] },
       items: ordered.map(([, each]) => showSummary(each, { first: steps[0], nowMs, withSeries })),
@@ -84,12 +84,12 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
 
 /** Adds the data of one Redis to `all`. Resolves to warnings. */
 async function gather(
-  all: Map<string, TaskFacts>,
+  all: Map<string, TaskSummaryData>,
   { kept, namespace, progress }: RecordLocation,
-  steps: readonly TimeStep[],
-  { isWanted, withSeries, nowMs }: Asked,
+  steps: readonly TimeBucket[],
+  { isWanted, withSeries, nowMs }: SummaryQuery,
 ): Promise<readonly string[]> {
-  const factsOf = (task: string): TaskFacts => {
+  const factsOf = (task: string): TaskSummaryData => {
     const key = `${namespace} ${task}`;
     const fresh = { namespace, task, steps: new Map(), releases: [], running: 0, lastAtMs: undefined };
     const facts = all.get(key) ?? { ...fresh, recordedSinceMs: Infinity };
@@ -116,5 +116,5 @@ async function gather(
     });
     await Promise.all(adding);
   }
-  return known.includes(otherTasks) ? [`task names beyond the first ${keptLimits.names} count as ${otherTasks}`] : [];
+  return known.includes(otherTasks) ? [`task names beyond the first ${attemptRetention.names} count as ${otherTasks}`] : [];
 }

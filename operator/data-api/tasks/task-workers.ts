@@ -4,8 +4,8 @@ import { showWorker, taskWorkerColumns, type TaskWorker } from '#core/attempts/s
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskWorkerSchema } from '#core/resources/queue-contents/task-worker.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { askedIn, foundOrUnavailable, namesOf, type AttemptGateway } from './record-door.ts';
-import type { Visited } from './visit-results.ts';
+import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway } from './record-door.ts';
+import type { VisitOutcome } from './visit-results.ts';
 
 /** Workers can be selected by pool. */
 export class TaskWorkers implements ServedResource<TaskWorker> {
@@ -23,10 +23,10 @@ export class TaskWorkers implements ServedResource<TaskWorker> {
   }
 
   async list(selection: Selection): Promise<Page<TaskWorker>> {
-    const asked = askedIn(selection, ['pool'], Date.now());
+    const filter = parseTaskSelection(selection, ['pool'], Date.now());
     const { items, warnings } = await this.#all(selection.namespace);
     return {
-      items: items.filter(({ metadata, pool = '' }) => asked.isWanted({ ...namesOf(metadata), pool })),
+      items: items.filter(({ metadata, pool = '' }) => filter.isWanted({ ...metadataFieldsOf(metadata), pool })),
       warnings,
     };
   }
@@ -39,7 +39,7 @@ export class TaskWorkers implements ServedResource<TaskWorker> {
     );
   }
 
-  async #all(namespace: string | undefined): Promise<Visited & { readonly items: readonly TaskWorker[] }> {
+  async #all(namespace: string | undefined): Promise<VisitOutcome & { readonly items: readonly TaskWorker[] }> {
     const [items, nowMs] = [[] as TaskWorker[], Date.now()];
     const visited = await this.#records.visit({ namespace, sinceMs: nowMs }, async (location) => {
       for (const worker of (await location.kept.read('workers')).values())

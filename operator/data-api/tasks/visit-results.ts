@@ -4,7 +4,7 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { resultsLocationOf, type OpenConnection } from '../../connections/connection-state.ts';
 import type { QueueGateway } from '../contents/queue-door.ts';
 
-export interface Visited {
+export interface VisitOutcome {
   /** A sentence for each reason why the response may be incomplete. */
   readonly warnings: string[];
   /** Set if a connection did not work. */
@@ -15,11 +15,11 @@ export interface Visited {
  * Calls `work` once for each Redis of a namespace, or of all namespaces. `work` may resolve to warnings of its own.
  * `inUseSinceMs` is when the oldest TaskQueue of the connection was created.
  */
-export async function visitResults(
+export async function visitResultStores(
   gateway: Pick<QueueGateway, 'list' | 'visit'>,
   namespace: string | undefined,
   work: (connection: OpenConnection, namespace: string, inUseSinceMs: number) => Promise<readonly string[] | undefined>,
-): Promise<Visited> {
+): Promise<VisitOutcome> {
   const queues = await gateway.list(namespace);
   const newestFirst = queues.toSorted((one, other) => createdAtMs(other) - createdAtMs(one));
   const oldestOfEach = new Map(newestFirst.map((each) => [`${each.metadata.namespace}/${each.spec.connection}`, each]));

@@ -9,15 +9,15 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import { resources } from '#io/kube/resource.ts';
-import { endDrop } from '../../dropping/end-drop.ts';
+import { revokeDropped } from '../../dropping/end-drop.ts';
 import { queuesWithOwnResults } from '../../observed/own-results.ts';
 import type { ContentsOptions } from '../contents/dead-letters.ts';
 import { resolveEntryName, type ResolvedEntry } from '../contents/find-entry-of.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { alone } from '../contents/shown-arguments.ts';
+import { argumentsInDetail } from '../contents/shown-arguments.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { pageOfWaiting, type EndDrop } from './page-of-waiting.ts';
-import { stayedText } from './search-gaps.ts';
+import { notDroppedText } from './search-gaps.ts';
 
 /** Lists, gets and drops waiting tasks. */
 export class QueuedTasks implements ServedResource<QueuedTask> {
@@ -36,42 +36,42 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
   }
 
   async list(selection: Selection): Promise<Page<QueuedTask>> {
-    return this.#named(await pageOfWaiting(this.#options.door, selection));
+    return this.#withWorkflowNames(await pageOfWaiting(this.#options.door, selection));
   }
 
   async removeSelected(selection: Selection): Promise<Page<QueuedTask>> {
-    return this.#named(await pageOfWaiting(this.#options.door, selection, await this.#ending(selection.namespace)));
+    return this.#withWorkflowNames(await pageOfWaiting(this.#options.door, selection, await this.#dropCompleterFor(selection.namespace)));
   }
 
   async get(ref: ObjectRef): Promise<QueuedTask | undefined> {
     const resolved = await resolveEntryName(this.#options, ref);
     const [found] = (resolved && (await stepTo(resolved, false)))?.found ?? [];
     if (resolved === undefined || found === undefined) return undefined;
-    const [task] = await this.#options.workflows.nameIn([showQueuedTask(found, resolved.taskQueue, alone, Date.now())]);
+    const [task] = await this.#options.workflows.withWorkflowNames([showQueuedTask(found, resolved.taskQueue, argumentsInDetail, Date.now())]);
     return task;
   }
 
   async remove(ref: ObjectRef): Promise<boolean> {
     const resolved = await resolveEntryName(this.#options, ref);
     if (resolved === undefined) return false;
-    const end = await this.#ending(ref.namespace);
+    const end = await this.#dropCompleterFor(ref.namespace);
     const step = await stepTo(resolved, true);
     if (step === undefined) return false;
-    if (step.drop === undefined) throw new ApiFailure('Invalid', stayedText(1));
+    if (step.drop === undefined) throw new ApiFailure('Invalid', notDroppedText(1));
     await end(step.drop, resolved.queue, resolved.taskQueue);
     this.#options.gone.add(ref);
     return true;
   }
 
-  async #named(page: Page<QueuedTask>): Promise<Page<QueuedTask>> {
-    return { ...page, items: await this.#options.workflows.nameIn(page.items) };
+  async #withWorkflowNames(page: Page<QueuedTask>): Promise<Page<QueuedTask>> {
+    return { ...page, items: await this.#options.workflows.withWorkflowNames(page.items) };
   }
 
   /**
    * Returns the function that completes a drop. The pools are read first, so that nothing leaves a queue if they cannot
    * be read.
    */
-  async #ending(namespace: string | undefined): Promise<EndDrop> {
+  async #dropCompleterFor(namespace: string | undefined): Promise<EndDrop> {
     if (namespace === undefined) throw new ApiFailure('BadRequest', 'tasks are dropped in one namespace; name it');
     // Kubernetes also sends this request while it deletes a namespace, and then nothing is shown or dropped.
     if (!(await this.#options.door.mayShow(namespace))) return () => Promise.resolve();
@@ -83,7 +83,7 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
     // The RBAC role of an older release may not list pools. The operator knows them, and completes the remaining drops.
     if (pools === undefined) return () => Promise.resolve();
     const withOwnResults = queuesWithOwnResults(pools.objects);
-    return (drop, { connection }, taskQueue) => endDrop(drop, { connection, taskQueue, withOwnResults });
+    return (drop, { connection }, taskQueue) => revokeDropped(drop, { connection, taskQueue, withOwnResults });
   }
 }
 

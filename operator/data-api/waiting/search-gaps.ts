@@ -1,7 +1,7 @@
 // Builds the warnings that say which waiting tasks a list or search of the data API could not see, such as messages in
 // RabbitMQ, tasks held in the operator, or tasks that wait for their eta in workers.
 import { numberText } from '#core/queue-contents/waiting/waiting-words.ts';
-import type { WaitingChoice } from '#core/queue-contents/waiting/waiting-choice.ts';
+import type { WaitingFilter } from '#core/queue-contents/waiting/waiting-choice.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WaitingSearch } from '#io/brokers/waiting-search.ts';
 import type { OpenQueue } from '../contents/queue-door.ts';
@@ -19,14 +19,14 @@ export interface Searched {
 }
 
 /** Returns a sentence for each part of a queue that the list did not cover. */
-export async function gapsOf(searched: Searched, choice: WaitingChoice): Promise<readonly string[]> {
+export async function searchGapsOf(searched: Searched, choice: WaitingFilter): Promise<readonly string[]> {
   const { name, contents } = searched.queue;
   const [waiting, scheduled] = await Promise.all([contents.waiting.count(), contents.waiting.countScheduled()]);
   const hidden = await hiddenIn(searched.queue, waiting);
   if (choice.isSearch) return [...(waiting === 0 ? [] : hidden), ...unseenIn(searched, choice, scheduled)];
   if (hidden.length > 0 || waiting + scheduled <= MAX_LISTED_PER_QUEUE) return hidden;
-  const way = '-l task=NAME and --field-selector taskId=ID search all of them';
-  return [`TaskQueue ${name}: these are the first ${MAX_LISTED_PER_QUEUE} of ${waiting + scheduled}; ${way}`];
+  const advice = '-l task=NAME and --field-selector taskId=ID search all of them';
+  return [`TaskQueue ${name}: these are the first ${MAX_LISTED_PER_QUEUE} of ${waiting + scheduled}; ${advice}`];
 }
 
 /**
@@ -46,7 +46,7 @@ async function hiddenIn({ name, connection, contents }: OpenQueue, waiting: numb
   ];
 }
 
-function unseenIn({ queue, taskQueue, search }: Searched, choice: WaitingChoice, scheduled: number): readonly string[] {
+function unseenIn({ queue, taskQueue, search }: Searched, choice: WaitingFilter, scheduled: number): readonly string[] {
   const { held = 0, scheduled: withTimers = 0 } = taskQueue.status ?? {};
   const inOperator = held + Math.max(0, withTimers - scheduled);
   const nameless = choice.needsNames ? search.names.countOf('') : 0;
@@ -69,7 +69,7 @@ function elsewhere({ spec, status: { inFlight, movedFrom = [] } = {} }: TaskQueu
   ];
 }
 
-export function stayedText(count: number): string {
+export function notDroppedText(count: number): string {
   const why = 'a chord may wait for each, and only a worker can read its body, which is not JSON or very long';
   return `${numberText(count)} of the tasks stayed: ${why}; revoke them with celery control revoke`;
 }

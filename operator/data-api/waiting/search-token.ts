@@ -24,11 +24,11 @@ const tokenSchema = z.object({
 /** Where a page of waiting tasks ended: the `continue` of Kubernetes' lists. */
 export type SearchToken = z.output<typeof tokenSchema>;
 
-export function tokenText(token: Readonly<Record<keyof SearchToken, unknown>>): string {
+export function encodeSearchToken(token: Readonly<Record<keyof SearchToken, unknown>>): string {
   return encodeToken(token);
 }
 
-export function tokenIn(text: string): SearchToken {
+export function decodeSearchToken(text: string): SearchToken {
   const token = tokenSchema.safeParse(decodeToken(text));
   if (!token.success) throw invalidToken();
   return token.data;

@@ -15,7 +15,7 @@ export interface StrayQueue extends OpenQueue {
 }
 
 /** No further broker is searched after this time, because the API server waits only a minute for a response. */
-const BEGIN_WITHIN_MS = 15_000;
+const SEARCH_TIMEOUT_MS = 15_000;
 
 const wireNameOf = ({ metadata, spec }: TaskQueue): string => spec.queueName ?? metadata.name;
 
@@ -24,15 +24,15 @@ const wireNameOf = ({ metadata, spec }: TaskQueue): string => spec.queueName ?? 
  * wherever the search was incomplete. A connection that does not work is skipped, because its TaskQueues already report
  * that.
  */
-export async function strayQueues(
+export async function findStrayQueues(
   gateway: QueueGateway,
   taskQueues: readonly TaskQueue[],
   warnings: string[],
 ): Promise<readonly StrayQueue[]> {
   const found: StrayQueue[] = [];
-  const endsAtMs = performance.now() + BEGIN_WITHIN_MS;
+  const endsAtMs = performance.now() + SEARCH_TIMEOUT_MS;
   for (const [namespace, own] of Map.groupBy(taskQueues, ({ metadata }) => metadata.namespace)) {
-    const others = await gateway.listOfSharers(namespace);
+    const others = await gateway.listInSharingNamespaces(namespace);
     if (others === undefined || performance.now() > endsAtMs) {
       const why =
         others === undefined ? 'the TaskQueues of a namespace in sharedConnections cannot be read' : 'time ran out';
@@ -42,13 +42,13 @@ export async function strayQueues(
   return found;
 }
 
-interface Home {
+interface NamespaceQueues {
   readonly namespace: string;
   readonly own: readonly TaskQueue[];
   readonly others: readonly TaskQueue[];
 }
 
-async function straysIn(gateway: QueueGateway, { namespace, own, others }: Home, warnings: string[]): Promise<StrayQueue[]> {
+async function straysIn(gateway: QueueGateway, { namespace, own, others }: NamespaceQueues, warnings: string[]): Promise<StrayQueue[]> {
   // Two Secrets may refer to one database, so a name counts as known whatever its connection.
   const formerNames = ({ status }: TaskQueue): string[] => (status?.movedFrom ?? []).map(({ queueName }) => queueName);
   const known = new Set([...own, ...others].flatMap((each) => [wireNameOf(each), ...formerNames(each)]));

@@ -7,7 +7,7 @@ import { celeryVariables } from '#core/resources/celery-worker.ts';
 import type { CeleryWorkerSettings } from '#core/resources/celery-worker.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import type { Desired } from '../desired.ts';
-import { handBackSeconds, type PodRuntime, restrictedContainer } from '../pod-runtime.ts';
+import { requeueGraceSeconds, type PodRuntime, restrictedContainer } from '../pod-runtime.ts';
 import { sharedMemoryOf } from '../pod-volumes.ts';
 import { buildEnvironment, type EnvironmentInputs } from '../worker-environment.ts';
 import { launcher, withoutWhiteSpace } from './launcher.ts';
@@ -15,14 +15,14 @@ import { launcher, withoutWhiteSpace } from './launcher.ts';
 /**
  * The UID of the first user that is added to an image. The files of such images are often readable by that user only.
  */
-const firstUser = 1_000;
+const defaultUid = 1_000;
 /** Images for OpenShift give group 0 the same access as their user. */
 const rootGroup = 0;
 /** The group of files in volumes. It is the same as for TypeScript workers, so that both can share a claim. */
 const volumeGroup = 65_532;
 
 /** Celery's greenlet pools take one more task after they were told to stop. */
-const takesOneMore: ReadonlySet<string> = new Set(['gevent', 'eventlet']);
+const greenletPools: ReadonlySet<string> = new Set(['gevent', 'eventlet']);
 
 export interface CeleryInputs extends EnvironmentInputs {
   /** The name of the connection Secret. */
@@ -38,11 +38,11 @@ export function celeryRuntime(pool: WorkerPool, inputs: CeleryInputs): PodRuntim
   // The API server accepts no Celery pool without this field.
   if (celery === undefined) throw new Error(`WorkerPool ${pool.metadata.name} has runtime Celery, and no celery.app`);
   const python = celery.command ?? ['python'];
-  const variables = { ARPEGGIO_CLUSTER: inputs.namespaceUid, ...ownVariables(spec, celery, inputs) };
-  const consecutiveTasks = takesOneMore.has(celery.pool) ? 2 : 1;
+  const variables = { ARPEGGIO_CLUSTER: inputs.namespaceUid, ...launcherVariables(spec, celery, inputs) };
+  const consecutiveTasks = greenletPools.has(celery.pool) ? 2 : 1;
   return {
-    user: { runAsUser: spec.runAsUser ?? firstUser, runAsGroup: rootGroup, fsGroup: volumeGroup },
-    graceSeconds: consecutiveTasks * inputs.drainSeconds + handBackSeconds,
+    user: { runAsUser: spec.runAsUser ?? defaultUid, runAsGroup: rootGroup, fsGroup: volumeGroup },
+    graceSeconds: consecutiveTasks * inputs.drainSeconds + requeueGraceSeconds,
     folders: [
       // Without it, Celery's prefork pool does not start for users other than root.
       sharedMemoryOf(),
@@ -50,7 +50,7 @@ export function celeryRuntime(pool: WorkerPool, inputs: CeleryInputs): PodRuntim
     container: {
       ...commandOf(python, workerArguments(spec, celery), celery),
       env: [...connectionVariables(inputs.connection, celery), ...buildEnvironment(pool, inputs, variables)],
-      startupProbe: isOnline(python),
+      startupProbe: buildStartupProbe(python),
       terminationMessagePolicy: 'FallbackToLogsOnError',
       // The root file system stays writable, because many images write next to their code.
       securityContext: restrictedContainer,
@@ -74,11 +74,11 @@ function commandOf(
 ): Pick<PodRuntime['container'], 'command' | 'args'> {
   return keep.includes('Entrypoint')
     ? { args: [...python, '-c', ...withoutWhiteSpace(launcher.words), ...args] }
-    : { command: [...python, '-c', ...launcher.words.map(literal)], args };
+    : { command: [...python, '-c', ...launcher.words.map(escapeDollars)], args };
 }
 
 /** Escapes `$`, because Kubernetes expands `$(NAME)` in commands and reads `$$` as `$`. */
-function literal(text: string): string {
+function escapeDollars(text: string): string {
   return text.replaceAll('$', '$$$$');
 }
 
@@ -103,7 +103,7 @@ function connectionVariables(connection: string, { keep = [] }: CeleryWorkerSett
   });
 }
 
-function ownVariables(
+function launcherVariables(
   { prefetch, acks, accelerator }: WorkerPoolSpec,
   { pool, keep = [], canvasQueue }: CeleryWorkerSettings,
   { synchronousQueues }: CeleryInputs,
@@ -127,9 +127,9 @@ function ownVariables(
  * A startup probe makes a pod ready once its worker is online, so that a rollout never replaces working pods with
  * broken ones. There is no probe afterwards, because work must not make a pod unready.
  */
-function isOnline(python: readonly string[]): Desired<V1Probe> {
+function buildStartupProbe(python: readonly string[]): Desired<V1Probe> {
   return {
-    exec: { command: [...python, '-S', '-c', literal(launcher.probe)] },
+    exec: { command: [...python, '-S', '-c', escapeDollars(launcher.probe)] },
     periodSeconds: 1,
     timeoutSeconds: 60,
     // Allows at least a day: a worker may be waiting for its broker, and a restart would not help.

@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import { kibibytesOf } from '#core/resources/child-limits.ts';
 import { healthPort } from '#core/resources/pod-ports-and-probe.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { handBackSeconds, type PodRuntime, restrictedContainer } from '../pod-runtime.ts';
+import { requeueGraceSeconds, type PodRuntime, restrictedContainer } from '../pod-runtime.ts';
 import { buildEnvironment, type EnvironmentInputs } from '../worker-environment.ts';
 
 /** The user in Arpeggio's worker image. Images built FROM it need no other. */
@@ -17,13 +17,13 @@ export const healthRequest = { path: '/healthz', port: healthPort.containerPort 
 export function typescriptRuntime(pool: WorkerPool, inputs: EnvironmentInputs): PodRuntime {
   return {
     user: { runAsUser: pool.spec.runAsUser ?? workerUser, runAsGroup: workerUser, fsGroup: workerUser },
-    graceSeconds: inputs.drainSeconds + handBackSeconds,
+    graceSeconds: inputs.drainSeconds + requeueGraceSeconds,
     // Older worker images pass the readiness probe before their tasks are loaded. If loading fails, most exit within
     // seconds.
     minReadySeconds: 10,
     folders: [],
     container: {
-      env: buildEnvironment(pool, inputs, limitsOf(pool)),
+      env: buildEnvironment(pool, inputs, processLimitVariables(pool)),
       ports: [healthPort],
       // The probe allows five minutes, since one task that blocks everything else must not look like a dead worker.
       livenessProbe: {
@@ -38,7 +38,7 @@ export function typescriptRuntime(pool: WorkerPool, inputs: EnvironmentInputs): 
 }
 
 /** These variables are set only if the pool configures them, so that the pods of other pools do not change. */
-function limitsOf({ spec }: WorkerPool): Readonly<Record<string, string>> {
+function processLimitVariables({ spec }: WorkerPool): Readonly<Record<string, string>> {
   const { maxTasksPerChild: tasks, maxMemoryPerChild: memory } = spec;
   const limits = {
     ARPEGGIO_OWN_PROCESS: spec.ownProcess === true ? true : undefined,

@@ -2,7 +2,7 @@
 // outside.
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
-import type { LeftTexts } from '#core/workflow/state/left-texts.ts';
+import type { UnfetchedTexts } from '#core/workflow/state/left-texts.ts';
 import type { Route } from '../ports/route.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { RunSettings } from '../ports/run-settings.ts';
@@ -17,7 +17,7 @@ export interface CachingRun {
   readonly rev: number;
   readonly statusRev: number;
   readonly isAhead: boolean;
-  readonly supplies: { need(needs: readonly LeftTexts[]): void };
+  readonly supplies: { need(needs: readonly UnfetchedTexts[]): void };
   routeOf(slot: number): Route | undefined;
 }
 

@@ -2,21 +2,21 @@
 // one key for each item. The work per pass is limited, so that a large map cannot block the operator.
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { areTooManyItems, type CacheBounds } from '#core/cache/cache-entry.ts';
+import { itemsExceedCache, type CacheLimits } from '#core/cache/cache-entry.ts';
 import { cachedItemsOf } from '#core/cache/uses-cache.ts';
 import type { CachePolicy } from '#core/canvas/element.ts';
 import { stepAt, type MapStep, type TaskStep } from '#core/canvas/plan.ts';
-import { joinedItems } from '#core/celery/list-parts.ts';
+import { joinListItems } from '#core/celery/list-parts.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { callOf, callWithItems, orByReference, type Call } from '#core/workflow/publish/call.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { groupingOf } from '#core/workflow/state/item-groups.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
-import { TextsLeft, type LeftTexts } from '#core/workflow/state/left-texts.ts';
+import { TextsLeft, type UnfetchedTexts } from '#core/workflow/state/left-texts.ts';
 import { itemTextsOf } from '#core/workflow/values/member-items.ts';
 import { failureOfValue } from '#core/workflow/values/value-failure.ts';
 import { cacheKeyOf, itemKeyOf } from '#io/cache/cache-store.ts';
-import { byContent } from './list-digests.ts';
+import { withContentDigests } from './list-digests.ts';
 
 /** One member of a task with `cache`. */
 export interface CachedTask {
@@ -40,7 +40,7 @@ export interface KeyedCall extends CachedTask, Keys {}
 export interface CallKeys {
   readonly calls: readonly KeyedCall[];
   /** Stored results that must be fetched before further keys can be computed. */
-  readonly needs: readonly LeftTexts[];
+  readonly needs: readonly UnfetchedTexts[];
   /** Whether calls were deferred to the next pass only because of the limit per pass. */
   readonly hasMore: boolean;
 }
@@ -64,8 +64,8 @@ export function cachedTaskAt({ plan, state }: RunView, at: number): CachedTask |
 }
 
 /** Computes the keys of as many of these tasks as one pass would publish, starting with the first. */
-export function keysOf(view: RunView, tasks: readonly CachedTask[], bounds?: CacheBounds): CallKeys {
-  const [calls, needs]: [KeyedCall[], LeftTexts[]] = [[], []];
+export function keysOf(view: RunView, tasks: readonly CachedTask[], bounds?: CacheLimits): CallKeys {
+  const [calls, needs]: [KeyedCall[], UnfetchedTexts[]] = [[], []];
   let [length, count] = [0, 0];
   for (const task of tasks) {
     if (needs.length >= maxPendingFetches) break;
@@ -83,16 +83,16 @@ export function keysOf(view: RunView, tasks: readonly CachedTask[], bounds?: Cac
   return { calls, needs, hasMore: false };
 }
 
-export interface Computed {
+export interface ComputedKeys {
   readonly keys: Keys;
   /** The length of the texts that were read to compute the keys. */
   readonly characters: number;
 }
 
-function keysOfTask(view: RunView, task: CachedTask, bounds: CacheBounds | undefined): Computed {
+function keysOfTask(view: RunView, task: CachedTask, bounds: CacheLimits | undefined): ComputedKeys {
   const { step, member } = task;
   const map = cachedItemsOf(view.plan, step.map);
-  if (map !== undefined && !areTooManyItems(fullMembersOf(view, map.map, member), map.map.chunk ?? 1, bounds))
+  if (map !== undefined && !itemsExceedCache(fullMembersOf(view, map.map, member), map.map.chunk ?? 1, bounds))
     return keysOfItems(view, task, itemTextsOf(view, map.map, member));
   const due = callOf(view, step, member, noOutcome);
   return due.form === 'Plain' ? keysOfCall(view, due.call, task) : { keys: { key: undefined }, characters: 0 };
@@ -106,9 +106,9 @@ function fullMembersOf({ plan, state }: RunView, map: MapStep, member: number): 
 }
 
 /** The keys of a chunk or batch with these items. Its map need not have begun. Throws as `callOf` does. */
-export function keysOfItems(view: RunView, task: Omit<CachedTask, 'at'>, items: readonly JsonText[]): Computed {
-  const keysWith = (some: readonly JsonText[]): Computed => {
-    const make = (each: RunView): Call => callWithItems(each, task.step, task.member, joinedItems(some));
+export function keysOfItems(view: RunView, task: Omit<CachedTask, 'at'>, items: readonly JsonText[]): ComputedKeys {
+  const keysWith = (some: readonly JsonText[]): ComputedKeys => {
+    const make = (each: RunView): Call => callWithItems(each, task.step, task.member, joinListItems(some));
     return keysOfCall(view, view.state.hasValueStore === true ? orByReference(view, make) : make(view), task);
   };
   const { keys, characters } = keysWith(items);
@@ -117,9 +117,9 @@ export function keysOfItems(view: RunView, task: Omit<CachedTask, 'at'>, items: 
   return { keys: { ...keys, items: items.map((item) => itemKeyOf(empty, item)) }, characters };
 }
 
-function keysOfCall({ state }: RunView, call: Call, { policy, step }: Omit<CachedTask, 'at'>): Computed {
+function keysOfCall({ state }: RunView, call: Call, { policy, step }: Omit<CachedTask, 'at'>): ComputedKeys {
   const characters = call.args.reduce((sum, text) => sum + text.length, call.kwargs.length);
-  return { keys: { key: cacheKeyOf(byContent(state, call), policy.version, step.binary) }, characters };
+  return { keys: { key: cacheKeyOf(withContentDigests(state, call), policy.version, step.binary) }, characters };
 }
 
 function noOutcome(): never {

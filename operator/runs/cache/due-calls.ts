@@ -3,9 +3,9 @@
 import { entryKeysOf, maxKeysPerPass, type CachedTask, type KeyedCall } from './call-keys.ts';
 import type { Caller, SharedCalls } from './shared-calls.ts';
 
-export type WithKey = KeyedCall & { readonly key: string };
+export type CallWithKey = KeyedCall & { readonly key: string };
 
-interface Due {
+interface DueCachedCall {
   readonly call: KeyedCall;
   /**
    * `Asked` means that the lookup is in progress. Its reply counts only if no key of the call was invalidated since.
@@ -20,8 +20,8 @@ export class DueCalls {
   readonly #caller: Caller;
   readonly #shared: SharedCalls;
   /** By slot. */
-  readonly #calls = new Map<number, Due>();
-  readonly #byKey = new Map<string, readonly Due[]>();
+  readonly #calls = new Map<number, DueCachedCall>();
+  readonly #byKey = new Map<string, readonly DueCachedCall[]>();
 
   constructor(caller: Caller, shared: SharedCalls) {
     this.#caller = caller;
@@ -50,7 +50,7 @@ export class DueCalls {
   }
 
   add(call: KeyedCall): void {
-    const due: Due = { call, standing: 'Open', isContested: false };
+    const due: DueCachedCall = { call, standing: 'Open', isContested: false };
     const alone = [due];
     this.#calls.set(call.at, due);
     for (const key of new Set(entryKeysOf(call))) {
@@ -75,8 +75,8 @@ export class DueCalls {
   }
 
   /** Returns the calls to look up in this pass, and marks their lookups as in progress. */
-  ask(): readonly WithKey[] {
-    const open: WithKey[] = [];
+  beginLookups(): readonly CallWithKey[] {
+    const open: CallWithKey[] = [];
     let keys = 0;
     for (const due of this.#calls.values()) {
       const { call } = due;
@@ -88,7 +88,7 @@ export class DueCalls {
     return open;
   }
 
-  missed(calls: readonly Pick<WithKey, 'at'>[]): void {
+  markMissed(calls: readonly Pick<CallWithKey, 'at'>[]): void {
     for (const { at } of calls) {
       const due = this.#calls.get(at);
       if (due?.standing === 'Asked') due.standing = 'Miss';

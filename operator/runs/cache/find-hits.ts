@@ -5,17 +5,17 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { CacheEntry } from '#core/cache/cache-entry.ts';
 import { otherImageOf } from '#core/cache/entry-images.ts';
-import { describedReferences, hasListParts, hasReference } from '#core/celery/large-value.ts';
-import { itemCount, joinedItems } from '#core/celery/list-parts.ts';
+import { neutralizeReferences, hasListParts, hasReference } from '#core/celery/large-value.ts';
+import { itemCount, joinListItems } from '#core/celery/list-parts.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import { taskIdOf } from '#core/workflow/publish/message.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
-import { answerBytes } from '#io/cache/cache-store.ts';
+import { maxCacheReplyBytes } from '#io/cache/cache-store.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
 import type { CachedTask } from './call-keys.ts';
-import type { WithKey } from './due-calls.ts';
-import { usableEntries, wantsOf, type Question, type Wants } from './usable-entries.ts';
+import type { CallWithKey } from './due-calls.ts';
+import { usableEntries, entryRequirementsOf, type CacheLookup, type EntryRequirements } from './usable-entries.ts';
 
 /** A due task whose result is in the cache. */
 export interface Hit extends CachedTask {
@@ -29,17 +29,17 @@ export interface Hit extends CachedTask {
 /** Looks up due tasks in the cache. Calls that are among neither the hits nor the misses must be looked up again. */
 export async function findHits(
   run: CachingRun,
-  calls: readonly WithKey[],
+  calls: readonly CallWithKey[],
   ports: CachePorts,
-): Promise<{ readonly hits: readonly Hit[]; readonly misses: readonly WithKey[] }> {
-  const asked = calls.map((call) => ({ call, wants: wantsOf(run, call, ports) }));
-  const questions = asked.flatMap(({ call, wants }) => questionsOf(call, wants));
-  const answers = usableEntries(run, questions, ports);
-  const [hits, misses]: [Hit[], WithKey[]] = [[], []];
+): Promise<{ readonly hits: readonly Hit[]; readonly misses: readonly CallWithKey[] }> {
+  const requested = calls.map((call) => ({ call, wants: entryRequirementsOf(run, call, ports) }));
+  const lookups = requested.flatMap(({ call, wants }) => lookupsOf(call, wants));
+  const replies = usableEntries(run, lookups, ports);
+  const [hits, misses]: [Hit[], CallWithKey[]] = [[], []];
   let length = 0;
-  for (const { call, wants } of asked) {
-    if (length > answerBytes) break;
-    const found = await resultOf(run, call, answers);
+  for (const { call, wants } of requested) {
+    if (length > maxCacheReplyBytes) break;
+    const found = await resultOf(run, call, replies);
     if (found === undefined) misses.push(call);
     else hits.push(hitOf(call, found, wants));
     length += found?.result.length ?? 0;
@@ -48,14 +48,14 @@ export async function findHits(
 }
 
 /** The lookups for a call: the key of the whole call, then the key of each item. */
-export function questionsOf({ key, items = [] }: Pick<WithKey, 'key' | 'items'>, wants: Wants): readonly Question[] {
+export function lookupsOf({ key, items = [] }: Pick<CallWithKey, 'key' | 'items'>, wants: EntryRequirements): readonly CacheLookup[] {
   return [key, ...items].map((each) => ({ key: each, wants }));
 }
 
 /**
  * Whether the entry of a whole call has one result per item. Any task with a list as its argument may have produced it.
  */
-export function isOfAll(whole: CacheEntry | undefined, items: number): whole is CacheEntry {
+export function coversAllItems(whole: CacheEntry | undefined, items: number): whole is CacheEntry {
   return whole !== undefined && itemCount(whole.result) === items;
 }
 
@@ -67,13 +67,13 @@ interface Found {
 /** Consumes the replies to `questionsOf`. A chunk or batch is a hit only if all its items are. */
 async function resultOf(
   { view }: CachingRun,
-  { step, items }: WithKey,
-  answers: ReturnType<typeof usableEntries>,
+  { step, items }: CallWithKey,
+  replies: ReturnType<typeof usableEntries>,
 ): Promise<Found | undefined> {
-  const whole = (await answers.next()).value;
+  const whole = (await replies.next()).value;
   if (items === undefined) return whole && { result: whole.result, entries: [whole] };
-  const found = await listOf(items.length, resultLimitOf(view.plan, step.index, view.payloadLimits), answers);
-  return found ?? (isOfAll(whole, items.length) ? { result: whole.result, entries: [whole] } : undefined);
+  const found = await listOf(items.length, resultLimitOf(view.plan, step.index, view.payloadLimits), replies);
+  return found ?? (coversAllItems(whole, items.length) ? { result: whole.result, entries: [whole] } : undefined);
 }
 
 /**
@@ -83,20 +83,20 @@ async function resultOf(
 async function listOf(
   count: number,
   maxBytes: number,
-  answers: ReturnType<typeof usableEntries>,
+  replies: ReturnType<typeof usableEntries>,
 ): Promise<Found | undefined> {
   const entries: CacheEntry[] = [];
-  for (let [left, length] = [count, 0]; left > 0; left -= 1) {
-    const entry = (await answers.next()).value;
+  for (let [remaining, length] = [count, 0]; remaining > 0; remaining -= 1) {
+    const entry = (await replies.next()).value;
     length += entry?.folder === '' ? entry.result.length : 0;
     if (entry !== undefined && length <= maxBytes) entries.push(entry);
   }
   if (entries.length < count) return undefined;
-  const result = joinedItems(entries.map((each) => each.result));
+  const result = joinListItems(entries.map((each) => each.result));
   return isLongerThan(result, maxBytes) ? undefined : { result, entries };
 }
 
-function hitOf({ at, step, member, policy }: CachedTask, { result, entries }: Found, { images }: Wants): Hit {
+function hitOf({ at, step, member, policy }: CachedTask, { result, entries }: Found, { images }: EntryRequirements): Hit {
   const otherImage = entries.map(({ origin }) => otherImageOf(origin, images)).find((each) => each !== undefined);
   return { at, step, member, policy, result, otherImage, workflow: entries.at(-1)?.origin.workflow ?? '' };
 }
@@ -115,7 +115,7 @@ export async function storeHits(
   const writes = whole.map(({ at, step, member, result: kept }) => {
     const { attempt } = readSlot(view.state.slots, at);
     const id = taskIdOf(identity, { step: step.index, member, attempt });
-    const result = { resultText: describedReferences(kept), isReference: hasReference(kept) };
+    const result = { resultText: neutralizeReferences(kept), isReference: hasReference(kept) };
     return { id, text: encodeResultMeta({ id, status: 'SUCCESS', dateDone, ...result }) };
   });
   const expiresSeconds = view.plan.resultExpiry?.seconds;

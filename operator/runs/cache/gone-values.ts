@@ -1,8 +1,8 @@
 // Recovers from a cache hit whose large value no longer exists. The operator cannot read volumes, so it learns of this
 // only when a later task fails. The cached task then runs after all, and the failed task is retried.
 import { limits } from '#core/base/limits.ts';
-import { folderOf, isCacheFolder, keptReferences, runOfFolder } from '#core/celery/large-value.ts';
-import { goneValue } from '#core/connection/value-store-refusals.ts';
+import { folderOf, isCacheFolder, storedReferences, runOfFolder } from '#core/celery/large-value.ts';
+import { missingValueMessage } from '#core/connection/value-store-refusals.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { readError } from '#core/workflow/state/failure.ts';
@@ -11,7 +11,7 @@ import { runsOnce } from '#core/workflow/state/runs-once.ts';
 import { isCachedAt, readSlot } from '#core/workflow/state/slots.ts';
 import type { CachingRun } from './cache-ports.ts';
 
-export interface GoneValues {
+export interface MissingCachedValues {
   /** Cache folders in which a worker did not find a value. */
   readonly folders: readonly string[];
   /** The slots of the hits that had these values. Their tasks must run after all. */
@@ -21,7 +21,7 @@ export interface GoneValues {
 }
 
 /** Finds the failures that a missing cached value caused, and the hits that must run again. */
-export function goneValuesIn({ view, identity }: CachingRun, seen: readonly Observation[]): GoneValues {
+export function missingValuesIn({ view, identity }: CachingRun, seen: readonly Observation[]): MissingCachedValues {
   const folders = [...new Set(seen.flatMap((each) => missingFolderOf(each) ?? []))];
   if (folders.length === 0) return { folders, runAgain: new Set(), seen };
   const hits = hitsIn(view, folders);
@@ -35,9 +35,9 @@ export function goneValuesIn({ view, identity }: CachingRun, seen: readonly Obse
 function missingFolderOf(seen: Observation): string | undefined {
   if (seen.seen !== 'Failed') return undefined;
   const { type, message } = readError(seen.failure.exc);
-  const isGone = type === 'ValueUnavailable' && (message.includes(goneValue) || message.includes('was changed there'));
+  const isMissing = type === 'ValueUnavailable' && (message.includes(missingValueMessage) || message.includes('was changed there'));
   // Workers of both runtimes use this wording to name the value.
-  const folder = isGone ? folderOf(/ is in (\S+), and /.exec(message)?.[1] ?? '') : '';
+  const folder = isMissing ? folderOf(/ is in (\S+), and /.exec(message)?.[1] ?? '') : '';
   return isCacheFolder(folder) ? folder : undefined;
 }
 
@@ -47,8 +47,8 @@ function hitsIn({ plan, state }: RunView, folders: readonly string[]): ReadonlyM
   if (state.cancelled !== '') return hits;
   forEachTaskSlot(plan, state.maps, (step, _member, at) => {
     const result = isCachedAt(state.slots, at) && !runsOnce(step) ? state.kept.get(at) : undefined;
-    const own = typeof result === 'string' ? keptReferences(result).map(({ url }) => folderOf(url)) : [];
-    const folder = folders.find((each) => own.includes(each));
+    const resultFolders = typeof result === 'string' ? storedReferences(result).map(({ url }) => folderOf(url)) : [];
+    const folder = folders.find((each) => resultFolders.includes(each));
     if (folder !== undefined && readSlot(state.slots, at).lost < limits.lostAttempts) hits.set(at, folder);
   });
   return hits;

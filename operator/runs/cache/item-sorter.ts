@@ -1,7 +1,7 @@
 // Before a cached map with `chunk` or `batch` begins, looks up its items in the result cache and groups them into hits
 // and misses. The misses then fill members of their own, so that cached items are not recomputed.
 import { limits } from '#core/base/limits.ts';
-import { areTooManyItems } from '#core/cache/cache-entry.ts';
+import { itemsExceedCache } from '#core/cache/cache-entry.ts';
 import { cachedItemsOf, type CachedItems } from '#core/cache/uses-cache.ts';
 import type { GroupsOf } from '#core/workflow/decide/begin-maps.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
@@ -13,8 +13,8 @@ import { itemsOfMap } from '#core/workflow/values/value.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { keysOfItems, maxKeysPerPass } from './call-keys.ts';
-import { isOfAll, questionsOf } from './find-hits.ts';
-import { usableEntries, wantsOf } from './usable-entries.ts';
+import { coversAllItems, lookupsOf } from './find-hits.ts';
+import { usableEntries, entryRequirementsOf } from './usable-entries.ts';
 
 /** The sorting progress of a map that is about to begin. */
 interface Sorting {
@@ -26,16 +26,16 @@ interface Sorting {
 }
 
 /** The items of one chunk or batch, as the map would have them without groups. */
-interface Portion {
+interface MemberItems {
   readonly of: Sorting;
   readonly key: string;
   readonly items: readonly string[];
-  readonly wants: ReturnType<typeof wantsOf>;
+  readonly wants: ReturnType<typeof entryRequirementsOf>;
 }
 
 /** The lookups of one pass. */
-interface Round {
-  readonly portions: Portion[];
+interface LookupBatch {
+  readonly portions: MemberItems[];
   keys: number;
   characters: number;
 }
@@ -79,20 +79,20 @@ export class ItemSorter {
     const { maps } = this.#run.view.state;
     for (const slot of this.#maps.keys()) if (maps.has(slot)) this.#maps.delete(slot);
     this.#lacking.clear();
-    const round: Round = { portions: [], keys: 0, characters: 0 };
-    for (const slot of this.#waiting()) if (hasCapacity(round)) this.#tryToGather(slot, round);
-    const questions = round.portions.flatMap((portion) => questionsOf(portion, portion.wants));
-    const answers = usableEntries(this.#run, questions, this.#ports);
-    for (const portion of round.portions) await this.#sortPortion(portion, answers);
+    const batch: LookupBatch = { portions: [], keys: 0, characters: 0 };
+    for (const slot of this.#waiting()) if (hasCapacity(batch)) this.#tryToGather(slot, batch);
+    const lookups = batch.portions.flatMap((portion) => lookupsOf(portion, portion.wants));
+    const replies = usableEntries(this.#run, lookups, this.#ports);
+    for (const portion of batch.portions) await this.#sortMemberItems(portion, replies);
   }
 
-  async #sortPortion({ of, items }: Portion, answers: ReturnType<typeof usableEntries>): Promise<void> {
-    const isWhole = isOfAll((await answers.next()).value, items.length);
-    const lacked: number[] = [];
-    for (const at of items.keys()) if ((await answers.next()).value === undefined) lacked.push(at);
+  async #sortMemberItems({ of, items }: MemberItems, replies: ReturnType<typeof usableEntries>): Promise<void> {
+    const isWhole = coversAllItems((await replies.next()).value, items.length);
+    const missed: number[] = [];
+    for (const at of items.keys()) if ((await replies.next()).value === undefined) missed.push(at);
     const groups = of.groups.subarray(of.sorted, of.sorted + items.length);
-    groups.fill(isWhole && lacked.length > 0 ? itemGroups.InCachedCall : itemGroups.Cached);
-    for (const at of isWhole ? [] : lacked) groups[at] = this.#groupOfMiss(of, items[at] ?? '');
+    groups.fill(isWhole && missed.length > 0 ? itemGroups.InCachedCall : itemGroups.Cached);
+    for (const at of isWhole ? [] : missed) groups[at] = this.#groupOfMiss(of, items[at] ?? '');
     of.sorted += items.length;
   }
 
@@ -117,9 +117,9 @@ export class ItemSorter {
     return settings.noCache === true || found?.map.chunk === 1 ? undefined : found;
   }
 
-  #tryToGather(slot: number, round: Round): void {
+  #tryToGather(slot: number, batch: LookupBatch): void {
     try {
-      if (this.#gather(slot, round)) return;
+      if (this.#gather(slot, batch)) return;
     } catch (error) {
       if (error instanceof TextsLeft) {
         this.#lacking.add(slot);
@@ -133,24 +133,24 @@ export class ItemSorter {
   }
 
   /** Adds the next items of a map to this pass's lookups. Returns false if they have no entries of their own. */
-  #gather(slot: number, round: Round): boolean {
+  #gather(slot: number, batch: LookupBatch): boolean {
     const { view } = this.#run;
     const cached = this.#itemsOf(this.#stepAt(slot));
     if (cached === undefined) return false;
     const { map, step, policy } = cached;
     const task = { at: step.index, step, policy, member: stepMemberOfSlot(view.state.maps, slot).member };
     const all = itemsOfMap(view.plan, view.state, map, task.member);
-    if (areTooManyItems(memberCount(map, all), map.chunk ?? 1, this.#ports.cache.bounds)) return false;
+    if (itemsExceedCache(memberCount(map, all), map.chunk ?? 1, this.#ports.cache.bounds)) return false;
     const of = this.#maps.get(slot) ?? { groups: new Uint16Array(all.count), sorted: 0, news: new Set<number>() };
     this.#maps.set(slot, of);
-    const wants = wantsOf(this.#run, task, this.#ports);
-    for (let next = of.sorted; next < of.groups.length && hasCapacity(round);) {
+    const wants = entryRequirementsOf(this.#run, task, this.#ports);
+    for (let next = of.sorted; next < of.groups.length && hasCapacity(batch);) {
       const indexes = itemIndexes(map, undefined, next / (map.chunk ?? 1), all.count);
       const { keys, characters } = keysOfItems(view, task, textsOfItems(all, indexes));
       if (keys.key === undefined || keys.items === undefined) return false;
-      round.portions.push({ of, key: keys.key, items: keys.items, wants });
-      round.keys += indexes.length;
-      round.characters += characters;
+      batch.portions.push({ of, key: keys.key, items: keys.items, wants });
+      batch.keys += indexes.length;
+      batch.characters += characters;
       next += indexes.length;
     }
     return true;
@@ -164,6 +164,6 @@ export class ItemSorter {
   }
 }
 
-function hasCapacity({ keys, characters }: Round): boolean {
+function hasCapacity({ keys, characters }: LookupBatch): boolean {
   return keys < maxKeysPerPass && characters <= limits.publishedBytesPerCall;
 }

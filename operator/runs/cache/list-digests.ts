@@ -3,8 +3,8 @@
 import { createHash, type Hash } from 'node:crypto';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { hasRange, keptReferences, keptResult, rangeKey, referenceText } from '#core/celery/large-value.ts';
-import { fieldsOf, itemsOfRange, rangesIn, type FoundRange } from '#core/celery/list-parts.ts';
+import { hasRange, storedReferences, toRunStateText, rangeKey, referenceText } from '#core/celery/large-value.ts';
+import { rangeHashFieldsOf, itemsOfRange, rangesIn, type FoundRange } from '#core/celery/list-parts.ts';
 import type { Call } from '#core/workflow/publish/call.ts';
 import { slotOfField } from '#core/workflow/state/kept-field.ts';
 import { TextsLeft } from '#core/workflow/state/left-texts.ts';
@@ -14,7 +14,7 @@ import type { RunState } from '#core/workflow/state/run-state.ts';
  * Returns the call with its ranges replaced by digests. Throws `TextsLeft` until all stored results have been hashed,
  * one batch at a time.
  */
-export function byContent(state: RunState, call: Call): Call {
+export function withContentDigests(state: RunState, call: Call): Call {
   const named = (text: JsonText): JsonText => (hasRange(text) ? withDigests(state, text) : text);
   return { ...call, args: call.args.map(named), kwargs: named(call.kwargs) };
 }
@@ -28,7 +28,7 @@ function withDigests(state: RunState, text: JsonText): JsonText {
     neighbours.push(range);
     if (text.startsWith(`, {\t"${rangeKey}"`, range.end)) continue;
     const url = digestOf(state, text.slice(start, range.end), neighbours);
-    parts.push(text.slice(at, start), keptResult(referenceText({ url, bytes: 0 }), true));
+    parts.push(text.slice(at, start), toRunStateText(referenceText({ url, bytes: 0 }), true));
     [at, neighbours] = [range.end, []];
   }
   return [...parts, text.slice(at)].join('') as JsonText;
@@ -38,16 +38,16 @@ function withDigests(state: RunState, text: JsonText): JsonText {
 type Progress = string | { readonly hash: Hash; done: number };
 
 /** Progress by the text of the ranges. Like the positions of items, it is valid until the run is reloaded. */
-const known = new WeakMap<RunState['items'], Map<string, Progress>>();
+const progressByRun = new WeakMap<RunState['items'], Map<string, Progress>>();
 
 function digestOf(state: RunState, name: string, ranges: readonly FoundRange[]): string {
-  const ofRun = known.get(state.items) ?? new Map<string, Progress>();
+  const ofRun = progressByRun.get(state.items) ?? new Map<string, Progress>();
   const progress = ofRun.get(name) ?? { hash: createHash('sha256').update('items\n'), done: 0 };
   if (typeof progress === 'string') return progress;
-  known.set(state.items, ofRun.set(name, progress));
+  progressByRun.set(state.items, ofRun.set(name, progress));
   for (const range of ranges.slice(progress.done)) {
     const texts = slotsOf(state, range).map((slot) => state.kept.get(slot));
-    if (!texts.every((text) => typeof text === 'string')) throw leftOf(state, ranges.slice(progress.done));
+    if (!texts.every((text) => typeof text === 'string')) throw nextFetchOf(state, ranges.slice(progress.done));
     for (const item of itemsOfRange(range, texts)) progress.hash.update(`${contentOf(item)}\n`);
     progress.done += 1;
   }
@@ -57,11 +57,11 @@ function digestOf(state: RunState, name: string, ranges: readonly FoundRange[]):
 }
 
 function slotsOf({ maps }: RunState, range: FoundRange): readonly number[] {
-  return fieldsOf(range).map((field) => slotOfField(maps, field));
+  return rangeHashFieldsOf(range).map((field) => slotOfField(maps, field));
 }
 
 /** The next batch of stored results to fetch. */
-function leftOf(state: RunState, ranges: readonly FoundRange[]): TextsLeft {
+function nextFetchOf(state: RunState, ranges: readonly FoundRange[]): TextsLeft {
   const slots = new Set<number>();
   let length = 0;
   for (const range of ranges) {
@@ -79,7 +79,7 @@ function leftOf(state: RunState, ranges: readonly FoundRange[]): TextsLeft {
  * depends on timing, so both forms must give the same name.
  */
 function contentOf(item: JsonText): string {
-  const [found] = keptReferences(item);
+  const [found] = storedReferences(item);
   if (found?.start !== 0) return createHash('sha256').update(item).digest('hex');
   return `${found.url.slice(-64)}${found.slice === undefined ? '' : ` ${found.slice.from}`}`;
 }

@@ -3,7 +3,7 @@ import { chunksOf } from '#core/base/chunks.ts';
 import { sizeOfResult, type NewEntry } from '#core/cache/cache-entry.ts';
 import { listItems } from '#core/celery/list-parts.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
-import type { CacheStore, Kept } from '#io/cache/cache-store.ts';
+import type { CacheStore, CacheWriteResult } from '#io/cache/cache-store.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { entryKeysOf, maxKeysPerPass, type KeyedCall } from './call-keys.ts';
 
@@ -28,12 +28,12 @@ export function entriesOf(
 }
 
 /** Stores entries in batches that are small enough for Redis to serve other clients in between. */
-export async function keepEntries(store: CacheStore, all: readonly NewEntry[]): Promise<Kept & { stored: number }> {
+export async function storeEntries(store: CacheStore, all: readonly NewEntry[]): Promise<CacheWriteResult & { stored: number }> {
   // If a redelivered message produced two results, the run retains the first, and so does the cache.
   const entries = [...Map.groupBy(all, ({ key }) => key).values()].flatMap(([first]) => first ?? []);
   let [refused, evicted] = [0, 0];
   for (const part of chunksOf(entries, maxKeysPerPass)) {
-    const kept = await store.keep(part);
+    const kept = await store.put(part);
     [refused, evicted] = [refused + kept.refused, evicted + kept.evicted];
   }
   return { refused, evicted, stored: entries.length - refused };

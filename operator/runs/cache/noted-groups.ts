@@ -1,6 +1,6 @@
 // Holds back the members of a cached map until the Workflow's status has recorded a revision at which the map had
 // begun.
-import { holderOf } from '#core/workflow/state/expanded-map.ts';
+import { enclosingMapOf } from '#core/workflow/state/expanded-map.ts';
 import type { CachingRun } from './cache-ports.ts';
 
 /**
@@ -22,7 +22,7 @@ export class GroupedMapGate {
   /** Whether the member in this slot may be published. */
   allows(at: number): boolean {
     const { view, rev, isAhead, statusRev } = this.#run;
-    const map = holderOf(view.state.maps, at) ?? -1;
+    const map = enclosingMapOf(view.state.maps, at) ?? -1;
     const begunAt = this.#revs.get(map) ?? (isAhead ? rev + 1 : rev);
     this.#revs.set(map, begunAt);
     if (begunAt > statusRev) this.awaitedRev = Math.max(begunAt, this.awaitedRev ?? 0);

@@ -2,13 +2,13 @@
 // flight in another run, and stores new results. A due task with `cache` is neither published nor counted as demand
 // until its lookup has missed.
 import type { NewEntry } from '#core/cache/cache-entry.ts';
-import type { CacheFacts } from '#core/cache/cache-status.ts';
-import { alikeOf } from '#core/canvas/alike.ts';
+import type { CacheObservations } from '#core/cache/cache-status.ts';
+import { routingRepresentativesOf } from '#core/canvas/alike.ts';
 import { stepAt } from '#core/canvas/plan.ts';
 import type { GroupsOf } from '#core/workflow/decide/begin-maps.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
-import { dueWay, stepOfWay } from '#core/workflow/evaluate/due-way.ts';
+import { routingClassOf, stepOfRoutingClass } from '#core/workflow/evaluate/due-way.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { forEachTaskSlot, taskSlotOf } from '#core/workflow/state/layout.ts';
 import { isCachedAt, isInFlight, readSlot, slotStateAt } from '#core/workflow/state/slots.ts';
@@ -17,9 +17,9 @@ import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { cachedTaskAt, entryKeysOf, keysOf, type CachedTask, type KeyedCall } from './call-keys.ts';
 import { DueCalls } from './due-calls.ts';
 import { findHits, storeHits, type Hit } from './find-hits.ts';
-import { goneValuesIn } from './gone-values.ts';
+import { missingValuesIn } from './gone-values.ts';
 import { ItemSorter } from './item-sorter.ts';
-import { entriesOf, keepEntries } from './new-entries.ts';
+import { entriesOf, storeEntries } from './new-entries.ts';
 import { GroupedMapGate } from './noted-groups.ts';
 import type { Caller } from './shared-calls.ts';
 
@@ -30,7 +30,7 @@ interface SentCall extends KeyedCall {
 }
 
 /** Each pass of the run calls `survey`, `withHits`, `sendable`, `settle` and `takeFindings`, in this order. */
-export class RunCache implements CacheFacts {
+export class RunCache implements CacheObservations {
   readonly hitsFrom = new Map<number, string>();
   readonly otherImages = new Map<number, string>();
   readonly waitsFor = new Map<number, string>();
@@ -47,7 +47,7 @@ export class RunCache implements CacheFacts {
   #runAgain: ReadonlySet<number> = new Set();
   #hasMore = false;
   #lacksTexts = false;
-  #isSurveyed = false;
+  #areCallsIndexed = false;
   /** Whether this pass holds a call back because the engine does not know all calls in flight yet. */
   #isEarly = false;
 
@@ -63,7 +63,7 @@ export class RunCache implements CacheFacts {
     this.#due = new DueCalls(this.#caller, ports.sharedCalls);
     this.#sorter = new ItemSorter(run, ports);
     this.#groupedMapGate = new GroupedMapGate(run);
-    ports.sharedCalls.setUnread(this.#caller, this.#unknownInFlight().length > 0);
+    ports.sharedCalls.setUnindexed(this.#caller, this.#unknownInFlight().length > 0);
   }
 
   get ofEngine(): CachePorts['cache'] {
@@ -83,8 +83,8 @@ export class RunCache implements CacheFacts {
    * Discards the lookups. Call it when the run was reloaded: after data loss, a task may have other arguments than
    * before.
    */
-  doubt(): void {
-    this.#isSurveyed = false;
+  invalidate(): void {
+    this.#areCallsIndexed = false;
     this.#due.keepOnly([]);
     this.#sorter.clear();
     this.#groupedMapGate.clear();
@@ -92,29 +92,29 @@ export class RunCache implements CacheFacts {
 
   /** Releases the run's calls, so that the runs that wait for them can continue. */
   drop(): void {
-    this.doubt();
-    for (const at of this.#sent.keys()) this.#land(at);
+    this.invalidate();
+    for (const at of this.#sent.keys()) this.#endCall(at);
     this.waitsFor.clear();
-    this.#ports.sharedCalls.setUnread(this.#caller, false);
+    this.#ports.sharedCalls.setUnindexed(this.#caller, false);
   }
 
   /**
    * Computes the keys of the calls that the stored run has in flight, because their results cannot be cached without
    * them. Until all keys are known, it returns the outcome of the pass, which ends there.
    */
-  survey(): { readonly did: 'Something' | 'Nothing' } | undefined {
-    if (this.#isSurveyed) return undefined;
+  indexCallsInFlight(): { readonly did: 'Something' | 'Nothing' } | undefined {
+    if (this.#areCallsIndexed) return undefined;
     const { view, identity, supplies } = this.#run;
     for (const [at, { round, attempt }] of this.#sent) {
       const slot = readSlot(view.state.slots, at);
-      if (!isInFlight(slot.state) || slot.attempt !== attempt || round !== identity.round) this.#land(at);
+      if (!isInFlight(slot.state) || slot.attempt !== attempt || round !== identity.round) this.#endCall(at);
     }
     const { calls, needs, hasMore } = keysOf(view, this.#unknownInFlight(), this.#ports.cache.bounds);
-    for (const call of calls) this.#send(call);
+    for (const call of calls) this.#beginCall(call);
     supplies.need(needs);
     if (hasMore || needs.length > 0) return { did: hasMore ? 'Something' : 'Nothing' };
-    this.#isSurveyed = true;
-    this.#ports.sharedCalls.setUnread(this.#caller, false);
+    this.#areCallsIndexed = true;
+    this.#ports.sharedCalls.setUnindexed(this.#caller, false);
     return undefined;
   }
 
@@ -125,12 +125,12 @@ export class RunCache implements CacheFacts {
   async withHits(observations: readonly Observation[]): Promise<readonly Observation[] | undefined> {
     // A hit that a decision has deferred is looked up again.
     const seen = await this.#withHits(observations.filter((each) => !('isHit' in each)));
-    return this.#isSurveyed ? seen : undefined;
+    return this.#areCallsIndexed ? seen : undefined;
   }
 
   async #withHits(observations: readonly Observation[]): Promise<readonly Observation[]> {
     const { view, settings, supplies } = this.#run;
-    const { folders, runAgain, seen } = goneValuesIn(this.#run, observations);
+    const { folders, runAgain, seen } = missingValuesIn(this.#run, observations);
     this.#runAgain = runAgain;
     this.#hits = [];
     if (folders.length > 0) await this.#ports.cache.store.dropValues(folders);
@@ -140,10 +140,10 @@ export class RunCache implements CacheFacts {
     for (const call of calls) this.#due.add(call);
     supplies.need(needs);
     this.#lacksTexts = needs.length > 0;
-    const asked = settings.noCache === true ? [] : this.#due.ask();
-    if (asked.length === 0) return seen;
-    const { hits, misses } = await findHits(this.#run, asked, this.#ports);
-    this.#due.missed(misses);
+    const lookups = settings.noCache === true ? [] : this.#due.beginLookups();
+    if (lookups.length === 0) return seen;
+    const { hits, misses } = await findHits(this.#run, lookups, this.#ports);
+    this.#due.markMissed(misses);
     this.#hits = hits;
     const successes = hits.map(({ at, step, member, result, otherImage }) => {
       const { attempt } = readSlot(view.state.slots, at);
@@ -164,19 +164,19 @@ export class RunCache implements CacheFacts {
     this.#hasMore ||= this.#sorter.hasMore;
     // Nothing is due while a hit must run again, because its successors would get the lost value again.
     const listed = isPaused(this.#run) || this.#runAgain.size > 0 ? [] : evaluation.due;
-    const alike = alikeOf(plan);
-    const isPlain = (way: number): boolean => !('cache' in stepAt(plan, stepOfWay(alike, way).step));
+    const alike = routingRepresentativesOf(plan);
+    const isPlain = (way: number): boolean => !('cache' in stepAt(plan, stepOfRoutingClass(alike, way).step));
     const dueCounts = new Map([...evaluation.dueCounts].filter(([way]) => listed.length > 0 && isPlain(way)));
     const chosen = new Set<string>();
     const due = listed.filter((at) => {
       const task = cachedTaskAt(view, at);
       if (task === undefined) return true;
       if (!this.#maySend(task, chosen)) return false;
-      const way = dueWay(alike, task.step, state.slots, at);
+      const way = routingClassOf(alike, task.step, state.slots, at);
       dueCounts.set(way, (dueCounts.get(way) ?? 0) + 1);
       return true;
     });
-    this.knowsWaits ||= this.#hasJudgedAll;
+    this.knowsWaits ||= this.#areAllWaitsKnown;
     return { ...view, evaluation: { ...evaluation, due, dueCounts } };
   }
 
@@ -195,12 +195,12 @@ export class RunCache implements CacheFacts {
     const sent = published.flatMap(({ at }) => this.#due.take(at) ?? []);
     const entries = seen.flatMap((each) => this.#entriesOf(each));
     const over = landed.flatMap((at) => this.#sent.get(at) ?? []);
-    for (const call of sent) this.#send(call);
+    for (const call of sent) this.#beginCall(call);
     const hits = this.#hits.filter(({ at }) => isCachedAt(view.state.slots, at));
     this.#hits = [];
     await storeHits(this.#run, hits, this.#ports);
-    const kept = await keepEntries(cache.store, entries);
-    for (const call of over) if (this.#sent.get(call.at) === call) this.#land(call.at);
+    const kept = await storeEntries(cache.store, entries);
+    for (const call of over) if (this.#sent.get(call.at) === call) this.#endCall(call.at);
     for (const { step, workflow, otherImage } of hits) {
       this.hitsFrom.set(step.index, workflow);
       if (otherImage !== undefined) this.otherImages.set(step.index, otherImage);
@@ -221,7 +221,7 @@ export class RunCache implements CacheFacts {
   }
 
   /** Whether the latest `sendable` could determine for every due call whether it waits for another one. */
-  get #hasJudgedAll(): boolean {
+  get #areAllWaitsKnown(): boolean {
     const { identity, releasedRound } = this.#run;
     return identity.round <= releasedRound && !this.#isEarly && !this.#hasMore && !this.#lacksTexts;
   }
@@ -274,16 +274,16 @@ export class RunCache implements CacheFacts {
     return tasks;
   }
 
-  #send(call: KeyedCall): void {
+  #beginCall(call: KeyedCall): void {
     const { view, identity } = this.#run;
-    this.#land(call.at);
+    this.#endCall(call.at);
     this.#sent.set(call.at, { ...call, round: identity.round, attempt: readSlot(view.state.slots, call.at).attempt });
     for (const key of entryKeysOf(call)) this.#ports.sharedCalls.sent(key, this.#caller);
   }
 
-  #land(at: number): void {
+  #endCall(at: number): void {
     const call = this.#sent.get(at);
     this.#sent.delete(at);
-    for (const key of call === undefined ? [] : entryKeysOf(call)) this.#ports.sharedCalls.landed(key, this.#caller);
+    for (const key of call === undefined ? [] : entryKeysOf(call)) this.#ports.sharedCalls.ended(key, this.#caller);
   }
 }

@@ -22,7 +22,7 @@ export interface SharedCallsOptions {
 }
 
 /** Maximum time that a new engine waits to learn which calls are in flight. One of its runs may never be resumed. */
-const learningMs = 30_000;
+const warmUpTimeoutMs = 30_000;
 const pollIntervalMs = 100;
 
 /**
@@ -38,15 +38,15 @@ export class SharedCalls {
   readonly #senders = new Map<string, Caller[]>();
   readonly #watchers = new Map<string, readonly Caller[]>();
   /** Runs with cached calls in flight whose keys are not known yet. */
-  readonly #unread = new Set<Caller>();
+  readonly #unindexed = new Set<Caller>();
   /** The UIDs of the runs that wait until all calls in flight are known. */
-  readonly #early = new Set<string>();
-  readonly #learnsUntilMs: number;
+  readonly #waitingForWarmUp = new Set<string>();
+  readonly #warmUpEndsAtMs: number;
   #stopPolling: (() => void) | undefined;
 
   constructor(options: SharedCallsOptions) {
     this.#options = options;
-    this.#learnsUntilMs = options.clock.nowMs() + learningMs;
+    this.#warmUpEndsAtMs = options.clock.nowMs() + warmUpTimeoutMs;
   }
 
   /** The run that has a call with this key in flight. */
@@ -64,7 +64,7 @@ export class SharedCalls {
   }
 
   /** Ends an attempt, whatever its outcome. The runs that wait for it look up the cache again. */
-  landed(key: string, caller: Caller): void {
+  ended(key: string, caller: Caller): void {
     const senders = this.#senders.get(key) ?? [];
     const others = senders.filter((_, at) => at !== senders.indexOf(caller));
     if (others.length === 0) this.#senders.delete(key);
@@ -86,15 +86,15 @@ export class SharedCalls {
   }
 
   /** Sets whether the run has calls in flight that it has not registered with `sent`. */
-  setUnread(caller: Caller, isUnread: boolean): void {
-    if (isUnread) this.#unread.add(caller);
-    else this.#unread.delete(caller);
+  setUnindexed(caller: Caller, isUnindexed: boolean): void {
+    if (isUnindexed) this.#unindexed.add(caller);
+    else this.#unindexed.delete(caller);
   }
 
   /** Whether `senderOf` knows every call in flight. If not, the run is woken when it does. */
   areKnownTo({ uid }: Caller): boolean {
     if (this.#areKnown) return true;
-    this.#early.add(uid);
+    this.#waitingForWarmUp.add(uid);
     this.#stopPolling ??= this.#schedulePoll();
     return false;
   }
@@ -105,15 +105,15 @@ export class SharedCalls {
 
   get #areKnown(): boolean {
     const { hasAllRuns, clock } = this.#options;
-    return (hasAllRuns() && this.#unread.size === 0) || clock.nowMs() >= this.#learnsUntilMs;
+    return (hasAllRuns() && this.#unindexed.size === 0) || clock.nowMs() >= this.#warmUpEndsAtMs;
   }
 
   #schedulePoll(): () => void {
     return this.#options.clock.after(pollIntervalMs, () => {
       this.#stopPolling = this.#areKnown ? undefined : this.#schedulePoll();
       if (this.#stopPolling !== undefined) return;
-      for (const uid of this.#early) this.#options.wake(uid);
-      this.#early.clear();
+      for (const uid of this.#waitingForWarmUp) this.#options.wake(uid);
+      this.#waitingForWarmUp.clear();
     });
   }
 }

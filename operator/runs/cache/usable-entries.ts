@@ -3,10 +3,10 @@
 import { chunksOf } from '#core/base/chunks.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { CacheEntry } from '#core/cache/cache-entry.ts';
-import { isOfImages } from '#core/cache/entry-images.ts';
+import { isProducedByImages } from '#core/cache/entry-images.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import { tasksReadByConditions } from '#core/canvas/read-values.ts';
-import { keptReferences } from '#core/celery/large-value.ts';
+import { storedReferences } from '#core/celery/large-value.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { joinFor } from '#core/workflow/publish/join.ts';
@@ -15,13 +15,13 @@ import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { maxKeysPerPass, type CachedTask } from './call-keys.ts';
 
 /** A cache key, and the requirements of the task that would use its entry. */
-export interface Question {
+export interface CacheLookup {
   readonly key: string;
-  readonly wants: Wants;
+  readonly wants: EntryRequirements;
 }
 
 /** The conditions under which a task can use an entry. */
-export interface Wants {
+export interface EntryRequirements {
   readonly maxAgeMs: number;
   /** The images of the pools that would run the task. */
   readonly images: readonly string[];
@@ -34,14 +34,14 @@ export interface Wants {
 /** How many large values are checked for existence concurrently. */
 const valueCheckConcurrency = 32;
 
-export function wantsOf(run: CachingRun, { at, step, member, policy }: CachedTask, { cache }: CachePorts): Wants {
+export function entryRequirementsOf(run: CachingRun, { at, step, member, policy }: CachedTask, { cache }: CachePorts): EntryRequirements {
   const { view } = run;
   const route = run.routeOf(at);
   const images = cache.images?.wanted(route?.taskQueue) ?? [];
   const maxBytes = resultLimitOf(view.plan, step.index, view.payloadLimits);
   const storedAbove = Math.min(valuesAboveOf(view, step, route) ?? Infinity, alsoStoredAbove(view, step, member));
   const fits = ({ result, folder, largeBytes, origin }: CacheEntry): boolean => {
-    if (policy.sameImage === true && !isOfImages(origin, images)) return false;
+    if (policy.sameImage === true && !isProducedByImages(origin, images)) return false;
     return folder === '' ? !isLongerThan(result, maxBytes) : largeBytes > storedAbove;
   };
   return { maxAgeMs: policy.ttlMs, images, fits };
@@ -63,18 +63,18 @@ function alsoStoredAbove(view: RunView, step: TaskStep, member: number): number 
  */
 export async function* usableEntries(
   { identity }: CachingRun,
-  questions: readonly Question[],
+  lookups: readonly CacheLookup[],
   { cache }: CachePorts,
 ): AsyncGenerator<CacheEntry | undefined, undefined> {
   const checked = new Map<string, boolean>();
-  for (let from = 0; from < questions.length;) {
-    const part = questions.slice(from, from + maxKeysPerPass);
-    const asked = part.map(({ key, wants }) => ({ key, maxAgeMs: wants.maxAgeMs }));
-    const entries = await cache.store.find(asked, identity.uid);
-    const gone = await goneFolders(entries, checked, cache);
-    if (gone.size > 0) await cache.store.dropValues([...gone]);
+  for (let from = 0; from < lookups.length;) {
+    const part = lookups.slice(from, from + maxKeysPerPass);
+    const queries = part.map(({ key, wants }) => ({ key, maxAgeMs: wants.maxAgeMs }));
+    const entries = await cache.store.find(queries, identity.uid);
+    const missing = await missingFolders(entries, checked, cache);
+    if (missing.size > 0) await cache.store.dropValues([...missing]);
     for (const [index, entry] of entries.entries())
-      yield entry !== undefined && !gone.has(entry.folder) && part[index]?.wants.fits(entry) === true
+      yield entry !== undefined && !missing.has(entry.folder) && part[index]?.wants.fits(entry) === true
         ? entry
         : undefined;
     from += entries.length;
@@ -86,18 +86,18 @@ export async function* usableEntries(
  * because the task could not store a new one either. `checked` memoizes the results by URL, because the items of a
  * batch share one value.
  */
-async function goneFolders(
+async function missingFolders(
   entries: readonly (CacheEntry | undefined)[],
   checked: Map<string, boolean>,
   { hasValue }: CachePorts['cache'],
 ): Promise<ReadonlySet<string>> {
   const large = entries.flatMap((entry) => (entry === undefined || entry.folder === '' ? [] : [entry]));
-  const folders = new Map(large.map(({ result, folder }) => [keptReferences(result)[0]?.url ?? '', folder]));
+  const folders = new Map(large.map(({ result, folder }) => [storedReferences(result)[0]?.url ?? '', folder]));
   const urls = [...folders.keys()].filter((url) => !checked.has(url));
   const check = async (url: string) => checked.set(url, await hasValue(url));
   for (const part of chunksOf(urls, valueCheckConcurrency)) {
-    const answers = await Promise.allSettled(part.map(check));
-    if (answers.some(({ status }) => status === 'rejected')) break;
+    const outcomes = await Promise.allSettled(part.map(check));
+    if (outcomes.some(({ status }) => status === 'rejected')) break;
   }
   return new Set([...folders].flatMap(([url, folder]) => (checked.get(url) === false ? [folder] : [])));
 }

@@ -4,7 +4,7 @@ import { decodeTaskId } from '#core/base/task-id.ts';
 import { messageIdOf } from '#core/workflow/publish/message.ts';
 import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
-import { isCalledOff } from '#core/workflow/state/given-up.ts';
+import { isCancelledOrAborted } from '#core/workflow/state/given-up.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { OutboxMessage } from '../run/outbox.ts';
@@ -21,17 +21,17 @@ export type OutboxDelivery = 'Send' | 'Keep' | 'Drop' | 'TakeBack';
 export function deliveryOf(message: OutboxMessage, run: LiveRun): OutboxDelivery {
   if (message.progress === 'Sent') return 'Drop';
   const slot = slotOf(message, run);
-  if (slot === undefined) return strayDelivery(message, run);
+  if (slot === undefined) return obsoleteDelivery(message, run);
   // A worker has reported on this message. So it was sent, although the sender could not record that.
   if (slot.state !== 'Published') return 'Drop';
-  return message.isWithheld || isCalledOff(run.plan, run.view.state, slot.place) || isPaused(run) ? 'Keep' : 'Send';
+  return message.isWithheld || isCancelledOrAborted(run.plan, run.view.state, slot.place) || isPaused(run) ? 'Keep' : 'Send';
 }
 
 /**
  * Decides for a message whose slot has ended or belongs to another attempt. The message is kept until the store has
  * acknowledged that change.
  */
-function strayDelivery({ progress }: OutboxMessage, { isAhead }: LiveRun): OutboxDelivery {
+function obsoleteDelivery({ progress }: OutboxMessage, { isAhead }: LiveRun): OutboxDelivery {
   if (isAhead) return 'Keep';
   return progress === 'Waiting' ? 'Drop' : 'TakeBack';
 }

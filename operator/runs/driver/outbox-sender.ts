@@ -9,7 +9,7 @@ import type { OutboxMessage } from '../run/outbox.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import { runErrorOf, type RunError } from '../ports/run-error.ts';
 
-const shortestRetryMs = 100;
+const minRetryDelayMs = 100;
 const maxRetryDelayMs = 5_000;
 /** Maximum number of messages in one call. If a call fails, it is unknown which of them were sent. */
 const publishBatchSize = 500;
@@ -31,12 +31,12 @@ export class OutboxSender {
   #sending: Promise<void> = Promise.resolve();
   #isBusy = false;
   #cancelBackoff: (() => void) | undefined;
-  #retryMs = shortestRetryMs;
-  #isAskedAgain = false;
+  #retryMs = minRetryDelayMs;
+  #isSendRequested = false;
   /** The call that the sender waits for, and the function that ends this wait. */
   #awaited: { readonly messages: readonly OutboxMessage[]; readonly pass: () => void } | undefined;
   /** The messages of overtaken calls that are still in progress, each with its call. */
-  readonly #passed = new Map<OutboxMessage, Promise<void>>();
+  readonly #overtaken = new Map<OutboxMessage, Promise<void>>();
   #isClosed = false;
 
   constructor(driver: DrivenRun, ports: Ports) {
@@ -54,12 +54,12 @@ export class OutboxSender {
    * store has just acknowledged a change, so the run in memory matches the store.
    */
   send({ wasWritten }: { readonly wasWritten: boolean }): void {
-    if (this.#driver.run.outbox.isEmpty || this.#cancelBackoff !== undefined || !this.#mayGoOn) return;
+    if (this.#driver.run.outbox.isEmpty || this.#cancelBackoff !== undefined || !this.#mayContinue) return;
     if (!this.#isBusy) {
-      this.#sending = this.#empty(wasWritten);
+      this.#sending = this.#flush(wasWritten);
       return;
     }
-    this.#isAskedAgain = true;
+    this.#isSendRequested = true;
     if (wasWritten && this.#awaited?.messages.every((each) => this.#isOutdated(each)) === true) this.#awaited.pass();
   }
 
@@ -72,32 +72,32 @@ export class OutboxSender {
   /** Resolves when nothing is under way. */
   async ended(): Promise<void> {
     await this.#sending;
-    await Promise.all(this.#passed.values());
+    await Promise.all(this.#overtaken.values());
   }
 
   /** False while a pass is being written, because its outcome is unknown. `send` is called again after the pass. */
-  get #mayGoOn(): boolean {
+  get #mayContinue(): boolean {
     return !this.#isClosed && this.#driver.run.isCertain;
   }
 
-  get #mustGoOn(): boolean {
-    return this.#isAskedAgain && this.#mayGoOn && !this.#driver.run.outbox.isEmpty;
+  get #mustContinue(): boolean {
+    return this.#isSendRequested && this.#mayContinue && !this.#driver.run.outbox.isEmpty;
   }
 
-  async #empty(wasWritten: boolean): Promise<void> {
+  async #flush(wasWritten: boolean): Promise<void> {
     this.#isBusy = true;
     try {
       let isKnown = wasWritten;
       do {
-        this.#isAskedAgain = false;
-        if (!isKnown && !(await this.#isAsKnown())) return;
+        this.#isSendRequested = false;
+        if (!isKnown && !(await this.#isRevisionCurrent())) return;
         // A call is overtaken only right after the store has acknowledged a change.
         isKnown = (await this.#sendAll()) === 'Passed';
-      } while (this.#mustGoOn);
-      this.#retryMs = shortestRetryMs;
+      } while (this.#mustContinue);
+      this.#retryMs = minRetryDelayMs;
       this.#setError(undefined);
     } catch (error) {
-      this.#tryLater(error);
+      this.#retryLater(error);
     } finally {
       this.#isBusy = false;
     }
@@ -107,7 +107,7 @@ export class OutboxSender {
    * Checks that the store still has the revision that is in memory. Otherwise another operator may lead, and may have
    * ended attempts that still look due here.
    */
-  async #isAsKnown(): Promise<boolean> {
+  async #isRevisionCurrent(): Promise<boolean> {
     const { run } = this.#driver;
     const before = run.rev;
     const [found] = await this.#ports.store.revisions([run.key]);
@@ -125,28 +125,28 @@ export class OutboxSender {
     for (let first = 0; first < due.length && !this.#isClosed; first += publishBatchSize) {
       // Some messages may have been withheld in the meantime.
       const part = due.slice(first, first + publishBatchSize).filter((message) => this.#deliveryOf(message) === 'Send');
-      if (part.length > 0 && (await this.#callFor(part)) === 'Passed') return 'Passed';
+      if (part.length > 0 && (await this.#publishUnlessOvertaken(part)) === 'Passed') return 'Passed';
     }
     if (this.#isClosed) return 'Done';
     await this.#drop(this.#messagesFor('Drop'));
-    const strays = this.#messagesFor('TakeBack');
-    if (strays.length > 0) await this.#takeBack(strays);
-    await this.#drop(strays);
+    const obsolete = this.#messagesFor('TakeBack');
+    if (obsolete.length > 0) await this.#withdraw(obsolete);
+    await this.#drop(obsolete);
     return 'Done';
   }
 
   /** Publishes messages, and waits until that is done or later messages may overtake them. */
-  async #callFor(messages: readonly OutboxMessage[]): Promise<'Done' | 'Passed'> {
+  async #publishUnlessOvertaken(messages: readonly OutboxMessage[]): Promise<'Done' | 'Passed'> {
     const call = this.#publish(messages);
-    const passed = new Promise<'Passed'>((resolve) => {
+    const overtaken = new Promise<'Passed'>((resolve) => {
       this.#awaited = { messages, pass: () => resolve('Passed') };
     });
-    const outcome = await Promise.race([call, passed]).finally(() => (this.#awaited = undefined));
+    const outcome = await Promise.race([call, overtaken]).finally(() => (this.#awaited = undefined));
     if (outcome !== 'Passed') return 'Done';
     const ended = call
-      .catch((error: unknown) => this.#tryLater(error))
-      .finally(() => messages.forEach((message) => this.#passed.delete(message)));
-    for (const message of messages) this.#passed.set(message, ended);
+      .catch((error: unknown) => this.#retryLater(error))
+      .finally(() => messages.forEach((message) => this.#overtaken.delete(message)));
+    for (const message of messages) this.#overtaken.set(message, ended);
     return outcome;
   }
 
@@ -189,14 +189,14 @@ export class OutboxSender {
    * Withdraws obsolete messages, because a failed call may still have reached its broker. Messages that wait in a queue
    * are removed, and the others are revoked.
    */
-  async #takeBack(messages: readonly OutboxMessage[]): Promise<void> {
+  async #withdraw(messages: readonly OutboxMessage[]): Promise<void> {
     const { broker } = this.#ports;
-    const left = new Set(messages.map(({ id }) => id));
+    const remaining = new Set(messages.map(({ id }) => id));
     for (const [queue, sent] of Map.groupBy(messages, (message) => this.#queueOf(message))) {
       if (queue === undefined) continue;
-      for (const id of await broker.withdraw(queue, new Set(sent.map(({ id }) => id)))) left.delete(id);
+      for (const id of await broker.withdraw(queue, new Set(sent.map(({ id }) => id)))) remaining.delete(id);
     }
-    if (left.size > 0) await broker.revoke(left);
+    if (remaining.size > 0) await broker.revoke(remaining);
   }
 
   #queueOf({ id }: OutboxMessage): string | undefined {
@@ -209,7 +209,7 @@ export class OutboxSender {
 
   #messagesFor(delivery: OutboxDelivery): readonly OutboxMessage[] {
     const { messages } = this.#driver.run.outbox;
-    return messages.filter((message) => !this.#passed.has(message) && this.#deliveryOf(message) === delivery);
+    return messages.filter((message) => !this.#overtaken.has(message) && this.#deliveryOf(message) === delivery);
   }
 
   #isOutdated(message: OutboxMessage): boolean {
@@ -221,7 +221,7 @@ export class OutboxSender {
     return deliveryOf(message, this.#driver.run);
   }
 
-  #tryLater(error: unknown): void {
+  #retryLater(error: unknown): void {
     if (this.#isClosed) return;
     const { clock, log } = this.#ports;
     const { reason, message } = runErrorOf(error);

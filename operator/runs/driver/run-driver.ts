@@ -16,9 +16,9 @@ import type { Shards } from '../ports/shards.ts';
 import type { PassOutcome } from '../run/turn.ts';
 import { runErrorOf, type RunError } from '../ports/run-error.ts';
 import { PassPacer, type NarrowRunActivity } from './turn-pace.ts';
-import { lossesTogether, noLosses, writeBack, type Losses } from '../recovery/write-back.ts';
+import { addLosses, noLosses, writeBack, type Losses } from '../recovery/write-back.ts';
 
-const shortestRetryMs = 100;
+const minRetryDelayMs = 100;
 const maxRetryDelayMs = 5_000;
 
 /** Why this operator no longer drives a run, as the reason and message of a condition. */
@@ -60,7 +60,7 @@ export class RunDriver {
   #scheduled = false;
   #busy = false;
   #isClosed = false;
-  #retryMs = shortestRetryMs;
+  #retryMs = minRetryDelayMs;
   #driving: Promise<void> = Promise.resolve();
 
   constructor(options: RunDriverOptions) {
@@ -89,14 +89,14 @@ export class RunDriver {
   }
 
   /** Whether the run may still change. */
-  get isGoingOn(): boolean {
+  get isActive(): boolean {
     return this.stopped === undefined && (this.run.view.evaluation.stage !== 'Ended' || this.run.mayTryAgain);
   }
 
   /**
    * True while new observations cannot lead to a pass: the run is stopped or not released, or the store is unreachable.
    */
-  get standsStill(): boolean {
+  get isHalted(): boolean {
     return this.stopped !== undefined || !this.#released || this.#error !== undefined;
   }
 
@@ -186,23 +186,23 @@ export class RunDriver {
   #driveSoon(): void {
     this.#busy = true;
     this.#pace.begin(() => {
-      if (this.#mayGoOn()) this.#driving = this.#drive();
+      if (this.#mayContinue()) this.#driving = this.#drive();
     });
   }
 
   async #drive(): Promise<void> {
     try {
-      while (this.#mayGoOn()) {
+      while (this.#mayContinue()) {
         this.#scheduled = false;
         await this.#runPass();
         if (this.#pace.endPass(this.run.view.state.slots.length / slotBytes)) break;
       }
       if (!this.#mustStoreEnds || (await this.run.clientIdResults.store())) await this.#conclude();
-      if (this.isGoingOn) await this.#alarm.attend();
+      if (this.isActive) await this.#alarm.runDue();
       this.#error = undefined;
-      this.#retryMs = shortestRetryMs;
+      this.#retryMs = minRetryDelayMs;
     } catch (error) {
-      this.#tryLater(error);
+      this.#retryLater(error);
     } finally {
       this.#busy = false;
       // A pass that was in progress when the driver was closed may have returned observations to the inbox, or reserved
@@ -211,25 +211,25 @@ export class RunDriver {
       else if (!this.#scheduled) this.run.supplies.work.rest();
       this.#options.onChange();
     }
-    if (this.#mayGoOn()) this.#driveSoon();
+    if (this.#mayContinue()) this.#driveSoon();
   }
 
-  #mayGoOn(): boolean {
+  #mayContinue(): boolean {
     return this.#scheduled && !this.#isOver;
   }
 
   async #runPass(): Promise<void> {
     const { shards } = this.#options;
-    if (this.#alarm.suspension.isResumed) await this.#alarm.suspension.pursue();
+    if (this.#alarm.suspension.isResumed) await this.#alarm.suspension.enforce();
     this.run.outbox.beginPass();
     const outcome = await this.run.turn(shards.fence(shardOf(this.run.key.run48)), this.#pace.size);
     if (outcome.did === 'Something') this.#scheduled = true;
-    if (outcome.did === 'Refused') await this.#refused(outcome);
-    if (outcome.did === 'Lost') await this.#mend(outcome.recovered, outcome.isOfCache);
+    if (outcome.did === 'Refused') await this.#onRefused(outcome);
+    if (outcome.did === 'Lost') await this.#restoreAfterLoss(outcome.recovered, outcome.isOfCache);
     this.#sender.send({ wasWritten: 'wasWritten' in outcome && outcome.wasWritten });
   }
 
-  async #refused({ refusal }: Extract<PassOutcome, { did: 'Refused' }>): Promise<void> {
+  async #onRefused({ refusal }: Extract<PassOutcome, { did: 'Refused' }>): Promise<void> {
     const { ports, shards } = this.#options;
     if (refusal === 'StaleFence') {
       if (!ports.isLeading()) return;
@@ -239,7 +239,7 @@ export class RunDriver {
   }
 
   /** Writes back a recovered run after Redis lost data, and continues from the stored state. */
-  async #mend(recovered: RecoveredRun | undefined, isOfCache = false): Promise<void> {
+  async #restoreAfterLoss(recovered: RecoveredRun | undefined, isOfCache = false): Promise<void> {
     if (recovered === undefined) {
       this.stop({ reason: 'DataLost', message: 'the Redis of the run lost its data once more than there are rounds' });
       return;
@@ -247,7 +247,7 @@ export class RunDriver {
     const { ports, shards } = this.#options;
     const written = await writeBack(this.run.key, recovered, { ...ports, shards });
     if (written === 'AnotherLeads') return;
-    if (!isOfCache) this.losses = lossesTogether(this.losses, written.losses);
+    if (!isOfCache) this.losses = addLosses(this.losses, written.losses);
     this.run.adopt(written.stored);
     this.#scheduled = true;
   }
@@ -268,7 +268,7 @@ export class RunDriver {
     if (this.#storedRound !== round) {
       const concluded = await concludeRun(this.run, this.#options.ports);
       if (concluded === 'Waits') return;
-      if (concluded !== 'Stored') return this.#mend(recoveredWithout(this.run, new Set([concluded.runAgain])));
+      if (concluded !== 'Stored') return this.#restoreAfterLoss(recoveredWithout(this.run, new Set([concluded.runAgain])));
     }
     this.#storedRound = round;
     const isConcluded = stage === 'Ended' && !this.run.mayTryAgain;
@@ -276,7 +276,7 @@ export class RunDriver {
     this.#concluded = isConcluded;
   }
 
-  #tryLater(error: unknown): void {
+  #retryLater(error: unknown): void {
     const { ports } = this.#options;
     this.#error = runErrorOf(error);
     const isDefect = this.#error.reason === 'OperatorError';

@@ -5,7 +5,7 @@ import type { RunHead } from '#core/workflow/state/advance.ts';
 import type { Stopped } from './run-driver.ts';
 
 /** Why this operator must not drive a run. Undefined if it may. */
-export function stoppedBecause(head: RunHead, order: { readonly digest: string }): Stopped | undefined {
+export function stopReasonOf(head: RunHead, order: { readonly digest: string }): Stopped | undefined {
   if (head.planVersion !== planVersion) {
     const message = `the run was planned by version ${head.planVersion} of the planner and this operator has ${planVersion}`;
     return { reason: 'UnknownPlanVersion', message: `${message}: let an operator of the other version finish it` };

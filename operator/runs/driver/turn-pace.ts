@@ -13,7 +13,7 @@ const maxShortPassPauseMs = 10;
  */
 const maxBusyMs = 1_000;
 /** How long after its last pass a narrow run counts as active. */
-const narrowForMs = 250;
+const narrowActiveForMs = 250;
 
 /** When any narrow run of an engine last had a pass. The pacers of all its runs share this. */
 export class NarrowRunActivity {
@@ -43,7 +43,7 @@ export class PassPacer {
   /** How much the run may do in a pass that begins now. */
   get size(): PassSize {
     const sinceMs = this.#clock.nowMs() - this.#narrow.lastMs;
-    return this.#isWide && sinceMs >= 0 && sinceMs < narrowForMs ? shortPass : fullPass;
+    return this.#isWide && sinceMs >= 0 && sinceMs < narrowActiveForMs ? shortPass : fullPass;
   }
 
   /** Calls `pass` when the next pass may begin. For a narrow run that is immediately. */

@@ -9,7 +9,7 @@ interface Reach {
 }
 
 /** Computed from the routes at first use, and then cached. */
-export class AppStore {
+export class AppResultStoreRoutes {
   readonly #plan: Plan;
   readonly #router: Router;
   #known: Reach | undefined;

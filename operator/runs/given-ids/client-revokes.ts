@@ -9,7 +9,7 @@ import { withdraw } from '../stopping/withdraw.ts';
 import { revokedFailure } from './revoked-ids.ts';
 
 /** Revokes that arrive within this time share one search of the queues. */
-const gatherMs = 20;
+const debounceMs = 20;
 
 /** Withdraws revoked attempts from their queues, and terminates running ones if the client asked for that. */
 export class ClientRevokes {
@@ -22,18 +22,18 @@ export class ClientRevokes {
   constructor(ports: RunPorts, drivers: () => readonly DrivenRun[]) {
     this.#ports = ports;
     this.#drivers = drivers;
-    this.#unsubscribe = ports.revoked?.subscribe(() => this.pursueSoon());
+    this.#unsubscribe = ports.revoked?.subscribe(() => this.enforceSoon());
   }
 
   /**
    * Schedules a search for revoked attempts. Call it periodically as well: a task may have been published, taken over
    * or requeued since the revoke.
    */
-  pursueSoon(): void {
+  enforceSoon(): void {
     if (this.#ports.revoked?.isEmpty !== false) return;
-    this.#stopWaiting ??= this.#ports.clock.after(gatherMs, () => {
+    this.#stopWaiting ??= this.#ports.clock.after(debounceMs, () => {
       this.#stopWaiting = undefined;
-      this.#pursue().catch((error: unknown) => {
+      this.#enforce().catch((error: unknown) => {
         this.#ports.log.warn({ error: errorText(error) }, 'could not stop a task that was revoked; trying again');
       });
     });
@@ -44,7 +44,7 @@ export class ClientRevokes {
     this.#stopWaiting?.();
   }
 
-  async #pursue(): Promise<void> {
+  async #enforce(): Promise<void> {
     const revoked = this.#drivers()
       .filter(({ run }) => run.plan.sent !== undefined)
       .flatMap((driver) => outstandingOf(driver).filter((each) => driver.run.given.revokeOf(each) !== undefined));

@@ -12,7 +12,7 @@ const maxRevokes = 50_000;
  * A canvas that begins later than this after a revoke may use the id again. Celery's workers remember a revoke for the
  * same time.
  */
-const holdsForMs = 3 * 3_600_000;
+const revokeTtlMs = 3 * 3_600_000;
 
 export interface Revoke {
   /** When the revoke was received. 0 for a revoke that only the workers remember. */
@@ -55,7 +55,7 @@ export class RevokedIds {
   byClient(clientId: string, firstId: () => string, begunAtMs: number): Revoke | undefined {
     const revoke = this.#revokes.get(clientId);
     if (revoke === undefined || revoke.isOfEngine) return undefined;
-    if (begunAtMs - (revoke.heardAtMs ?? revoke.atMs) > holdsForMs) return undefined;
+    if (begunAtMs - (revoke.heardAtMs ?? revoke.atMs) > revokeTtlMs) return undefined;
     return revoke.atMs === 0 && this.#revokes.has(firstId()) ? undefined : revoke;
   }
 

@@ -3,16 +3,16 @@
 import { isoOf } from '#core/base/iso-date.ts';
 import { limits } from '#core/base/limits.ts';
 import { encodeCopyRequest } from '#core/celery/copy-request.ts';
-import { secondsToKeep, type ResultExpiry } from '#core/celery/result-expiry.ts';
+import { resultTtlSeconds, type ResultExpiry } from '#core/celery/result-expiry.ts';
 import { encodeResultMeta, mayHaveEnded } from '#core/celery/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { Failure } from '#core/workflow/state/failure.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
-import { partsByBytes } from '../memory/parts-by-bytes.ts';
+import { batchByBytes } from '../memory/parts-by-bytes.ts';
 import type { RunBroker, RunPorts } from '../ports/run-ports.ts';
 
 /** How many results go into one call of the store, and into one request to a pool. */
-export const endsPerCall = 500;
+export const finalResultBatchSize = 500;
 
 export interface Unsuccessful {
   readonly status: 'FAILURE' | 'REVOKED';
@@ -32,34 +32,34 @@ export interface ClientIdResult {
  * Splits batches further, so that the results that are read for one batch fit into memory. `readFor` returns the id of
  * such a result.
  */
-export async function* partsThatFit<T>(
+export async function* batchesThatFit<T>(
   parts: readonly (readonly T[])[],
   readFor: (each: T) => string | undefined,
-  results: Pick<ResultStore, 'glance'>,
+  results: Pick<ResultStore, 'preview'>,
 ): AsyncGenerator<readonly T[], void> {
   for (const part of parts) {
     const ids = part.flatMap((each) => readFor(each) ?? []);
-    const glances = ids.length > 1 ? await results.glance(ids) : [];
-    yield* partsByBytes(part, (each) => glances[ids.indexOf(readFor(each) ?? '')]?.bytes ?? 0, limits.fetchedBytes);
+    const glances = ids.length > 1 ? await results.preview(ids) : [];
+    yield* batchByBytes(part, (each) => glances[ids.indexOf(readFor(each) ?? '')]?.bytes ?? 0, limits.fetchedBytes);
   }
 }
 
 /** Stores final results, and notifies waiting clients. `isWanted` is evaluated just before the write. */
-export async function storeEnds(
+export async function storeFinalResults(
   ends: readonly ClientIdResult[],
-  results: Pick<ResultStore, 'glance' | 'store'>,
+  results: Pick<ResultStore, 'preview' | 'store'>,
   isWanted: (end: ClientIdResult, index: number) => boolean = () => true,
 ): Promise<void> {
-  const there = ends.every(({ replaces }) => replaces) ? [] : await results.glance(ends.map(({ id }) => id));
+  const existing = ends.every(({ replaces }) => replaces) ? [] : await results.preview(ends.map(({ id }) => id));
   const wanted = ends.filter((end, index) => {
-    const head = there[index]?.head;
+    const head = existing[index]?.head;
     return (end.replaces || head === undefined || !mayHaveEnded(head)) && isWanted(end, index);
   });
   await results.store(
     wanted.map(({ id, text, expiry }) => ({
       id,
       text,
-      expiresSeconds: secondsToKeep(text, expiry),
+      expiresSeconds: resultTtlSeconds(text, expiry),
       isForWorkers: true,
     })),
   );

@@ -1,9 +1,9 @@
 // Wraps the engine's result store and broker so that the rest of the engine deals only in encoded task ids. Where a
 // message carries an id that a Celery client chose, the wrappers translate in both directions.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { isCopy } from '#core/celery/result-copy.ts';
+import { isResultCopy } from '#core/celery/result-copy.ts';
 import { mayHaveEnded } from '#core/celery/result-meta.ts';
-import type { Hearing, ResultListener, ResultStore } from '#io/results/result-store.ts';
+import type { ResultSubscription, ResultListener, ResultStore } from '#io/results/result-store.ts';
 import type { RunBroker, RunPorts } from '../ports/run-ports.ts';
 import type { ClientIdRegistry } from './given-ids.ts';
 
@@ -16,16 +16,16 @@ function translatingResults(ports: RunPorts, ids: ClientIdRegistry): ResultStore
   const { results } = ports;
   return {
     store: (writes) => results.store(writes),
-    forget: (some, options) => results.forget(some, options),
-    read: (some) =>
-      underEitherId(some, ids, {
-        look: async (part) => (await results.read(part)).map((text) => (text && isCopy(text) ? undefined : text)),
+    forget: (encodedIds, options) => results.forget(encodedIds, options),
+    read: (encodedIds) =>
+      underEitherId(encodedIds, ids, {
+        look: async (part) => (await results.read(part)).map((text) => (text && isResultCopy(text) ? undefined : text)),
         headOf: (text) => text,
       }),
     // No translation is needed: workers name the step by its encoded id there.
-    openParts: async (some) => (await results.openParts?.(some)) ?? [],
-    glance: (some) => underEitherId(some, ids, { look: (part) => results.glance(part), headOf: ({ head }) => head }),
-    subscribe: (listener) => hearing(listener, ports, ids),
+    openParts: async (encodedIds) => (await results.openParts?.(encodedIds)) ?? [],
+    preview: (encodedIds) => underEitherId(encodedIds, ids, { look: (part) => results.preview(part), headOf: ({ head }) => head }),
+    subscribe: (listener) => subscribeTranslating(listener, ports, ids),
   };
 }
 
@@ -39,18 +39,18 @@ interface ResultReader<Found> {
  * no client can `forget()` the encoded one. Other workers know only the client id.
  */
 function underEitherId<Found>(
-  some: readonly string[],
+  encodedIds: readonly string[],
   ids: ClientIdRegistry,
   { look, headOf }: ResultReader<Found>,
 ): Promise<readonly (Found | undefined)[]> {
-  if (ids.isEmpty) return look(some);
-  return look(some).then(async (own) => {
-    const open = some.flatMap((id, at) => {
-      const [givenId, found] = [ids.clientIdOf(id), own[at]];
+  if (ids.isEmpty) return look(encodedIds);
+  return look(encodedIds).then(async (byEncodedId) => {
+    const open = encodedIds.flatMap((id, at) => {
+      const [givenId, found] = [ids.clientIdOf(id), byEncodedId[at]];
       return givenId === undefined || (found !== undefined && mayHaveEnded(headOf(found))) ? [] : [{ at, givenId }];
     });
     const others = open.length === 0 ? [] : await look(open.map(({ givenId }) => givenId));
-    const all = [...own];
+    const all = [...byEncodedId];
     open.forEach(({ at }, index) => (all[at] = others[index] ?? all[at]));
     return all;
   });
@@ -63,12 +63,12 @@ const narrowAfterMs = 60_000;
  * Subscribes to results. A client id may be any string, so while one is in use the subscription covers all results,
  * including those of plain tasks.
  */
-function hearing(listener: ResultListener, { results, clock }: RunPorts, ids: ClientIdRegistry): Hearing {
+function subscribeTranslating(listener: ResultListener, { results, clock }: RunPorts, ids: ClientIdRegistry): ResultSubscription {
   const translating: ResultListener = {
     missed: () => listener.missed(),
     onResult: (id, text) => {
       const encodedId = ids.encodedIdOf(id);
-      if (encodedId === undefined ? !isWide || decodeTaskId(id) !== undefined : !isCopy(text))
+      if (encodedId === undefined ? !isWide || decodeTaskId(id) !== undefined : !isResultCopy(text))
         listener.onResult(encodedId ?? id, text);
     },
   };
@@ -105,25 +105,25 @@ function translatingBroker(broker: RunBroker, ids: ClientIdRegistry): RunBroker 
    * distinguish it from a client's revoke; that one also stops later attempts. Pairs come first, so that no request is
    * split within a pair.
    */
-  const withBoth = (some: ReadonlySet<string>): ReadonlySet<string> =>
-    new Set([...[...some].flatMap((id) => (onWire(id) === id ? [] : [onWire(id), id])), ...some]);
-  const among = async (some: ReadonlySet<string>, found: Promise<ReadonlySet<string>>) => {
-    const asked = [...some].map((id) => [id, onWire(id)] as const);
+  const withBoth = (encodedIds: ReadonlySet<string>): ReadonlySet<string> =>
+    new Set([...[...encodedIds].flatMap((id) => (onWire(id) === id ? [] : [onWire(id), id])), ...encodedIds]);
+  const among = async (encodedIds: ReadonlySet<string>, found: Promise<ReadonlySet<string>>) => {
+    const pairs = [...encodedIds].map((id) => [id, onWire(id)] as const);
     const all = await found;
-    return new Set(asked.filter(([, wireId]) => all.has(wireId)).map(([id]) => id));
+    return new Set(pairs.filter(([, wireId]) => all.has(wireId)).map(([id]) => id));
   };
   return {
     publish: (entries) => broker.publish(entries),
     subscribeToShutdowns: (listener) => broker.subscribeToShutdowns(listener),
-    find: (queue, some) =>
-      ids.isEmpty ? broker.find(queue, some) : among(some, broker.find(queue, new Set([...some].map(onWire)))),
-    withdraw: (queue, some) =>
-      ids.isEmpty ? broker.withdraw(queue, some) : among(some, broker.withdraw(queue, withBoth(some))),
-    setAside: async (queue, some, forMs) => broker.setAside?.(queue, new Set([...some].map(onWire)), forMs),
-    revoke: (some) => broker.revoke(ids.isEmpty ? some : withBoth(some)),
-    ask: (some) => {
-      if (ids.isEmpty) return broker.ask(some);
-      const byWireId = new Map([...some].map((id) => [onWire(id), id]));
+    find: (queue, encodedIds) =>
+      ids.isEmpty ? broker.find(queue, encodedIds) : among(encodedIds, broker.find(queue, new Set([...encodedIds].map(onWire)))),
+    withdraw: (queue, encodedIds) =>
+      ids.isEmpty ? broker.withdraw(queue, encodedIds) : among(encodedIds, broker.withdraw(queue, withBoth(encodedIds))),
+    setAside: async (queue, encodedIds, forMs) => broker.setAside?.(queue, new Set([...encodedIds].map(onWire)), forMs),
+    revoke: (encodedIds) => broker.revoke(ids.isEmpty ? encodedIds : withBoth(encodedIds)),
+    ask: (encodedIds) => {
+      if (ids.isEmpty) return broker.ask(encodedIds);
+      const byWireId = new Map([...encodedIds].map((id) => [onWire(id), id]));
       return broker.ask(new Set(byWireId.keys())).then((census) => ({
         ...census,
         holders: new Map([...census.holders].map(([id, nodename]) => [byWireId.get(id) ?? id, nodename])),

@@ -2,14 +2,14 @@
 // limit, results are evicted from memory, and fetched from Redis again when they are needed.
 
 /** Maximum number of characters of results in memory: for one run, for the runs of a namespace, and for all runs. */
-export interface HeldBounds {
+export interface RetainedLimits {
   readonly run: number;
   readonly namespace: number;
   readonly all: number;
 }
 
 /** One run's texts in the memory of this operator. */
-export interface Holder {
+export interface ResultHolder {
   readonly namespace: string;
   readonly length: number;
   /**
@@ -19,9 +19,9 @@ export interface Holder {
   leave(maxLength: number): void;
 }
 
-interface Holders {
+interface NamespaceHolders {
   length: number;
-  readonly all: Map<Holder, Ceiling>;
+  readonly all: Map<ResultHolder, Ceiling>;
   readonly ceiling: Ceiling;
 }
 
@@ -29,36 +29,36 @@ interface Holders {
  * When a limit is exceeded, texts are evicted down to this fraction of it. Otherwise every further text would start
  * another eviction.
  */
-const kept = 0.75;
+const evictionTarget = 0.75;
 /**
  * Some texts, such as failures, cannot be evicted. If they alone exceed a limit, eviction is not retried until the
  * total has grown by this factor.
  */
-const grown = 1.05;
+const retryGrowthFactor = 1.05;
 
 /** A limit that is raised temporarily when the texts above it could not be evicted. */
 class Ceiling {
-  readonly #bound: number;
+  readonly #limit: number;
   #effectiveLimit: number;
 
-  constructor(bound: number) {
-    this.#bound = bound;
-    this.#effectiveLimit = bound;
+  constructor(limit: number) {
+    this.#limit = limit;
+    this.#effectiveLimit = limit;
   }
 
-  isPassed(length: number): boolean {
-    if (length <= this.#bound) this.reset();
+  isExceeded(length: number): boolean {
+    if (length <= this.#limit) this.reset();
     return length > this.#effectiveLimit;
   }
 
   /** Restores the configured limit. */
   reset(): void {
-    this.#effectiveLimit = this.#bound;
+    this.#effectiveLimit = this.#limit;
   }
 
   /** Records that `length` characters remain after everything evictable was evicted. */
   tried(length: number): void {
-    this.#effectiveLimit = Math.max(this.#bound, length * grown);
+    this.#effectiveLimit = Math.max(this.#limit, length * retryGrowthFactor);
   }
 }
 
@@ -67,13 +67,13 @@ class Ceiling {
  * namespace the others.
  */
 export class RetainedBudget {
-  readonly #bounds: HeldBounds;
-  readonly #namespaces = new Map<string, Holders>();
+  readonly #limits: RetainedLimits;
+  readonly #namespaces = new Map<string, NamespaceHolders>();
   readonly #ceiling: Ceiling;
   #length = 0;
 
-  constructor(bounds: HeldBounds = { run: Infinity, namespace: Infinity, all: Infinity }) {
-    this.#bounds = bounds;
+  constructor(bounds: RetainedLimits = { run: Infinity, namespace: Infinity, all: Infinity }) {
+    this.#limits = bounds;
     this.#ceiling = new Ceiling(bounds.all);
   }
 
@@ -85,49 +85,49 @@ export class RetainedBudget {
    * Records that a holder's length has changed by `by`. With 0 the length is the same, but the holder may be able to
    * evict more than before.
    */
-  change(holder: Holder, by: number): void {
+  change(holder: ResultHolder, by: number): void {
     const holders = this.#holdersIn(holder.namespace);
     holders.length += by;
     this.#length += by;
-    const ceiling = holders.all.get(holder) ?? new Ceiling(this.#bounds.run);
+    const ceiling = holders.all.get(holder) ?? new Ceiling(this.#limits.run);
     if (holder.length > 0) holders.all.set(holder, ceiling);
     else holders.all.delete(holder);
     if (holders.all.size === 0) this.#namespaces.delete(holder.namespace);
     if (by < 0) return;
-    if (by === 0 ? holder.length > this.#bounds.run : ceiling.isPassed(holder.length)) {
-      holder.leave(this.#bounds.run * kept);
+    if (by === 0 ? holder.length > this.#limits.run : ceiling.isExceeded(holder.length)) {
+      holder.leave(this.#limits.run * evictionTarget);
       ceiling.tried(holder.length);
     }
-    this.#boundTogether(holders);
+    this.#enforceSharedLimits(holders);
   }
 
   /** Records that a holder can now evict much that it needed before. */
-  freed(holder: Holder): void {
+  freed(holder: ResultHolder): void {
     this.#holdersIn(holder.namespace).ceiling.reset();
     this.#ceiling.reset();
     this.change(holder, 0);
   }
 
-  #holdersIn(namespace: string): Holders {
+  #holdersIn(namespace: string): NamespaceHolders {
     const known = this.#namespaces.get(namespace);
     if (known !== undefined) return known;
-    const holders = { length: 0, all: new Map<Holder, Ceiling>(), ceiling: new Ceiling(this.#bounds.namespace) };
+    const holders = { length: 0, all: new Map<ResultHolder, Ceiling>(), ceiling: new Ceiling(this.#limits.namespace) };
     this.#namespaces.set(namespace, holders);
     return holders;
   }
 
-  #boundTogether(holders: Holders): void {
-    const { namespace, all } = this.#bounds;
-    if (holders.ceiling.isPassed(holders.length)) {
-      lighten(holders, namespace * kept);
+  #enforceSharedLimits(holders: NamespaceHolders): void {
+    const { namespace, all } = this.#limits;
+    if (holders.ceiling.isExceeded(holders.length)) {
+      evictFromLargest(holders, namespace * evictionTarget);
       holders.ceiling.tried(holders.length);
     }
-    if (!this.#ceiling.isPassed(this.#length)) return;
+    if (!this.#ceiling.isExceeded(this.#length)) return;
     const byWeight = [...this.#namespaces.values()].sort((one, other) => other.length - one.length);
     for (const each of byWeight) {
       const others = this.#length - each.length;
-      lighten(each, Math.max(each.length / 2, all * kept - others));
-      if (this.#length <= all * kept) break;
+      evictFromLargest(each, Math.max(each.length / 2, all * evictionTarget - others));
+      if (this.#length <= all * evictionTarget) break;
     }
     this.#ceiling.tried(this.#length);
   }
@@ -137,7 +137,7 @@ export class RetainedBudget {
  * Makes the largest holders evict up to half of their texts each, until the namespace holds at most `maxLength`
  * characters.
  */
-function lighten(holders: Holders, maxLength: number): void {
+function evictFromLargest(holders: NamespaceHolders, maxLength: number): void {
   for (const holder of [...holders.all.keys()].sort((one, other) => other.length - one.length)) {
     if (holders.length <= maxLength) return;
     const others = holders.length - holder.length;

@@ -3,7 +3,7 @@
 import { limits } from '#core/base/limits.ts';
 
 /** The budget of all engines together. Each engine whose inboxes are not empty gets an equal part. */
-export class SharedInbox {
+export class SharedInboxBudget {
   readonly #maxLength: number;
   #activeEngines = 0;
 
@@ -25,27 +25,27 @@ export class SharedInbox {
 /** The budget of all inboxes of one engine, in characters. */
 export class InboxBudget {
   readonly #maxLength: number;
-  readonly #shared: SharedInbox;
+  readonly #shared: SharedInboxBudget;
   #taken = 0;
   #waiting: (() => void)[] = [];
 
-  constructor(maxLength: number = limits.seenBytes, shared = new SharedInbox()) {
+  constructor(maxLength: number = limits.unprocessedResultBytes, shared = new SharedInboxBudget()) {
     this.#maxLength = maxLength;
     this.#shared = shared;
   }
 
   get isFull(): boolean {
-    return this.#taken > 0 && this.#taken >= this.#bound;
+    return this.#taken > 0 && this.#taken >= this.#limit;
   }
 
   /**
    * How many characters may be fetched at once. The limit may be exceeded by this much, or by a single larger result.
    */
-  get part(): number {
-    return this.#bound / 8;
+  get fetchLength(): number {
+    return this.#limit / 8;
   }
 
-  get #bound(): number {
+  get #limit(): number {
     return Math.min(this.#maxLength, this.#shared.limitPerEngine);
   }
 
@@ -54,7 +54,7 @@ export class InboxBudget {
   }
 
   /** Releases part of the budget. If it is then no longer full, all waiters are called. */
-  give(length: number): void {
+  release(length: number): void {
     this.#change(-length);
     if (this.isFull) return;
     const waiting = this.#waiting;

@@ -1,32 +1,32 @@
 // An evictable in-memory cache of the results and failures that one run has stored in Redis, by slot. `HeldRoom` makes
 // it evict texts when the operator's memory limits are exceeded.
-import type { Kept } from '#core/workflow/state/run-state.ts';
-import type { KeptText } from '#core/workflow/state/left-texts.ts';
-import type { RetainedBudget, Holder } from './held-room.ts';
+import type { RetainedTextLookup } from '#core/workflow/state/run-state.ts';
+import type { RetainedText } from '#core/workflow/state/left-texts.ts';
+import type { RetainedBudget, ResultHolder } from './held-room.ts';
 
-export interface KeptTextsOptions {
+export interface RetainedTextsOptions {
   readonly room: RetainedBudget;
   readonly namespace: string;
   /** Whether the text of a slot may be evicted, because the store has it and can return it when it is needed. */
-  readonly mayLeave: (at: number) => boolean;
+  readonly mayEvict: (at: number) => boolean;
 }
 
 /** From this length on it costs less to fetch a text from the store again than to keep it in memory. */
 const longLength = 16 * 1024;
 
 /** Each value is either the text itself, or the length of a text that is only in the store. */
-export class KeptTexts implements Holder, Kept {
-  readonly #options: KeptTextsOptions;
+export class RetainedTexts implements ResultHolder, RetainedTextLookup {
+  readonly #options: RetainedTextsOptions;
   /** In the order in which they were set, oldest first. */
-  #texts = new Map<number, KeptText>();
+  #texts = new Map<number, RetainedText>();
   #length = 0;
   #isCounted = false;
-  #hasLeft = false;
+  #hasEvicted = false;
   #isInUse = false;
   /** The slots whose texts were fetched for use, and whether the current pass has read each. */
   readonly #fetched = new Map<number, boolean>();
 
-  constructor(options: KeptTextsOptions) {
+  constructor(options: RetainedTextsOptions) {
     this.#options = options;
   }
 
@@ -40,34 +40,34 @@ export class KeptTexts implements Holder, Kept {
   }
 
   /** Whether some texts may be only in the store. */
-  get hasLeft(): boolean {
-    return this.#hasLeft;
+  get hasEvicted(): boolean {
+    return this.#hasEvicted;
   }
 
-  get all(): ReadonlyMap<number, KeptText> {
+  get all(): ReadonlyMap<number, RetainedText> {
     return this.#texts;
   }
 
-  get(at: number): KeptText | undefined {
+  get(at: number): RetainedText | undefined {
     if (this.#fetched.has(at)) this.#fetched.set(at, true);
     return this.#texts.get(at);
   }
 
   /** Replaces all texts. */
-  replace(texts: ReadonlyMap<number, KeptText>): void {
+  replace(texts: ReadonlyMap<number, RetainedText>): void {
     this.#texts = new Map(texts);
     this.#fetched.clear();
     let length = 0;
-    this.#hasLeft = false;
+    this.#hasEvicted = false;
     for (const text of texts.values()) {
       length += lengthOf(text);
-      this.#hasLeft ||= typeof text === 'number';
+      this.#hasEvicted ||= typeof text === 'number';
     }
     this.#grow(length - this.#length);
   }
 
   /** Sets the text of a slot; undefined removes it. */
-  set(at: number, text: KeptText | undefined): void {
+  set(at: number, text: RetainedText | undefined): void {
     const before = this.#texts.get(at);
     if (before === text) return;
     if (before !== undefined) this.#texts.delete(at);
@@ -76,7 +76,7 @@ export class KeptTexts implements Holder, Kept {
   }
 
   /** Sets a text that was fetched from the store for use. */
-  bring(at: number, text: KeptText | undefined): void {
+  setFetched(at: number, text: RetainedText | undefined): void {
     this.set(at, text);
     this.#fetched.set(at, true);
   }
@@ -89,12 +89,12 @@ export class KeptTexts implements Holder, Kept {
   /**
    * Evicts the fetched texts that the pass did not read. Others are fetched next, and all of them together may not fit.
    */
-  leaveUnused(): void {
+  evictUnused(): void {
     const before = this.#length;
     for (const [at, isUsed] of this.#fetched) {
       if (isUsed) continue;
       this.#fetched.delete(at);
-      this.#leave(at);
+      this.#evictSlot(at);
     }
     if (this.#isCounted && this.#length !== before) this.#options.room.change(this, this.#length - before);
   }
@@ -111,7 +111,7 @@ export class KeptTexts implements Holder, Kept {
   }
 
   /** Applies the limits again, because more texts can be evicted than before. */
-  bound(): void {
+  enforceLimits(): void {
     this.#grow(0);
   }
 
@@ -122,16 +122,16 @@ export class KeptTexts implements Holder, Kept {
     for (const minLength of [longLength, 1]) {
       for (const [at, text] of this.#texts) {
         if (this.#length <= maxLength) break;
-        if (lengthOf(text) >= minLength) this.#leave(at);
+        if (lengthOf(text) >= minLength) this.#evictSlot(at);
       }
     }
     if (this.#length !== before) this.#options.room.change(this, this.#length - before);
   }
 
   /** Evicts the texts of these slots, as far as the store has them. Returns the freed length. */
-  leaveThese(slots: readonly number[]): number {
+  evictSlots(slots: readonly number[]): number {
     const before = this.#length;
-    for (const at of slots) this.#leave(at);
+    for (const at of slots) this.#evictSlot(at);
     if (this.#isCounted && this.#length !== before) this.#options.room.change(this, this.#length - before);
     return before - this.#length;
   }
@@ -143,11 +143,11 @@ export class KeptTexts implements Holder, Kept {
     this.#options.room.change(this, isCounted ? this.#length : -this.#length);
   }
 
-  #leave(at: number): void {
+  #evictSlot(at: number): void {
     const text = this.#texts.get(at);
-    if (typeof text !== 'string' || !this.#options.mayLeave(at)) return;
+    if (typeof text !== 'string' || !this.#options.mayEvict(at)) return;
     this.#texts.set(at, text.length);
-    this.#hasLeft = true;
+    this.#hasEvicted = true;
     this.#length -= text.length;
   }
 
@@ -157,6 +157,6 @@ export class KeptTexts implements Holder, Kept {
   }
 }
 
-function lengthOf(text: KeptText | undefined): number {
+function lengthOf(text: RetainedText | undefined): number {
   return typeof text === 'string' ? text.length : 0;
 }

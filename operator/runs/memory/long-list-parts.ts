@@ -4,7 +4,7 @@ import { limits } from '#core/base/limits.ts';
 import { joinsOf } from '#core/canvas/joins.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { hasReference } from '#core/celery/large-value.ts';
-import type { Recorded } from '#core/workflow/state/advance.ts';
+import type { SlotRecord } from '#core/workflow/state/advance.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { slotCount } from '#core/workflow/state/layout.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
@@ -16,7 +16,7 @@ const minLength = 16 * 1024;
  * Selects the records whose lists will probably be passed by reference, so that the operator never reads their texts
  * again.
  */
-export function partsOfLongLists(plan: Plan, state: RunState, records: readonly Recorded[]): readonly Recorded[] {
+export function partsOfLongLists(plan: Plan, state: RunState, records: readonly SlotRecord[]): readonly SlotRecord[] {
   if (state.hasValueStore !== true) return [];
   const threshold = Math.max(minLength, (state.listCharacters ?? limits.listBytes) / slotCount(plan, state.maps));
   const isJoined = (at: number): boolean => joinsOf(plan).get(stepMemberOfSlot(state.maps, at).step)?.isWhole === true;

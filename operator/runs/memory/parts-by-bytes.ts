@@ -1,21 +1,21 @@
 /**
  * Splits elements, in order, into batches of at most `maxBatchBytes` each. A larger element gets a batch of its own.
  */
-export function partsByBytes<T>(
+export function batchByBytes<T>(
   all: readonly T[],
   bytesOf: (each: T) => number,
-  bytesAPart: number,
+  maxBatchBytes: number,
 ): readonly (readonly T[])[] {
-  const parts: T[][] = [];
-  let left = 0;
+  const batches: T[][] = [];
+  let remaining = 0;
   for (const each of all) {
     const bytes = bytesOf(each);
-    if (bytes > left || parts.length === 0) {
-      parts.push([]);
-      left = bytesAPart;
+    if (bytes > remaining || batches.length === 0) {
+      batches.push([]);
+      remaining = maxBatchBytes;
     }
-    parts.at(-1)?.push(each);
-    left -= bytes;
+    batches.at(-1)?.push(each);
+    remaining -= bytes;
   }
-  return parts;
+  return batches;
 }

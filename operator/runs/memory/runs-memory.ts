@@ -1,38 +1,38 @@
 // Bundles the three memory budgets that all runs of an operator share: retained results, unprocessed results, and texts
 // that are being fetched or published. It also triggers garbage collection after long lists.
-import { RetainedBudget, type HeldBounds } from './held-room.ts';
-import { SharedInbox } from './inbox-room.ts';
-import { WorkBudget, type WorkBounds } from './work-room.ts';
+import { RetainedBudget, type RetainedLimits } from './held-room.ts';
+import { SharedInboxBudget } from './inbox-room.ts';
+import { WorkBudget, type WorkLimits } from './work-room.ts';
 
 /** The memory limits for the runs of all connections in one operator, in characters of results. */
-export interface MemoryBounds {
+export interface RunMemoryLimits {
   /** For the results that runs retain. Others stay in the store until they are needed. */
-  readonly held: HeldBounds;
+  readonly held: RetainedLimits;
   /** For results that were received and not processed yet. */
   readonly seen: number;
   /** For texts that are being fetched or published. */
-  readonly work: WorkBounds;
+  readonly work: WorkLimits;
 }
 
 /** Garbage is collected after this many characters of long lists. A collection takes about ten milliseconds. */
-const shedAfter = 3_000_000;
+const gcAfterLength = 3_000_000;
 /** The fixed garbage of one task counts as this many characters. */
-const taskLength = 8_000;
+const taskOverheadLength = 8_000;
 
 /** The memory budgets that all runs of an operator share, whatever their connection. */
 export class RunsMemory {
   readonly held: RetainedBudget;
-  readonly seen: SharedInbox;
+  readonly seen: SharedInboxBudget;
   readonly work: WorkBudget;
 
-  readonly #shed: () => void;
-  #passed = 0;
+  readonly #collectGarbage: () => void;
+  #lengthSinceGc = 0;
 
   /** The limits default to unlimited. `collectGarbage` runs the garbage collector of the process. */
-  constructor({ held, seen, work }: Partial<MemoryBounds> = {}, shed: () => void = () => undefined) {
-    this.#shed = shed;
+  constructor({ held, seen, work }: Partial<RunMemoryLimits> = {}, collectGarbage: () => void = () => undefined) {
+    this.#collectGarbage = collectGarbage;
     this.held = new RetainedBudget(held);
-    this.seen = new SharedInbox(seen);
+    this.seen = new SharedInboxBudget(seen);
     this.work = new WorkBudget(work);
   }
 
@@ -41,9 +41,9 @@ export class RunsMemory {
    * the process would otherwise grow.
    */
   passedThrough(parts: number, length: number): void {
-    this.#passed += parts * taskLength + length;
-    if (this.#passed < shedAfter) return;
-    this.#passed = 0;
-    this.#shed();
+    this.#lengthSinceGc += parts * taskOverheadLength + length;
+    if (this.#lengthSinceGc < gcAfterLength) return;
+    this.#lengthSinceGc = 0;
+    this.#collectGarbage();
   }
 }

@@ -4,7 +4,7 @@ import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { RunLog } from '../ports/run-ports.ts';
 
 /** Runs broker queries, and remembers which refusals have been logged. */
-export class BrokerQuestions {
+export class BrokerQueries {
   readonly #log: RunLog;
   readonly #logged = new Set<string>();
 
@@ -13,11 +13,11 @@ export class BrokerQuestions {
   }
 
   /** Resolves to undefined if the broker refused. Throws if it did not respond at all. */
-  async ask<T>(about: string, question: () => Promise<T>): Promise<T | undefined> {
+  async run<T>(about: string, query: () => Promise<T>): Promise<T | undefined> {
     try {
-      const answer = await question();
+      const reply = await query();
       this.#logged.delete(about);
-      return answer;
+      return reply;
     } catch (error) {
       if (!(error instanceof BrokerUnavailable) || !(error.isRefusal || error.isForbidden)) throw error;
       if (!this.#logged.has(about)) {

@@ -4,11 +4,11 @@
 import { entries } from '#core/base/json-span.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
-import { fateOfMissing, type Holder, type Workers } from '#core/workflow/decide/missing-message.ts';
+import { classifyMissingMessage, type MessageHolder, type WorkerCensus } from '#core/workflow/decide/missing-message.ts';
 import { readSlot, slotStateAt, ticksAt, tickMs } from '#core/workflow/state/slots.ts';
-import type { Census } from '#io/brokers/census.ts';
-import type { BrokerQuestions } from './broker-questions.ts';
-import { ShutdownNotices, leavingMs } from './shutdown-notices.ts';
+import type { TaskHolders } from '#io/brokers/census.ts';
+import type { BrokerQueries } from './broker-questions.ts';
+import { ShutdownNotices, shutdownGraceMs } from './shutdown-notices.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { MissingMessage } from './missing-message.ts';
@@ -16,7 +16,7 @@ import type { MissingMessage } from './missing-message.ts';
 /** A message counts as missing when it still cannot be found after this long. */
 const missingForMs = 2_000;
 /** Workers are queried about a task only after this long. Most tasks have ended by then. */
-const patienceMs = 5_000;
+const minAgeMs = 5_000;
 /**
  * A message that was found is checked again after this long. The interval then doubles each time, up to the maximum.
  */
@@ -25,11 +25,11 @@ const maxRecheckIntervalMs = 60_000;
 /** A search is followed by a pause of nine times its duration, so searching takes at most a tenth of the time. */
 const pauseFactor = 9;
 /** A task may have begun up to this long before the operator receives its STARTED. */
-const hearingMs = 8_000;
+const maxStartedDelayMs = 8_000;
 
 /** What is known about one message that was searched for. */
 interface Sighting {
-  readonly holder?: Holder;
+  readonly holder?: MessageHolder;
   /** When it was last found in the queue or, according to Redis, with a worker. */
   readonly waitedAtMs?: number;
   readonly missingSinceMs?: number;
@@ -42,20 +42,20 @@ type Ports = Pick<RunPorts, 'broker' | 'clock' | 'log' | 'results'>;
 /** Tracks the searches for the messages of one engine. */
 export class CeleryMissingMessages {
   readonly #ports: Ports;
-  readonly #questions: BrokerQuestions;
+  readonly #queries: BrokerQueries;
   readonly #shutdownNotices: ShutdownNotices;
   /** From this time on, the engine has certainly received all results. */
-  #hearingSinceMs: number | undefined;
+  #subscribedSinceMs: number | undefined;
   #sightings = new Map<string, Sighting>();
-  #workers: Workers | undefined;
+  #workers: WorkerCensus | undefined;
   /** How long the workers took to reply the last time. */
   #censusMs = 0;
   #pausedUntilMs = 0;
   #isErrorLogged = false;
 
-  constructor(ports: Ports, questions: BrokerQuestions) {
+  constructor(ports: Ports, queries: BrokerQueries) {
     this.#ports = ports;
-    this.#questions = questions;
+    this.#queries = queries;
     this.#shutdownNotices = new ShutdownNotices(ports);
   }
 
@@ -72,13 +72,13 @@ export class CeleryMissingMessages {
    * Returns the messages that are certainly missing: they could not be found earlier, and still cannot. Throws what the
    * broker and the result store throw.
    */
-  async among(silent: readonly Outstanding[]): Promise<readonly MissingMessage[]> {
+  async findAmong(unreported: readonly Outstanding[]): Promise<readonly MissingMessage[]> {
     const { clock } = this.#ports;
     const nowMs = clock.nowMs();
-    this.#hearingSinceMs ??= nowMs;
-    this.#forgetOthers(silent);
+    this.#subscribedSinceMs ??= nowMs;
+    this.#forgetOthers(unreported);
     if (nowMs < this.#pausedUntilMs) return [];
-    const due = silent.filter((each) => this.#isDue(each, nowMs));
+    const due = unreported.filter((each) => this.#isDue(each, nowMs));
     if (due.length === 0) return [];
     try {
       return await this.#missing(due, nowMs);
@@ -88,8 +88,8 @@ export class CeleryMissingMessages {
     }
   }
 
-  #forgetOthers(silent: readonly Outstanding[]): void {
-    const known = silent.flatMap(({ id }) => {
+  #forgetOthers(unreported: readonly Outstanding[]): void {
+    const known = unreported.flatMap(({ id }) => {
       const sighting = this.#sightings.get(id);
       return sighting === undefined ? [] : [[id, sighting] as const];
     });
@@ -98,17 +98,17 @@ export class CeleryMissingMessages {
 
   #isDue(each: Outstanding, nowMs: number): boolean {
     // A message in the outbox is in no queue yet.
-    if (!isAsked(each) || each.driver.run.outbox.holds(each.messageId)) return false;
-    return ageMsOf(each) >= patienceMs && (this.#sightings.get(each.id)?.againMs ?? 0) <= nowMs;
+    if (!needsWorkerQuery(each) || each.driver.run.outbox.holds(each.messageId)) return false;
+    return ageMsOf(each) >= minAgeMs && (this.#sightings.get(each.id)?.againMs ?? 0) <= nowMs;
   }
 
   async #missing(due: readonly Outstanding[], nowMs: number): Promise<readonly MissingMessage[]> {
-    const unplaced = await this.#unplaced(due, nowMs);
-    if (unplaced.length === 0) return [];
-    const ids = new Set(unplaced.map(({ messageId }) => messageId));
-    const census = await this.#questions.ask("Celery's workers", () => this.#ports.broker.ask(ids));
+    const notFound = await this.#notInBroker(due, nowMs);
+    if (notFound.length === 0) return [];
+    const ids = new Set(notFound.map(({ messageId }) => messageId));
+    const census = await this.#queries.run("Celery's workers", () => this.#ports.broker.ask(ids));
     if (census === undefined) return [];
-    const unheld = unplaced.filter((each) => !this.#isHeld(each, census, nowMs));
+    const unheld = notFound.filter((each) => !this.#isHeld(each, census, nowMs));
     this.#logUnansweredCensus(unheld, census);
     if (!census.workers.ok) return [];
     const certain = unheld.filter((each) => this.#isStillMissing(each, nowMs));
@@ -120,20 +120,20 @@ export class CeleryMissingMessages {
    * Returns the messages that, according to Redis, are neither in their queue nor with a worker. For a message that is
    * found, any earlier holder is forgotten.
    */
-  async #unplaced(due: readonly Outstanding[], nowMs: number): Promise<readonly Outstanding[]> {
-    const unplaced: Outstanding[] = [];
+  async #notInBroker(due: readonly Outstanding[], nowMs: number): Promise<readonly Outstanding[]> {
+    const notFound: Outstanding[] = [];
     for (const [queue, sent] of Map.groupBy(due, (each) => each.queue ?? each.driver.run.queueOf(each.slot) ?? '')) {
       const ids = new Set(sent.map(({ messageId }) => messageId));
-      const present = await this.#questions.ask(`queue ${queue}`, () => this.#ports.broker.find(queue, ids));
+      const present = await this.#queries.run(`queue ${queue}`, () => this.#ports.broker.find(queue, ids));
       for (const each of present === undefined ? [] : sent) {
         if (present?.has(each.messageId) === true) this.#found(each, nowMs, { waitedAtMs: nowMs });
-        else unplaced.push(each);
+        else notFound.push(each);
       }
     }
-    return unplaced;
+    return notFound;
   }
 
-  #isHeld(each: Outstanding, { holders }: Census, nowMs: number): boolean {
+  #isHeld(each: Outstanding, { holders }: TaskHolders, nowMs: number): boolean {
     const nodename = holders.get(each.messageId);
     if (nodename !== undefined) this.#found(each, nowMs, { holder: { nodename, atMs: nowMs } });
     return nodename !== undefined;
@@ -152,14 +152,14 @@ export class CeleryMissingMessages {
     return nowMs - missingSinceMs >= missingForMs;
   }
 
-  #workersOf(uptimesMs: ReadonlyMap<string, number>, askedAtMs: number): Workers {
+  #workersOf(uptimesMs: ReadonlyMap<string, number>, askedAtMs: number): WorkerCensus {
     const nowMs = this.#ports.clock.nowMs();
     const startedAtMs = new Map([...uptimesMs].map(([nodename, uptimeMs]) => [nodename, nowMs - uptimeMs]));
-    for (const nodename of startedAtMs.keys()) this.#shutdownNotices.answered(nodename, askedAtMs);
+    for (const nodename of startedAtMs.keys()) this.#shutdownNotices.onReply(nodename, askedAtMs);
     const before = this.#workers;
     const tookMs = nowMs - askedAtMs;
     const isSame =
-      before !== undefined && areSame(before.startedAtMs, startedAtMs, samenessMs + this.#censusMs + tookMs);
+      before !== undefined && areSame(before.startedAtMs, startedAtMs, startTimeToleranceMs + this.#censusMs + tookMs);
     this.#censusMs = tookMs;
     this.#workers = {
       startedAtMs,
@@ -170,14 +170,14 @@ export class CeleryMissingMessages {
     return this.#workers;
   }
 
-  async #judged(certain: readonly Outstanding[], workers: Workers, nowMs: number): Promise<readonly MissingMessage[]> {
+  async #judged(certain: readonly Outstanding[], workers: WorkerCensus, nowMs: number): Promise<readonly MissingMessage[]> {
     const metas = certain.length === 0 ? [] : await this.#ports.results.read(certain.map(({ messageId }) => messageId));
     return certain.flatMap((each, index) => {
       const holder = this.#sightings.get(each.id)?.holder ?? this.#starterOf(each, metas[index], nowMs);
       const { slots } = each.driver.run.view.state;
       const notStartedAtMs = Math.max(sentAfterMs(each, nowMs), this.#sightings.get(each.id)?.waitedAtMs ?? 0);
       const wasLost = readSlot(slots, each.slot).lost > 0;
-      const fate = fateOfMissing({ holder, notStartedAtMs, wasLost }, this.#whoMayHaveIt(each, workers, nowMs));
+      const fate = classifyMissingMessage({ holder, notStartedAtMs, wasLost }, this.#whoMayHaveIt(each, workers, nowMs));
       return fate === 'Unknown' ? [] : [{ outstanding: each, fate, nodename: holder?.nodename }];
     });
   }
@@ -187,25 +187,25 @@ export class CeleryMissingMessages {
    * was first missed. Once such a worker has had time to finish, nobody runs the task any more, and later shutdowns do
    * not matter.
    */
-  #whoMayHaveIt({ id }: Outstanding, workers: Workers, nowMs: number): Workers {
+  #whoMayHaveIt({ id }: Outstanding, workers: WorkerCensus, nowMs: number): WorkerCensus {
     const sinceMs = this.#sightings.get(id)?.missingSinceMs ?? nowMs;
-    return nowMs - sinceMs <= leavingMs ? workers : { ...workers, leftAtMs: new Map(), unheardUntilMs: undefined };
+    return nowMs - sinceMs <= shutdownGraceMs ? workers : { ...workers, leftAtMs: new Map(), unheardUntilMs: undefined };
   }
 
   /**
    * The worker that stored STARTED. Undefined if this engine was not subscribed then, because the time is then
    * uncertain.
    */
-  #starterOf(each: Outstanding, meta: string | undefined, nowMs: number): Holder | undefined {
+  #starterOf(each: Outstanding, meta: string | undefined, nowMs: number): MessageHolder | undefined {
     const { slots } = each.driver.run.view.state;
     const receivedAtMs = nowMs - ageMsOf(each);
-    if (slotStateAt(slots, each.slot) !== 'Running' || receivedAtMs < (this.#hearingSinceMs ?? Infinity)) return undefined;
+    if (slotStateAt(slots, each.slot) !== 'Running' || receivedAtMs < (this.#subscribedSinceMs ?? Infinity)) return undefined;
     const nodename = meta === undefined ? undefined : startedBy(meta);
     if (nodename === undefined) return undefined;
-    return { nodename, atMs: Math.max(receivedAtMs - hearingMs, sentAfterMs(each, nowMs)) };
+    return { nodename, atMs: Math.max(receivedAtMs - maxStartedDelayMs, sentAfterMs(each, nowMs)) };
   }
 
-  #logUnansweredCensus(unheld: readonly Outstanding[], { workers }: Census): void {
+  #logUnansweredCensus(unheld: readonly Outstanding[], { workers }: TaskHolders): void {
     if (workers.ok || unheld.length === 0) {
       this.#isErrorLogged = false;
       return;
@@ -221,7 +221,7 @@ export class CeleryMissingMessages {
  * Tolerance when comparing the start times of workers. They report their uptime in whole seconds, each at a different
  * moment.
  */
-const samenessMs = 3_000;
+const startTimeToleranceMs = 3_000;
 
 function areSame(one: ReadonlyMap<string, number>, other: ReadonlyMap<string, number>, withinMs: number): boolean {
   if (one.size !== other.size) return false;
@@ -230,7 +230,7 @@ function areSame(one: ReadonlyMap<string, number>, other: ReadonlyMap<string, nu
   });
 }
 
-function isAsked({ driver, slot }: Outstanding): boolean {
+function needsWorkerQuery({ driver, slot }: Outstanding): boolean {
   return driver.run.routeOf(slot)?.isAsked === true;
 }
 

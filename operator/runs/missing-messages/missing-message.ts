@@ -1,7 +1,7 @@
 // Reports a task whose message has vanished without a result to its run, as a lost attempt or as a failure that
 // explains the likely cause.
 import { unknownCause } from '#core/deaths/death-cause.ts';
-import type { Fate } from '#core/workflow/decide/missing-message.ts';
+import type { MissingMessageVerdict } from '#core/workflow/decide/missing-message.ts';
 import { engineFailure, type Failure } from '#core/workflow/state/failure.ts';
 import { taskIdOf } from '#core/workflow/publish/message.ts';
 import type { Outstanding } from '../run/outstanding.ts';
@@ -9,7 +9,7 @@ import type { Outstanding } from '../run/outstanding.ts';
 /** A message that cannot be found any more, and what that means for its attempt. */
 export interface MissingMessage {
   readonly outstanding: Outstanding;
-  readonly fate: Exclude<Fate, 'Unknown'>;
+  readonly fate: Exclude<MissingMessageVerdict, 'Unknown'>;
   /** The worker that had it last, if that is known. */
   readonly nodename?: string | undefined;
   /** Set if the message is that of this task of the step's replacement. */
@@ -34,11 +34,11 @@ function failureOfPart(fate: MissingMessage['fate'], partId: string): Failure {
 function failureOf(fate: MissingMessage['fate'], nodename: string | undefined): Failure {
   const worker = nodename === undefined ? 'its worker' : `worker ${nodename}`;
   if (fate === 'Lost') {
-    const gone =
+    const detail =
       nodename === undefined
         ? 'its message vanished without a result'
         : `${worker}, which had it, is gone; ${unknownCause}`;
-    return engineFailure('WorkerLost', gone);
+    return engineFailure('WorkerLost', detail);
   }
   const causes =
     'it raised Ignore or Reject, its result is ignored (task_ignore_result) or stored elsewhere (result_backend, or its global_keyprefix), or its message is unreadable';

@@ -2,7 +2,7 @@
 // ended them without one, or somebody removed them. `Sweep` calls this so that a run does not wait forever.
 import { noResultMarkerIdOf } from '#core/base/task-id.ts';
 import { CeleryMissingMessages } from './celery-missing-messages.ts';
-import { BrokerQuestions } from './broker-questions.ts';
+import { BrokerQueries } from './broker-questions.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { MissingMessage } from './missing-message.ts';
@@ -17,25 +17,25 @@ const missingForMs = 2_000;
  */
 export class MissingMessages {
   readonly #ports: Pick<RunPorts, 'broker' | 'clock' | 'results'>;
-  readonly #asked: CeleryMissingMessages;
-  readonly #questions: BrokerQuestions;
+  readonly #celery: CeleryMissingMessages;
+  readonly #queries: BrokerQueries;
   readonly #replacements: StalledReplacements;
   #sinceMs: ReadonlyMap<string, number> = new Map();
 
   constructor(ports: Pick<RunPorts, 'broker' | 'clock' | 'log' | 'results'>) {
     this.#ports = ports;
-    this.#questions = new BrokerQuestions(ports.log);
-    this.#asked = new CeleryMissingMessages(ports, this.#questions);
+    this.#queries = new BrokerQueries(ports.log);
+    this.#celery = new CeleryMissingMessages(ports, this.#queries);
     this.#replacements = new StalledReplacements(ports);
   }
 
   /** Subscribes to workers' shutdown notices. Call it before the first task is published to a queue with `isAsked`. */
   listen(): void {
-    this.#asked.listen();
+    this.#celery.listen();
   }
 
   close(): void {
-    this.#asked.close();
+    this.#celery.close();
   }
 
   /**
@@ -43,35 +43,35 @@ export class MissingMessages {
    * no result. `replaced` are the steps that wait for their replacement. Throws what the broker and the result store
    * throw.
    */
-  async among(silent: readonly Outstanding[], replaced: readonly Outstanding[]): Promise<readonly MissingMessage[]> {
-    const stalled = await this.#replacements.among(replaced);
+  async findAmong(unreported: readonly Outstanding[], replaced: readonly Outstanding[]): Promise<readonly MissingMessage[]> {
+    const stalled = await this.#replacements.findAmong(replaced);
     const ofReplacements = new Set(stalled.flatMap(({ sought }) => sought));
-    const watched = await this.#watched(silent);
-    const asked = await this.#asked.among([...silent, ...ofReplacements]);
-    const missing = [...watched, ...asked.filter(({ outstanding }) => !ofReplacements.has(outstanding))];
-    const unjudged = silent.filter(isUnjudged);
-    const resultless = await this.#markedAsResultless([...missing.map(({ outstanding }) => outstanding), ...unjudged]);
+    const watched = await this.#missingFromWatchedQueues(unreported);
+    const missingAtCelery = await this.#celery.findAmong([...unreported, ...ofReplacements]);
+    const missing = [...watched, ...missingAtCelery.filter(({ outstanding }) => !ofReplacements.has(outstanding))];
+    const uncheckable = unreported.filter(isUncheckable);
+    const resultless = await this.#markedAsResultless([...missing.map(({ outstanding }) => outstanding), ...uncheckable]);
     return [
-      ...(await this.#replacements.lost(stalled, asked)),
+      ...(await this.#replacements.lost(stalled, missingAtCelery)),
       ...missing.map((each) => (resultless.has(each.outstanding) ? { ...each, fate: 'NoResult' as const } : each)),
-      ...unjudged.filter((each) => resultless.has(each)).map((outstanding) => ({ outstanding, fate: 'NoResult' as const })),
+      ...uncheckable.filter((each) => resultless.has(each)).map((outstanding) => ({ outstanding, fate: 'NoResult' as const })),
     ];
   }
 
   /** The messages that one of Arpeggio's workers has marked as leaving no result. */
-  async #markedAsResultless(silent: readonly Outstanding[]): Promise<ReadonlySet<Outstanding>> {
-    if (silent.length === 0) return new Set();
-    const markers = await this.#ports.results.glance(silent.map(({ id }) => noResultMarkerIdOf(id) ?? id));
-    return new Set(silent.filter((_, index) => markers[index] !== undefined));
+  async #markedAsResultless(unreported: readonly Outstanding[]): Promise<ReadonlySet<Outstanding>> {
+    if (unreported.length === 0) return new Set();
+    const markers = await this.#ports.results.preview(unreported.map(({ id }) => noResultMarkerIdOf(id) ?? id));
+    return new Set(unreported.filter((_, index) => markers[index] !== undefined));
   }
 
-  async #watched(silent: readonly Outstanding[]): Promise<readonly MissingMessage[]> {
+  async #missingFromWatchedQueues(unreported: readonly Outstanding[]): Promise<readonly MissingMessage[]> {
     const now = this.#ports.clock.nowMs();
     const sinceMs = new Map<string, number>();
     const missing: MissingMessage[] = [];
-    for (const [queue, sent] of byWatchedQueue(silent)) {
+    for (const [queue, sent] of byWatchedQueue(unreported)) {
       const ids = new Set(sent.map(({ messageId }) => messageId));
-      const present = await this.#questions.ask(`queue ${queue}`, () => this.#ports.broker.find(queue, ids));
+      const present = await this.#queries.run(`queue ${queue}`, () => this.#ports.broker.find(queue, ids));
       if (present === undefined) continue;
       for (const outstanding of sent.filter(({ messageId }) => !present.has(messageId))) {
         const since = this.#sinceMs.get(outstanding.id) ?? now;
@@ -84,9 +84,9 @@ export class MissingMessages {
   }
 }
 
-function byWatchedQueue(silent: readonly Outstanding[]): ReadonlyMap<string, readonly Outstanding[]> {
+function byWatchedQueue(unreported: readonly Outstanding[]): ReadonlyMap<string, readonly Outstanding[]> {
   const queues = new Map<string, Outstanding[]>();
-  for (const each of silent) {
+  for (const each of unreported) {
     const route = each.driver.run.routeOf(each.slot);
     // A message in the outbox is in no queue yet.
     if (route?.isWatched !== true || each.driver.run.outbox.holds(each.messageId)) continue;
@@ -101,7 +101,7 @@ function byWatchedQueue(silent: readonly Outstanding[]): ReadonlyMap<string, rea
  * True if it cannot be determined whether the message still exists: it went to a queue of another connection, or no
  * longer has a route.
  */
-function isUnjudged({ driver, slot }: Outstanding): boolean {
+function isUncheckable({ driver, slot }: Outstanding): boolean {
   const route = driver.run.routeOf(slot);
   return route?.isWatched !== true && route?.isAsked !== true;
 }

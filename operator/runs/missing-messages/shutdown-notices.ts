@@ -3,17 +3,17 @@
 import type { RunPorts } from '../ports/run-ports.ts';
 
 /** How long a worker may take to finish its tasks after its shutdown notice. It replies to nothing during that time. */
-export const leavingMs = 600_000;
+export const shutdownGraceMs = 600_000;
 /**
  * The first task may be published while the subscription is still being set up. The case that a worker takes that task
  * and shuts down within this time is ignored.
  */
-const beginningMs = 1_000;
+const subscribeToleranceMs = 1_000;
 /**
  * A time that one operator computed from ticks differs from the same time on another operator's clock by less than
  * this.
  */
-const reckoningMs = 100;
+const clockToleranceMs = 100;
 
 /** The received shutdown notices, and the time since which none can have been missed. */
 export class ShutdownNotices {
@@ -37,7 +37,7 @@ export class ShutdownNotices {
       left: (nodename) => this.#leftAtMs.set(nodename, clock.nowMs()),
       missed: () => {
         const isFirst = this.#subscribedSinceMs === undefined;
-        this.#subscribedSinceMs = isFirst ? Math.max(calledAtMs - reckoningMs, clock.nowMs() - beginningMs) : clock.nowMs();
+        this.#subscribedSinceMs = isFirst ? Math.max(calledAtMs - clockToleranceMs, clock.nowMs() - subscribeToleranceMs) : clock.nowMs();
       },
     });
   }
@@ -50,7 +50,7 @@ export class ShutdownNotices {
   leftAtMs(): ReadonlyMap<string, number> {
     const nowMs = this.#ports.clock.nowMs();
     for (const [nodename, leftMs] of this.#leftAtMs) {
-      if (nowMs - leftMs > leavingMs) this.#leftAtMs.delete(nodename);
+      if (nowMs - leftMs > shutdownGraceMs) this.#leftAtMs.delete(nodename);
     }
     return this.#leftAtMs;
   }
@@ -61,14 +61,14 @@ export class ShutdownNotices {
    */
   unheardUntilMs(): number | undefined {
     const since = this.#subscribedSinceMs;
-    return since === undefined || this.#ports.clock.nowMs() - since > leavingMs ? undefined : since;
+    return since === undefined || this.#ports.clock.nowMs() - since > shutdownGraceMs ? undefined : since;
   }
 
   /**
    * Forgets the notice of a worker that replied to a later query. A worker that is shutting down replies to nothing, so
    * this is a new process with the same name.
    */
-  answered(nodename: string, askedAtMs: number): void {
-    if ((this.#leftAtMs.get(nodename) ?? Infinity) < askedAtMs) this.#leftAtMs.delete(nodename);
+  onReply(nodename: string, queriedAtMs: number): void {
+    if ((this.#leftAtMs.get(nodename) ?? Infinity) < queriedAtMs) this.#leftAtMs.delete(nodename);
   }
 }

@@ -10,7 +10,7 @@ import type { MissingMessage } from './missing-message.ts';
 const stalledAfterMs = 10_000;
 
 /** A replacement whose open parts have not changed for a while. */
-export interface Stalled {
+export interface StalledReplacement {
   readonly step: Outstanding;
   /** The parts without a SUCCESS, and the step itself, whose id the parts have in the schedule. */
   readonly sought: readonly Outstanding[];
@@ -36,10 +36,10 @@ export class StalledReplacements {
   /**
    * Returns the stalled replacements. Pass all steps that are currently replaced. Throws what the result store throws.
    */
-  async among(replaced: readonly Outstanding[]): Promise<readonly Stalled[]> {
+  async findAmong(replaced: readonly Outstanding[]): Promise<readonly StalledReplacement[]> {
     const [before, nowMs] = [this.#snapshots, this.#ports.clock.nowMs()];
     const read = await this.#read(replaced);
-    const stalled: Stalled[] = [];
+    const stalled: StalledReplacement[] = [];
     this.#snapshots = new Map();
     for (const [index, step] of replaced.entries()) {
       const [fields = new Map<string, string>(), last] = [read[index], before.get(step.id)];
@@ -54,12 +54,12 @@ export class StalledReplacements {
    * The replacements of which no task can be found. Their parts are read once more, because one may have ended while the
    * queues were searched. Throws what the result store throws.
    */
-  async lost(stalled: readonly Stalled[], missing: readonly MissingMessage[]): Promise<readonly MissingMessage[]> {
+  async lost(stalled: readonly StalledReplacement[], missing: readonly MissingMessage[]): Promise<readonly MissingMessage[]> {
     const found = new Map(missing.map((each) => [each.outstanding, each]));
-    const gone = stalled.filter(({ sought }) => sought.every((each) => found.has(each)));
-    const read = await this.#read(gone.map(({ step }) => step));
+    const vanished = stalled.filter(({ sought }) => sought.every((each) => found.has(each)));
+    const read = await this.#read(vanished.map(({ step }) => step));
     const lost: MissingMessage[] = [];
-    for (const [index, { step, awaited, hasFailed }] of gone.entries()) {
+    for (const [index, { step, awaited, hasFailed }] of vanished.entries()) {
       const [fields, snapshot, part] = [read[index], this.#snapshots.get(step.id), found.get(awaited)];
       if (fields === undefined || snapshot === undefined || part === undefined || !areSame(snapshot.fields, fields)) continue;
       const [still] = await this.#stalled(step, fields);
@@ -73,10 +73,10 @@ export class StalledReplacements {
     return steps.length === 0 ? [] : ((await this.#ports.results.openParts?.(steps.map(({ id }) => id))) ?? []);
   }
 
-  async #stalled(step: Outstanding, fields: ReadonlyMap<string, string>): Promise<readonly Stalled[]> {
+  async #stalled(step: Outstanding, fields: ReadonlyMap<string, string>): Promise<readonly StalledReplacement[]> {
     const parts = decodeOpenParts(fields) ?? [];
     if (parts.length === 0) return [];
-    const glances = await this.#ports.results.glance(parts.map(({ id }) => id));
+    const glances = await this.#ports.results.preview(parts.map(({ id }) => id));
     const open = parts.flatMap(({ id, queue, isEndKnown }, index) => {
       const head = glances[index]?.head;
       if (statusOf(head ?? '') === 'SUCCESS') return [];

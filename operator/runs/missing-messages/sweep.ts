@@ -1,33 +1,33 @@
 // The safety net behind result notifications: polls the result store for all attempts in flight, delivers the results
 // whose notification was missed, and then searches for lost messages.
 import { errorText } from '#core/base/error-text.ts';
-import { mayHaveEnded, resultBytesOf, saysEnded, statusOf } from '#core/celery/result-meta.ts';
+import { mayHaveEnded, resultBytesOf, isFinalResult, statusOf } from '#core/celery/result-meta.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import { limits } from '#core/base/limits.ts';
 import { taskIdOf } from '#core/workflow/publish/message.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
-import type { ResultGlance } from '#io/results/result-store.ts';
-import type { HoldersWord, Unaccounted } from './holders-word.ts';
+import type { ResultPreview } from '#io/results/result-store.ts';
+import type { WorkerReports, Unaccounted } from './holders-word.ts';
 import { MissingMessages } from './missing-messages.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import type { InboxBudget } from '../memory/inbox-room.ts';
-import { partsByBytes } from '../memory/parts-by-bytes.ts';
+import { batchByBytes } from '../memory/parts-by-bytes.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
-import { tellingAsked, type Router } from '../ports/route.ts';
+import { withAskedRouteListener, type Router } from '../ports/route.ts';
 import type { RunDriver } from '../driver/run-driver.ts';
 import { reportMissingMessage } from './missing-message.ts';
 
-const keysPerCall = 500;
+const readBatchSize = 500;
 /**
  * A regular sweep skips attempts whose state changed less than this long ago, because their results are usually
  * announced.
  */
-const patienceTicks = 200;
+const minAgeTicks = 200;
 /**
  * How long a sweep waits for runs to process their observations. If the inbox budget is still full by then, the sweep
  * ends.
  */
-const patienceMs = 5_000;
+const budgetTimeoutMs = 5_000;
 
 interface Ready {
   readonly outstanding: Outstanding;
@@ -40,10 +40,10 @@ interface Unended {
   readonly retried: ReadonlySet<Outstanding>;
 }
 
-export interface SweepParts {
+export interface SweepDeps {
   readonly drivers: () => Iterable<RunDriver>;
   /** Receives each result that is found, and knows what workers report about attempts without one. */
-  readonly holders: HoldersWord;
+  readonly holders: WorkerReports;
   /** While this budget is full, the sweep waits and further results stay in the store. */
   readonly room: InboxBudget;
 }
@@ -52,24 +52,24 @@ export interface SweepParts {
 export class Sweep {
   readonly #ports: RunPorts;
   readonly #drivers: () => Iterable<RunDriver>;
-  readonly #holders: HoldersWord;
+  readonly #workerReports: WorkerReports;
   readonly #inboxBudget: InboxBudget;
   readonly #missingMessages: MissingMessages;
   #isRunning = false;
   #again = false;
   #isClosed = false;
 
-  constructor(ports: RunPorts, { drivers, holders, room }: SweepParts) {
+  constructor(ports: RunPorts, { drivers, holders, room }: SweepDeps) {
     this.#ports = ports;
     this.#drivers = drivers;
-    this.#holders = holders;
+    this.#workerReports = holders;
     this.#inboxBudget = room;
     this.#missingMessages = new MissingMessages(ports);
   }
 
   /** Wraps a router, so that its first route with `isAsked` starts the subscription to workers' shutdown notices. */
-  listening(router: Router): Router {
-    return tellingAsked(router, () => this.#missingMessages.listen());
+  withShutdownSubscription(router: Router): Router {
+    return withAskedRouteListener(router, () => this.#missingMessages.listen());
   }
 
   close(): void {
@@ -82,7 +82,7 @@ export class Sweep {
    * of children.
    */
   mayFetch(bytes: number, resultBytes = this.#ports.payloadLimits.resultBytes): boolean {
-    return bytes <= resultBytes + limits.besideResultBytes;
+    return bytes <= resultBytes + limits.resultMetadataBytes;
   }
 
   /**
@@ -121,7 +121,7 @@ export class Sweep {
     if (everything) return;
     // Results and attempt events are read again after the search, because a worker may have stored them in the
     // meantime.
-    const missing = await this.#missingMessages.among(silent, replaced);
+    const missing = await this.#missingMessages.findAmong(silent, replaced);
     if (missing.length === 0) return;
     const still = await this.#unexplained(missing.map((each) => each.outstanding));
     const [stillSilent, stillReplaced] = [new Set(still.silent), new Set(still.replaced)];
@@ -132,7 +132,7 @@ export class Sweep {
   /** The attempts that have no result, and that no worker reports as held, now or earlier. */
   async #unexplained(batch: readonly Outstanding[]): Promise<Unaccounted> {
     const { silent, retried } = await this.#deliverEnded(batch);
-    const unaccounted = await this.#holders.unaccounted(silent);
+    const unaccounted = await this.#workerReports.unaccounted(silent);
     // The stored state is also RETRY while the task runs again, but then its worker reports that.
     for (const each of unaccounted.silent) if (retried.has(each)) reportRetry(each);
     return unaccounted;
@@ -140,7 +140,7 @@ export class Sweep {
 
   /** Delivers the results of attempts that have ended, and returns the other attempts. */
   async #deliverEnded(batch: readonly Outstanding[]): Promise<Unended> {
-    const glances = await this.#ports.results.glance(batch.map(({ id }) => id));
+    const glances = await this.#ports.results.preview(batch.map(({ id }) => id));
     const ready: Ready[] = [];
     const silent: Outstanding[] = [];
     const retried = new Set<Outstanding>();
@@ -150,12 +150,12 @@ export class Sweep {
       if (glance === undefined || !mayHaveEnded(glance.head)) silent.push(each);
       else if (!this.#isTooLarge(each, glance)) ready.push({ outstanding: each, bytes: glance.bytes });
     });
-    for (const part of partsByBytes(ready, ({ bytes }) => bytes, this.#inboxBudget.part)) {
+    for (const part of batchByBytes(ready, ({ bytes }) => bytes, this.#inboxBudget.fetchLength)) {
       await this.#waitForBudget();
       const texts = await this.#ports.results.read(part.map(({ outstanding }) => outstanding.id));
       part.forEach(({ outstanding: each }, index) => {
         const text = texts[index];
-        if (text !== undefined && saysEnded(text)) this.#holders.receive(each.id, text);
+        if (text !== undefined && isFinalResult(text)) this.#workerReports.receive(each.id, text);
         else silent.push(each);
       });
     }
@@ -163,7 +163,7 @@ export class Sweep {
   }
 
   /** A result that is larger than a run may retain is not fetched. The run only gets its length. */
-  #isTooLarge({ driver, step, member, attempt, id }: Outstanding, { bytes, head, tail }: ResultGlance): boolean {
+  #isTooLarge({ driver, step, member, attempt, id }: Outstanding, { bytes, head, tail }: ResultPreview): boolean {
     const maxBytes = resultLimitOf(driver.run.plan, step, this.#ports.payloadLimits);
     if (bytes <= maxBytes) return false;
     const resultBytes = resultBytesOf(bytes, head, tail ?? '') ?? (this.mayFetch(bytes, maxBytes) ? undefined : bytes);
@@ -180,14 +180,14 @@ export class Sweep {
    */
   async #waitForBudget(): Promise<void> {
     if (this.#inboxBudget.isFull)
-      for (const driver of this.#drivers()) if (driver.standsStill) driver.run.forgetObservations();
+      for (const driver of this.#drivers()) if (driver.isHalted) driver.run.forgetObservations();
     if (!this.#inboxBudget.isFull) return;
     const { promise, resolve, reject } = Promise.withResolvers<undefined>();
-    const takeBack = this.#ports.clock.after(patienceMs, () => {
-      reject(new Error(`the results heard already wait to be decided on since ${patienceMs / 1000} s`));
+    const cancelTimeout = this.#ports.clock.after(budgetTimeoutMs, () => {
+      reject(new Error(`the results heard already wait to be decided on since ${budgetTimeoutMs / 1000} s`));
     });
     this.#inboxBudget.onceFree(() => {
-      takeBack();
+      cancelTimeout();
       resolve(undefined);
     });
     await promise;
@@ -210,8 +210,8 @@ function* batchesOf(drivers: readonly RunDriver[], everything: boolean): Generat
   let batch: Outstanding[] = [];
   for (const driver of drivers) {
     if (driver.stopped !== undefined) continue;
-    for (const each of outstandingOf(driver, everything ? Infinity : driver.run.nowTicks - patienceTicks)) {
-      if (batch.push(each) < keysPerCall) continue;
+    for (const each of outstandingOf(driver, everything ? Infinity : driver.run.nowTicks - minAgeTicks)) {
+      if (batch.push(each) < readBatchSize) continue;
       yield batch;
       batch = [];
     }

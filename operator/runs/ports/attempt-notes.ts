@@ -1,5 +1,5 @@
 import { decodeAttemptEvent, type AttemptEvent } from '#core/attempts/attempt-note.ts';
-import { recordIdOf } from '#core/base/task-id.ts';
+import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import type { RunPorts } from './run-ports.ts';
 
 /**
@@ -10,5 +10,5 @@ export async function readAttemptEvents(
   { results }: Pick<RunPorts, 'results'>,
   ids: readonly string[],
 ): Promise<readonly (AttemptEvent | undefined)[]> {
-  return ids.length === 0 ? [] : (await results.read(ids.map((id) => recordIdOf(id) ?? id))).map(decodeAttemptEvent);
+  return ids.length === 0 ? [] : (await results.read(ids.map((id) => latestAttemptEventIdOf(id) ?? id))).map(decodeAttemptEvent);
 }

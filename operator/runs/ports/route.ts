@@ -37,7 +37,7 @@ export interface Route {
    */
   readonly sentBy: Dispatch['by'];
   /** The priority of a task that names none. Default: the most urgent, as on Redis. */
-  readonly usualPriority?: number;
+  readonly defaultPriority?: number;
   /** The retry policy for tasks that have none of their own. */
   readonly retry?: RetryPolicy;
   /** Set when the queue's workers also store results in their app's own store, and the broker is that of the run. */
@@ -67,7 +67,7 @@ export function isRoute(found: Route | NoRoute): found is Route {
 }
 
 /** Wraps a router, so that `onAskedRoute` is called for each route with `isAsked`. */
-export function tellingAsked(router: Router, onAskedRoute: () => void): Router {
+export function withAskedRouteListener(router: Router, onAskedRoute: () => void): Router {
   return (task, queue) => {
     const found = router(task, queue);
     if (isRoute(found) && found.isAsked) onAskedRoute();
@@ -78,7 +78,7 @@ export function tellingAsked(router: Router, onAskedRoute: () => void): Router {
 /**
  * The TaskQueue that an attempt requests. Retries may request another one than the first attempt (`retry.escalateTo`).
  */
-function askedQueue(step: TaskStep, { attempt, lost }: Pick<Slot, 'attempt' | 'lost'>): string | undefined {
+function requestedQueue(step: TaskStep, { attempt, lost }: Pick<Slot, 'attempt' | 'lost'>): string | undefined {
   return isEscalated(step, attempt - lost) ? step.retry?.escalateTo : step.queue;
 }
 
@@ -92,7 +92,7 @@ export class RouteCache {
   }
 
   find(step: TaskStep, slot: Pick<Slot, 'attempt' | 'lost'>): Route | NoRoute {
-    const queue = askedQueue(step, slot);
+    const queue = requestedQueue(step, slot);
     const key = `${queue ?? ''}/${step.task}`;
     const found = this.#known.get(key) ?? this.#router(step.task, queue);
     this.#known.set(key, found);

@@ -1,6 +1,6 @@
 // The interfaces through which the run engine reaches the outside: run store, result store, cache, broker, clock and
 // log. The operator passes Redis-backed ones; `arpeggio run` and the tests pass in-memory ones.
-import type { CacheBounds } from '#core/cache/cache-entry.ts';
+import type { CacheLimits } from '#core/cache/cache-entry.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
@@ -35,7 +35,7 @@ export type RunBroker = Pick<
 export interface RunsCache {
   readonly store: CacheStore;
   /** The size limits of the store. Default: the default limits. */
-  readonly bounds?: CacheBounds | undefined;
+  readonly bounds?: CacheLimits | undefined;
   /**
    * Whether the large value at this URL can be read, as far as the operator knows. Throws if the store is unreachable.
    */
@@ -76,7 +76,7 @@ export interface RunPorts {
    * Approximate limit on the characters of results that this engine's runs have received and not processed yet.
    * Default: `limits.seenBytes`.
    */
-  readonly seenBytes?: number;
+  readonly unprocessedResultBytes?: number;
   /** Limits the memory that runs use in this operator. Default: unlimited. */
   readonly memory?: RunsMemory;
   /**

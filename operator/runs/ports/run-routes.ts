@@ -35,7 +35,7 @@ export class RunRoutes {
    * The route of an attempt that a decision ended. It is found from the slot's previous bytes, because the slot may
    * already hold the next attempt, which may go to another queue.
    */
-  findLanded(plan: Plan, { state, before }: Decision, slot: number, routes: RouteCache): Route | undefined {
+  findForEndedAttempt(plan: Plan, { state, before }: Decision, slot: number, routes: RouteCache): Route | undefined {
     const bytes = before.get(slot);
     if (bytes === undefined) return undefined;
     return routeOf(stepAt(plan, stepMemberOfSlot(state.maps, slot).step), readSlot(bytes, 0), routes);

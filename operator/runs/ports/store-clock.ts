@@ -4,7 +4,7 @@ import type { RunStore } from '#io/runs/run-store.ts';
 import type { Clock } from './run-ports.ts';
 
 /** An estimate with more uncertainty than this is worth another query. */
-const EXACT_ENOUGH_MS = 20;
+const MAX_UNCERTAINTY_MS = 20;
 /** Limits the initial queries, because a distant server never responds faster. */
 const MAX_INITIAL_SAMPLES = 3;
 
@@ -13,8 +13,8 @@ export class StoreClock {
   readonly #store: Pick<RunStore, 'nowMs'>;
   readonly #clock: Clock;
   /** The minimum and maximum by which the server's clock is ahead of the local one. */
-  #ahead: readonly [leastMs: number, mostMs: number] | undefined;
-  #answers = 0;
+  #offsetBounds: readonly [leastMs: number, mostMs: number] | undefined;
+  #samples = 0;
 
   constructor(store: Pick<RunStore, 'nowMs'>, clock: Clock) {
     this.#store = store;
@@ -27,9 +27,9 @@ export class StoreClock {
    * too early as soon as any operator had a better estimate. Throws `RunStoreUnavailable`.
    */
   async measure(): Promise<void> {
-    let doubtMs: number;
-    do doubtMs = await this.#ask();
-    while (doubtMs > EXACT_ENOUGH_MS && this.#answers < MAX_INITIAL_SAMPLES);
+    let uncertaintyMs: number;
+    do uncertaintyMs = await this.#sample();
+    while (uncertaintyMs > MAX_UNCERTAINTY_MS && this.#samples < MAX_INITIAL_SAMPLES);
   }
 
   /**
@@ -37,21 +37,21 @@ export class StoreClock {
    * sides. Earlier bounds are kept as far as they lie within the new ones, so a slow reply does not worsen the
    * estimate. Returns how far apart the bounds are now.
    */
-  async #ask(): Promise<number> {
-    const askedAtMs = this.#clock.nowMs();
+  async #sample(): Promise<number> {
+    const sentAtMs = this.#clock.nowMs();
     const serverMs = await this.#store.nowMs();
-    const answeredAtMs = this.#clock.nowMs();
-    const [minMs, maxMs] = [serverMs - answeredAtMs, serverMs - askedAtMs];
+    const receivedAtMs = this.#clock.nowMs();
+    const [minMs, maxMs] = [serverMs - receivedAtMs, serverMs - sentAtMs];
     const within = (ms: number): number => Math.min(Math.max(ms, minMs), maxMs);
-    const [knownMinMs, knownMaxMs] = this.#ahead ?? [minMs, maxMs];
-    this.#ahead = [within(knownMinMs), within(knownMaxMs)];
-    this.#answers += 1;
-    return this.#ahead[1] - this.#ahead[0];
+    const [knownMinMs, knownMaxMs] = this.#offsetBounds ?? [minMs, maxMs];
+    this.#offsetBounds = [within(knownMinMs), within(knownMaxMs)];
+    this.#samples += 1;
+    return this.#offsetBounds[1] - this.#offsetBounds[0];
   }
 
   /** The earliest time that the server's clock may show. What is due by this time is certainly due. */
   nowMs(): number {
-    return this.#clock.nowMs() + (this.#ahead?.[0] ?? 0);
+    return this.#clock.nowMs() + (this.#offsetBounds?.[0] ?? 0);
   }
 
   /**
@@ -59,6 +59,6 @@ export class StoreClock {
    * `nowMs`.
    */
   latestMs(): number {
-    return this.#clock.nowMs() + (this.#ahead?.[1] ?? 0);
+    return this.#clock.nowMs() + (this.#offsetBounds?.[1] ?? 0);
   }
 }

@@ -1,6 +1,6 @@
 // Decides the size above which a task's result goes to the value store (an object store or a volume) instead of Redis.
 import type { TaskStep } from '#core/canvas/plan.ts';
-import { finalTasks, tasksReadHere } from '#core/canvas/read-values.ts';
+import { finalTasks, tasksReadByOperator } from '#core/canvas/read-values.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import type { Route } from './route.ts';
 
@@ -13,7 +13,7 @@ export function valuesAboveOf(
   { index }: TaskStep,
   route: Route | undefined,
 ): number | undefined {
-  if (route?.valuesAbove === undefined || tasksReadHere(plan).has(index)) return undefined;
+  if (route?.valuesAbove === undefined || tasksReadByOperator(plan).has(index)) return undefined;
   const final = (plan.sent ?? plan.caller) === undefined ? undefined : finalTasks(plan);
   const bytesPerFinalTask =
     final?.steps.has(index) === true ? Math.floor(payloadLimits.listBytes / final.count) - ', []'.length : 0;

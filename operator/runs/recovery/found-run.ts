@@ -2,13 +2,13 @@
 // operator's fencing token.
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import { planVersion } from '#core/canvas/plan.ts';
-import type { BeginAnswer } from '#io/runs/run-store.ts';
+import type { BeginResponse } from '#io/runs/run-store.ts';
 import { NotBegun } from './not-begun.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { Shards } from '../ports/shards.ts';
 
 /** A run as it is stored in its home. */
-export type FoundRun = Extract<BeginAnswer, { ok: true }>;
+export type FoundRun = Extract<BeginResponse, { ok: true }>;
 
 /**
  * Maximum number of times that one call takes a shard. Two operators that both believe they lead must not take it from
@@ -20,15 +20,15 @@ export const maxShardTakeovers = 3;
  * Returns undefined when the run must exist and does not. If another operator took the shard, this one retakes it while
  * it leads. Throws `RunStoreUnavailable`, and `NotBegun` when another operator leads.
  */
-export async function foundRun(
+export async function findOrCreateRun(
   order: { readonly uid: string; readonly digest: string; readonly mustExist: boolean },
   { store, shards, isLeading }: Pick<RunPorts, 'store' | 'isLeading'> & { readonly shards: Shards },
 ): Promise<FoundRun | undefined> {
   const shard = shardOf(run48Of(order.uid));
   for (let attempt = 0; attempt < maxShardTakeovers; attempt += 1) {
-    const answer = await store.begin({ ...order, planVersion, fence: shards.fence(shard) });
-    if (answer.ok) return answer;
-    if (answer.refusal === 'HeadMissing') return undefined;
+    const reply = await store.begin({ ...order, planVersion, fence: shards.fence(shard) });
+    if (reply.ok) return reply;
+    if (reply.refusal === 'HeadMissing') return undefined;
     if (!isLeading()) break;
     await shards.take(shard);
   }

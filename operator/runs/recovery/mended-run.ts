@@ -11,11 +11,11 @@ import type { Shards } from '../ports/shards.ts';
 import { writeBack, type Losses } from './write-back.ts';
 
 /** A run as the store has it after recovery, and what was lost. */
-export interface MendedRun extends FoundRun {
+export interface RepairedRun extends FoundRun {
   readonly losses?: Losses;
 }
 
-export interface MendingPorts extends Pick<RunPorts, 'store' | 'log' | 'isLeading'> {
+export interface RepairPorts extends Pick<RunPorts, 'store' | 'log' | 'isLeading'> {
   readonly shards: Shards;
   readonly storeClock: Pick<StoreClock, 'nowMs'>;
 }
@@ -24,11 +24,11 @@ export interface MendingPorts extends Pick<RunPorts, 'store' | 'log' | 'isLeadin
  * Returns the run as it is stored afterwards, or undefined when too little is known to repair it. Throws
  * `RunStoreUnavailable`, and `NotBegun` when another operator has the run's shard.
  */
-export async function mendedRun(
+export async function repairRun(
   known: KnownRun,
   found: FoundRun | undefined,
-  ports: MendingPorts,
-): Promise<MendedRun | undefined> {
+  ports: RepairPorts,
+): Promise<RepairedRun | undefined> {
   const recovery = recoveryOf(known, found?.stored, ports.storeClock.nowMs());
   if (recovery === 'Whole') return found;
   if (recovery === 'Lost') return undefined;

@@ -3,13 +3,13 @@
 import { planVersion, type Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { Checkpoint } from '#core/workflow/recovery/checkpoint.ts';
-import { recoverValues, withWhatIsLeft } from '#core/workflow/recovery/recover-values.ts';
+import { recoverValues, withSurvivingTexts } from '#core/workflow/recovery/recover-values.ts';
 import { recoveredRun, recoverFromStatus, type RecoveredRun } from '#core/workflow/recovery/recover.ts';
 import { ticksSince } from '#core/workflow/state/slots.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 
 /** What a Workflow's status says about its run. An operator that never drove the run has only this. */
-export interface ShownRun {
+export interface RunInStatus {
   readonly run48: string;
   readonly rev: number;
   readonly round: number;
@@ -31,7 +31,7 @@ export interface KnownRun {
   readonly uid: string;
   readonly plan: Plan;
   readonly digest: string;
-  readonly shown?: ShownRun | undefined;
+  readonly shown?: RunInStatus | undefined;
   readonly remembered?: RememberedRun | undefined;
 }
 
@@ -46,12 +46,12 @@ export type Recovery = 'Whole' | 'Lost' | RecoveredRun;
  */
 export function recoveryOf(known: KnownRun, found: StoredRun | undefined, nowMs: number): Recovery {
   if (found !== undefined && !isOfSpec(known, found)) return 'Whole';
-  if (found !== undefined && isWhole(known, found)) return recoveryOfValues(known, found, nowMs);
+  if (found !== undefined && hasLatestRevision(known, found)) return recoveryOfValues(known, found, nowMs);
   const { plan, shown, remembered } = known;
   const shownRev = shown?.rev ?? 0;
   // An operator that drove the run knows all of it. Others know only what the status says.
   if (remembered !== undefined && remembered.stored.head.rev >= shownRev) {
-    return recoveryOfMemory(plan, withWhatIsLeft(remembered.stored, found), nowMs);
+    return recoveryOfMemory(plan, withSurvivingTexts(remembered.stored, found), nowMs);
   }
   return shown === undefined ? 'Lost' : recoveryFromStatus(known, shown, found, nowMs);
 }
@@ -72,21 +72,21 @@ function recoveryOfValues({ plan, remembered }: KnownRun, found: StoredRun, nowM
   return (rev === 0 ? undefined : recoverValues(plan, found, loss)) ?? 'Whole';
 }
 
-function isWhole({ shown, remembered }: KnownRun, { head }: StoredRun): boolean {
-  return !showsMore(shown, head) && head.rev >= (remembered?.stored.head.rev ?? 0);
+function hasLatestRevision({ shown, remembered }: KnownRun, { head }: StoredRun): boolean {
+  return !isStatusAhead(shown, head) && head.rev >= (remembered?.stored.head.rev ?? 0);
 }
 
 /**
  * Whether the status knows of a change that the stored run lacks. A run that was recovered from an older status used
  * the next revision for a new round, so the same revision in an earlier round is a different change.
  */
-export function showsMore(shown: ShownRun | undefined, { rev, round }: StoredRun['head']): boolean {
+export function isStatusAhead(shown: RunInStatus | undefined, { rev, round }: StoredRun['head']): boolean {
   return shown !== undefined && (shown.rev > rev || (shown.rev === rev && shown.round < round));
 }
 
 function recoveryFromStatus(
   { plan, uid, digest }: KnownRun,
-  { rev, round, running, checkpoint }: ShownRun,
+  { rev, round, running, checkpoint }: RunInStatus,
   stored: StoredRun | undefined,
   nowMs: number,
 ): Recovery {

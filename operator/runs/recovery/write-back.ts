@@ -19,7 +19,7 @@ export interface Losses {
 
 export const noLosses: Losses = { times: 0, sentAgain: 0, runAgain: 0 };
 
-export function lossesTogether(one: Losses, other: Losses): Losses {
+export function addLosses(one: Losses, other: Losses): Losses {
   return {
     times: one.times + other.times,
     sentAgain: one.sentAgain + other.sentAgain,
@@ -48,13 +48,13 @@ export async function writeBack(
 ): Promise<WrittenBack | 'AnotherLeads'> {
   const shard = shardOf(run.run48);
   for (let attempt = 0; attempt < maxShardTakeovers; attempt += 1) {
-    const answer = await store.restore(run, { ...stored, fence: shards.fence(shard) });
-    if (answer.ok && isAsked) return { stored, losses: noLosses };
-    if (answer.ok) {
+    const reply = await store.restore(run, { ...stored, fence: shards.fence(shard) });
+    if (reply.ok && isAsked) return { stored, losses: noLosses };
+    if (reply.ok) {
       log.warn({ workflow: run.uid, round: stored.head.round, sentAgain, runAgain }, 'wrote a run back that lost data');
       return { stored, losses: { times: 1, sentAgain, runAgain } };
     }
-    if (answer.refusal === 'StaleRev') return { stored: answer.stored, losses: noLosses };
+    if (reply.refusal === 'StaleRev') return { stored: reply.stored, losses: noLosses };
     if (!isLeading()) return 'AnotherLeads';
     await shards.take(shard);
   }

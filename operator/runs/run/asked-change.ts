@@ -3,10 +3,10 @@
 import type { AdvanceRequest, Cancelled } from '#core/workflow/state/advance.ts';
 import { newRoundSlots, nextRoundAt } from '#core/workflow/recovery/new-round.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { itemRound } from '#core/workflow/recovery/item-round.ts';
+import { retryItemsRound } from '#core/workflow/recovery/item-round.ts';
 import { countTasks } from '#core/workflow/status/summary.ts';
 import type { PassOutcome } from './turn.ts';
-import type { RunMemory } from './run-memory.ts';
+import type { RunStateCache } from './run-memory.ts';
 import type { RunSettings } from '../ports/run-settings.ts';
 
 const nothing = { records: [], publishes: [], expansions: [], ledger: [] };
@@ -15,12 +15,12 @@ const nothing = { records: [], publishes: [], expansions: [], ledger: [] };
  * A requested cancel or new round that is not recorded yet. It is written first, in a call of its own. `nowMs` is the
  * time on the clock of the run's Redis.
  */
-export function askedChange(
+export function requestedChange(
   settings: RunSettings,
-  { view, head, nowTicks }: RunMemory,
+  { view, head, nowTicks }: RunStateCache,
   nowMs: number,
 ): Omit<AdvanceRequest, 'fence' | 'rev'> | undefined {
-  const cancel = askedCancel(settings, view, nowMs);
+  const cancel = requestedCancel(settings, view, nowMs);
   if (cancel !== undefined) return { ...nothing, cancel };
   if (!mayTryAgain(settings, view, head)) return undefined;
   const atTicks = nextRoundAt(head, nowTicks);
@@ -31,14 +31,14 @@ export function askedChange(
  * The outcome of a pass that begins a round with `retryItems`, if one is requested. It takes precedence over
  * `askedChange`.
  */
-export function askedItemRound(settings: RunSettings, memory: RunMemory): PassOutcome | undefined {
+export function requestedItemRound(settings: RunSettings, memory: RunStateCache): PassOutcome | undefined {
   if (settings.retryItems !== true || !mayTryAgain(settings, memory.view, memory.head)) return undefined;
-  const run = itemRound(memory.view, memory.remembered, { nowTicks: memory.nowTicks, retried: settings.retryFailed });
+  const run = retryItemsRound(memory.view, memory.remembered, { nowTicks: memory.nowTicks, retried: settings.retryFailed });
   return { did: 'Lost', recovered: run && { run, sentAgain: 0, runAgain: 0, isAsked: true } };
 }
 
 /** Why the run must be cancelled now. Also undefined when its outcome is already final. */
-function askedCancel(
+function requestedCancel(
   settings: Pick<RunSettings, 'cancel' | 'deadlineMs'>,
   view: RunView,
   nowMs: number,
@@ -68,7 +68,7 @@ export function msUntilDeadline(
 export function mayTryAgain(
   { cancel, retryFailed, retryItems }: RunSettings,
   view: RunView,
-  { retried }: RunMemory['head'],
+  { retried }: RunStateCache['head'],
 ): boolean {
   const { stage, states } = view.evaluation;
   if (stage !== 'Ended' || cancel || retryFailed <= retried) return false;

@@ -1,15 +1,15 @@
 // Finishes a run: stores its final result or failure in Celery's result store under the id of its root, where
 // `AsyncResult` finds it, and frees the run's memory.
 import { limits } from '#core/base/limits.ts';
-import { wayToRaise } from '#core/base/payload-limits.ts';
+import { raiseLimitHint } from '#core/base/payload-limits.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { secondsToKeepOwn } from '#core/celery/result-expiry.ts';
+import { runOutcomeTtlSeconds } from '#core/celery/result-expiry.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { failedWithin, failureAt } from '#core/workflow/evaluate/failed-member.ts';
 import type { Failure } from '#core/workflow/state/failure.ts';
 import { isStoredByWorker, rootIdOf } from '#core/workflow/publish/message.ts';
-import { lackOf, type Lack } from '#core/workflow/evaluate/run-again.ts';
+import { missingInputOf, type MissingInput } from '#core/workflow/evaluate/run-again.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { orByReference } from '#core/workflow/publish/call.ts';
 import { ResultTooLarge } from '#core/workflow/state/value-errors.ts';
@@ -33,7 +33,7 @@ export async function concludeRun(
 ): Promise<'Stored' | 'Waits' | { readonly runAgain: number }> {
   // A stale status may show a final run as live. Its results are deleted, and its tasks must not run again because of
   // that.
-  if (isOwnResult(run) || run.isFinal) return 'Stored';
+  if (isOutcomeStoredByWorker(run) || run.isFinal) return 'Stored';
   try {
     for (;;) {
       const value = run.view.evaluation.states[0] === 'Succeeded' ? rootValue(run) : failureOfRoot(run);
@@ -42,7 +42,7 @@ export async function concludeRun(
       if (!(await run.supplies.fetch([value.fetch]))) return 'Waits';
     }
   } finally {
-    run.supplies.putDown();
+    run.supplies.releaseUnneeded();
   }
 }
 
@@ -61,7 +61,7 @@ type EndedRun = Pick<LiveRun, 'identity' | 'view'>;
 function outcomeWrite(run: EndedRun, value: JsonText | Failure, nowMs: number): ResultWrite {
   const id = rootIdOf(run.identity);
   const text = outcomeText(run, { id, value }, new Date(nowMs).toISOString());
-  return { id, text, expiresSeconds: secondsToKeepOwn(text, run.view.plan.resultExpiry) };
+  return { id, text, expiresSeconds: runOutcomeTtlSeconds(text, run.view.plan.resultExpiry) };
 }
 
 /**
@@ -78,8 +78,8 @@ export async function dropRun(run: LiveRun): Promise<void> {
   run.reported.reportEnd(run);
   const isShown = run.supplies.mayLack && run.view.evaluation.states[0] === 'Succeeded';
   const lack = isShown ? rootValue(run) : undefined;
-  const left = typeof lack === 'object' && 'fetch' in lack ? lack.fetch : undefined;
-  if (left !== undefined && left.length <= limits.shownResultBytes) await run.supplies.fetch([left]);
+  const evicted = typeof lack === 'object' && 'fetch' in lack ? lack.fetch : undefined;
+  if (evicted !== undefined && evicted.length <= limits.shownResultBytes) await run.supplies.fetch([evicted]);
   run.drop();
 }
 
@@ -87,7 +87,7 @@ export async function dropRun(run: LiveRun): Promise<void> {
  * True when the root is a task that ended with its first attempt. Then the worker has already stored the outcome under
  * the root's id.
  */
-function isOwnResult(run: LiveRun): boolean {
+function isOutcomeStoredByWorker(run: LiveRun): boolean {
   const { plan, state } = run.view;
   const slot = readSlot(state.slots, 0);
   if (plan.steps[0]?.kind !== 'Task' || run.identity.round > 0 || slot.attempt > 0 || slot.given) return false;
@@ -118,12 +118,12 @@ function outcomeText({ view: { evaluation } }: EndedRun, { id, value }: Outcome,
  * The final result of a run whose tasks all succeeded. If the result was lost or is too large, the run has still ended,
  * and waiting clients get a failure that says why.
  */
-function rootValue(run: EndedRun): JsonText | Failure | Lack {
+function rootValue(run: EndedRun): JsonText | Failure | MissingInput {
   const { plan, state, payloadLimits } = run.view;
   try {
     return payloadLimits.byReference === 'AlsoFinal' ? orByReference(run.view, finalText) : finalText(run.view);
   } catch (error) {
-    const lack = lackOf(plan, state, error);
+    const lack = missingInputOf(plan, state, error);
     if (lack !== undefined) return lack;
     const failure = failureOfValue(error);
     if (failure === undefined) throw error;
@@ -135,8 +135,8 @@ function finalText({ plan, state, payloadLimits: { listBytes } }: RunView): Json
   // The error must not advise a value store, which helps only tasks.
   const text = valueOf(plan, { ...state, hasValueStore: true }, { step: 0, member: 0 });
   if (!isLongerThan(text, listBytes)) return text;
-  const wayOut = `the results of its tasks are there; return references instead of values; ${wayToRaise('listBytes')}`;
-  throw new ResultTooLarge(`spec: its result is more than ${listBytes} bytes; ${wayOut}`);
+  const remedy = `the results of its tasks are there; return references instead of values; ${raiseLimitHint('listBytes')}`;
+  throw new ResultTooLarge(`spec: its result is more than ${listBytes} bytes; ${remedy}`);
 }
 
 function failureOfRoot(run: LiveRun): Failure {

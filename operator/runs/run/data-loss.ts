@@ -1,18 +1,18 @@
 // Detects that Redis has lost state of a run that this operator is driving, and rebuilds the run from the copy in
 // memory.
 import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { recoverValues, withWhatIsLeft } from '#core/workflow/recovery/recover-values.ts';
+import { recoverValues, withSurvivingTexts } from '#core/workflow/recovery/recover-values.ts';
 import { recoveredRun, type RecoveredRun } from '#core/workflow/recovery/recover.ts';
-import type { RunMemory } from './run-memory.ts';
+import type { RunStateCache } from './run-memory.ts';
 import type { PassOutcome } from './turn.ts';
 
 /** The outcome of a pass that recovers the run. Undefined if the store has lost nothing. */
 export function dataLossOf(
-  { plan, head, known, nowTicks }: RunMemory,
+  { plan, head, known, nowTicks }: RunStateCache,
   stored: StoredRun | undefined,
 ): PassOutcome | undefined {
   if (stored === undefined || isOlder(stored, head)) {
-    return { did: 'Lost', recovered: recoveredRun(plan, withWhatIsLeft(known, stored), nowTicks) };
+    return { did: 'Lost', recovered: recoveredRun(plan, withSurvivingTexts(known, stored), nowTicks) };
   }
   const recovered = recoverValues(plan, stored, { nowTicks, remembered: known });
   return recovered === undefined ? undefined : { did: 'Lost', recovered };
@@ -22,7 +22,7 @@ export function dataLossOf(
  * The run to write back after the results of these slots were found to be lost. Undefined if it cannot be recovered.
  */
 export function recoveredWithout(
-  { plan, remembered, nowTicks }: Pick<RunMemory, 'plan' | 'remembered' | 'nowTicks'>,
+  { plan, remembered, nowTicks }: Pick<RunStateCache, 'plan' | 'remembered' | 'nowTicks'>,
   lost: ReadonlySet<number>,
 ): RecoveredRun | undefined {
   return recoverValues(plan, remembered, { nowTicks, lost });

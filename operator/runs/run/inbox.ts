@@ -78,7 +78,7 @@ export class Inbox {
   settle(): void {
     const settled = this.#taken - this.#waiting;
     this.#taken = this.#waiting;
-    if (settled !== 0) this.#budget.give(settled);
+    if (settled !== 0) this.#budget.release(settled);
   }
 
   clear(): void {

@@ -2,7 +2,7 @@
 // what follows, and writes the outcomes and the next messages to Redis in one atomic call. `RunDriver` schedules the
 // passes.
 import type { Plan } from '#core/canvas/plan.ts';
-import type { AdvanceAnswer, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
 import type { GroupsOf } from '#core/workflow/decide/begin-maps.ts';
@@ -12,27 +12,27 @@ import { usesCache } from '#core/cache/uses-cache.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { ClientIdResults } from '../given-ids/given-ends.ts';
 import { RunClientIds } from '../given-ids/given-of-run.ts';
-import { askedChange, askedItemRound, mayTryAgain } from './asked-change.ts';
+import { requestedChange, requestedItemRound, mayTryAgain } from './asked-change.ts';
 import { isPaused } from '../ports/paused-run.ts';
-import { InFlight } from '../window/in-flight.ts';
+import { RunPermits } from '../window/in-flight.ts';
 import { Inbox } from './inbox.ts';
 import { planPass } from './plan-turn.ts';
 import type { LiveRunOptions, LiveRunPorts } from './live-run-options.ts';
 import { isOlder, dataLossOf, recoveredWithout } from './data-loss.ts';
 import type { Outbox } from './outbox.ts';
 import type { Route } from '../ports/route.ts';
-import { ReportedTasks } from './reported-tasks.ts';
-import { RunMemory } from './run-memory.ts';
+import { TaskTelemetry } from './reported-tasks.ts';
+import { RunStateCache } from './run-memory.ts';
 import { TaskReports } from './task-reports.ts';
 import { RunRoutes } from '../ports/run-routes.ts';
 import type { RunSettings } from '../ports/run-settings.ts';
 import { RunsMemory } from '../memory/runs-memory.ts';
 import { storeFailures } from '../ports/stored-failure.ts';
-import { Supplies } from './supplies.ts';
+import { TextFetcher } from './supplies.ts';
 import { dueAttemptsOf, type Blocked } from '../window/due-attempts.ts';
-import { isDone, type PassOutcome, type PassSize } from './turn.ts';
+import { isPassAccepted, type PassOutcome, type PassSize } from './turn.ts';
 import { RunCache } from '../cache/run-cache.ts';
-import { afterCache } from './after-cache.ts';
+import { withCacheFindings } from './after-cache.ts';
 
 /**
  * Holds the stored state, the observations since, and what follows from both. Only a pass decides and writes, and
@@ -51,11 +51,11 @@ export class LiveRun {
   /** What running tasks reported about themselves. */
   readonly taskReports: TaskReports;
   readonly #ports: LiveRunPorts;
-  readonly #memory: RunMemory;
-  readonly #inFlight: InFlight;
+  readonly #memory: RunStateCache;
+  readonly #inFlight: RunPermits;
   readonly inbox: Inbox;
-  readonly reported: ReportedTasks;
-  readonly supplies: Supplies;
+  readonly reported: TaskTelemetry;
+  readonly supplies: TextFetcher;
   readonly given: RunClientIds;
   readonly clientIdResults: ClientIdResults;
   /** Undefined if no task has `cache`. */
@@ -70,12 +70,12 @@ export class LiveRun {
     this.taskReports = new TaskReports(options.plan);
     this.#ports = ports;
     this.inbox = new Inbox(ports.room);
-    this.reported = new ReportedTasks(options, ports);
+    this.reported = new TaskTelemetry(options, ports);
     const { payloadLimits, storeClock, memory = new RunsMemory() } = ports;
     const context = { run: options.settings.run, payloadLimits, clock: storeClock, memory };
-    this.#memory = new RunMemory(options.plan, options.stored, context);
-    this.supplies = new Supplies({ key: options.key, memory: this.#memory, store: ports.store, room: memory.work });
-    this.#inFlight = new InFlight(options.key.uid, ports.window);
+    this.#memory = new RunStateCache(options.plan, options.stored, context);
+    this.supplies = new TextFetcher({ key: options.key, memory: this.#memory, store: ports.store, room: memory.work });
+    this.#inFlight = new RunPermits(options.key.uid, ports.window);
     this.given = new RunClientIds(this, ports);
     this.clientIdResults = new ClientIdResults(this, options.router, ports);
     this.cache = usesCache(this.plan) ? new RunCache(this, ports) : undefined;
@@ -166,7 +166,7 @@ export class LiveRun {
     this.#memory.adopt(stored);
     this.#ports.clientIds.takeRecorded(this);
     this.clientIdResults.onRecorded();
-    this.cache?.doubt();
+    this.cache?.invalidate();
     this.#mayBeStale = false;
     this.#countInFlight();
   }
@@ -194,23 +194,23 @@ export class LiveRun {
    * what the store throws.
    */
   async turn(fence: number, size: PassSize): Promise<PassOutcome> {
-    const outcome = await this.supplies.around(() => this.#runPass(fence, size));
-    if (!this.supplies.areHere) this.#inFlight.letGo();
-    return this.cache === undefined ? outcome : afterCache(this, this.cache, outcome);
+    const outcome = await this.supplies.wrapPass(() => this.#runPass(fence, size));
+    if (!this.supplies.hasFetched) this.#inFlight.releaseKept();
+    return this.cache === undefined ? outcome : withCacheFindings(this, this.cache, outcome);
   }
 
   async #runPass(fence: number, size: PassSize): Promise<PassOutcome> {
-    const lost = this.#mayBeStale ? this.#takeRead(await this.#ports.store.read(this.key)) : undefined;
+    const lost = this.#mayBeStale ? this.#onRead(await this.#ports.store.read(this.key)) : undefined;
     if (lost !== undefined) return lost;
-    const first = askedItemRound(this.settings, this.#memory) ?? this.cache?.survey();
+    const first = requestedItemRound(this.settings, this.#memory) ?? this.cache?.indexCallsInFlight();
     if (first !== undefined) return first;
     const seen = this.inbox.take(size.observations);
     // Until the store replies, it is unknown whether the change was made. Without a reply, the run is reloaded before
     // the next decision.
     this.#mayBeStale = true;
     try {
-      const asked = askedChange(this.settings, this.#memory, this.#ports.storeClock.nowMs());
-      if (asked !== undefined) return await this.#write({ fence, rev: this.rev, ...asked }, seen);
+      const requested = requestedChange(this.settings, this.#memory, this.#ports.storeClock.nowMs());
+      if (requested !== undefined) return await this.#write({ fence, rev: this.rev, ...requested }, seen);
       const withHits = this.cache === undefined ? seen : await this.cache.withHits(seen);
       return withHits === undefined ? { did: 'Nothing' } : await this.#decide(fence, seen, size, withHits);
     } catch (error) {
@@ -228,10 +228,10 @@ export class LiveRun {
     const routes = this.#routes.newCache();
     const decidedAtTicks = this.nowTicks;
     const decision = this.#memory.decide(withHits, this.key.run48, routes.retryOf, this.#groupsOf);
-    this.#memory.learn(decision);
+    this.#memory.applyDecision(decision);
     this.inbox.defer(decision.deferred);
-    const routeOf = (slot: number): Route | undefined => this.#routes.findLanded(this.plan, decision, slot, routes);
-    this.#inFlight.landed(decision, (slot) => routeOf(slot)?.queue);
+    const routeOf = (slot: number): Route | undefined => this.#routes.findForEndedAttempt(this.plan, decision, slot, routes);
+    this.#inFlight.releaseEnded(decision, (slot) => routeOf(slot)?.queue);
     const { maxParallel } = this.settings;
     const due = dueAttemptsOf(this.#sendable, { routes, suspended: isPaused(this), maxParallel });
     this.blocked = due.blocked;
@@ -239,7 +239,7 @@ export class LiveRun {
     const input = { decision, due, granted, ledger: this.#memory.ledger };
     const { changes, isEmpty, ...planned } = planPass(this, input, this.#ports);
     this.#inFlight.keep(planned.awaitingTexts);
-    this.#inFlight.giveBack(planned.notSent);
+    this.#inFlight.releaseUnused(planned.notSent);
     this.supplies.need(planned.needs);
     if (this.cache !== undefined) await this.cache.settle(withHits, decision, planned.published);
     let outcome: PassOutcome = { did: !this.inbox.isEmpty || decision.hasMore ? 'Something' : 'Nothing' };
@@ -250,35 +250,35 @@ export class LiveRun {
       outcome = await this.#write({ fence, rev: this.rev, ...changes }, seen);
       this.clientIdResults.onRecorded(changes.records);
       const { before } = decision;
-      if (isDone(outcome)) this.reported.report(this, { before, decidedAtTicks, ...changes, ...planned }, routeOf);
+      if (isPassAccepted(outcome)) this.reported.report(this, { before, decidedAtTicks, ...changes, ...planned }, routeOf);
     }
-    if (planned.runAgain.size === 0 || !isDone(outcome)) return outcome;
+    if (planned.runAgain.size === 0 || !isPassAccepted(outcome)) return outcome;
     return { did: 'Lost', recovered: recoveredWithout(this, planned.runAgain) };
   }
 
   async #write(request: AdvanceRequest, seen: readonly Observation[]): Promise<PassOutcome> {
-    const answer = await this.#ports.store.advance(this.key, request);
-    if (!answer.ok) return this.#refused(answer, seen);
+    const reply = await this.#ports.store.advance(this.key, request);
+    if (!reply.ok) return this.#onRefused(reply, seen);
     // After a cancel or a new round, the run is reloaded: both are rare, and change much at once.
     const isRare = request.cancel !== undefined || request.newRound !== undefined;
     if (isRare) this.inbox.putBack(seen);
-    else this.#memory.settle(request, answer.rev);
+    else this.#memory.settle(request, reply.rev);
     this.#mayBeStale = isRare;
     return { did: 'Something', wasWritten: true };
   }
 
-  #refused(answer: Exclude<AdvanceAnswer, { ok: true }>, seen: readonly Observation[]): PassOutcome {
+  #onRefused(reply: Exclude<AdvanceResponse, { ok: true }>, seen: readonly Observation[]): PassOutcome {
     this.inbox.putBack(seen);
-    const { refusal } = answer;
+    const { refusal } = reply;
     // If data was lost, the results that were just received are written back as well, because nobody else has them. So
     // the memory forgets them only after this line.
-    const lost = refusal === 'StaleFence' ? undefined : this.#takeRead('stored' in answer ? answer.stored : undefined);
+    const lost = refusal === 'StaleFence' ? undefined : this.#onRead('stored' in reply ? reply.stored : undefined);
     this.#memory.forget();
     return lost ?? { did: 'Refused', refusal };
   }
 
   /** Adopts what the store has. If data of the run was lost, returns the outcome that recovers it. */
-  #takeRead(stored: StoredRun | undefined): PassOutcome | undefined {
+  #onRead(stored: StoredRun | undefined): PassOutcome | undefined {
     const lost = dataLossOf(this.#memory, stored);
     if (stored !== undefined && !isOlder(stored, this.#memory.head)) this.adopt(stored);
     return lost;

@@ -63,7 +63,7 @@ export class Outbox {
   }
 
   /** True while it is unknown whether a broker has one of the messages. */
-  get isInDoubt(): boolean {
+  get mayHaveLostData(): boolean {
     return this.messages.some(({ progress }) => progress === 'Unknown' || progress === 'Leaving');
   }
 
@@ -73,7 +73,7 @@ export class Outbox {
   }
 
   /** Loads the texts from the store. Another operator may have tried to send those that are not known here. */
-  take(texts: readonly string[]): void {
+  load(texts: readonly string[]): void {
     const known = new Map(this.#messages);
     this.#messages.clear();
     this.#byId.clear();

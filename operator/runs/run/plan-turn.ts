@@ -3,7 +3,7 @@
 import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import type { StoredFailure } from '#core/workflow/publish/message.ts';
-import type { LeftTexts } from '#core/workflow/state/left-texts.ts';
+import type { UnfetchedTexts } from '#core/workflow/state/left-texts.ts';
 import type { DueAttempt, DueAttempts } from '../window/due-attempts.ts';
 import { backlogChanges } from '../window/ledger-changes.ts';
 import { publicationsOf, type PublicationPorts, type PublishingRun } from './publication.ts';
@@ -24,7 +24,7 @@ export interface PlannedPass {
   /** Granted attempts that are not published for any other reason. Their permits are released. */
   readonly notSent: readonly DueAttempt[];
   /** Texts to fetch from the store for the next pass. */
-  readonly needs: readonly LeftTexts[];
+  readonly needs: readonly UnfetchedTexts[];
   /** The slots of tasks that must run again, because their results are needed and lost. */
   readonly runAgain: ReadonlySet<number>;
 }

@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { isLoneErrback } from '#core/canvas/members.ts';
 import { countsFromDue } from '#core/workflow/evaluate/counts-from-due.ts';
-import type { Dispatch, Publish, Recorded } from '#core/workflow/state/advance.ts';
+import type { Dispatch, Publish, SlotRecord } from '#core/workflow/state/advance.ts';
 import { callOf, type DueCall, type RunOutcome } from '#core/workflow/publish/call.ts';
 import { failedAs } from '#core/workflow/evaluate/element-state.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
@@ -13,15 +13,15 @@ import { messageFor, type MessageForm, type RunIdentity, type StoredFailure } fr
 import { joinFor } from '#core/workflow/publish/join.ts';
 import { outcomeOf } from '#core/workflow/publish/outcome.ts';
 import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
-import { lackOf, type Lack } from '#core/workflow/evaluate/run-again.ts';
-import type { LeftTexts } from '#core/workflow/state/left-texts.ts';
+import { missingInputOf, type MissingInput } from '#core/workflow/evaluate/run-again.ts';
+import type { UnfetchedTexts } from '#core/workflow/state/left-texts.ts';
 import { failureOfValue } from '#core/workflow/values/value-failure.ts';
 import { encodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
 import { revokedFailure } from '../given-ids/revoked-ids.ts';
 import type { RunClientIds } from '../given-ids/given-of-run.ts';
-import type { HeavyWork } from '../memory/heavy-work.ts';
+import type { WorkReservation } from '../memory/heavy-work.ts';
 import type { Outbox } from './outbox.ts';
-import type { ReportedTasks } from './reported-tasks.ts';
+import type { TaskTelemetry } from './reported-tasks.ts';
 import type { DueAttempt } from '../window/due-attempts.ts';
 import { valuesAboveOf } from '../ports/values-above.ts';
 
@@ -29,7 +29,7 @@ import { valuesAboveOf } from '../ports/values-above.ts';
 export interface Publications {
   readonly publishes: readonly Publish[];
   /** Failures of attempts whose message cannot be built, and the due times of handlers that have no route. */
-  readonly records: readonly Recorded[];
+  readonly records: readonly SlotRecord[];
   /** Failures that must be in the result store before the messages are published. */
   readonly prerequisites: readonly StoredFailure[];
   /**
@@ -41,7 +41,7 @@ export interface Publications {
   /** The slots of tasks that must run again, because unpublished attempts need their results and those are lost. */
   readonly runAgain: ReadonlySet<number>;
   /** Unpublished attempts that need texts from the store, each with those texts. */
-  readonly fetch: ReadonlyMap<DueAttempt, LeftTexts>;
+  readonly fetch: ReadonlyMap<DueAttempt, UnfetchedTexts>;
 }
 
 /** What is needed of a run to build its messages. */
@@ -51,8 +51,8 @@ export interface PublishingRun {
   /** Ticks since the run began, on the clock of its Redis. */
   readonly nowTicks: number;
   readonly outbox: Pick<Outbox, 'hasCapacity'>;
-  readonly supplies: { readonly work: Pick<HeavyWork, 'covers'> };
-  readonly reported: Pick<ReportedTasks, 'trace'>;
+  readonly supplies: { readonly work: Pick<WorkReservation, 'covers'> };
+  readonly reported: Pick<TaskTelemetry, 'trace'>;
   readonly given: Pick<RunClientIds, 'take' | 'revokeOf'>;
 }
 
@@ -101,13 +101,13 @@ export function publicationsOf(
     clientIds: [] as string[],
     unpublished: new Set<DueAttempt>(),
     runAgain: new Set<number>(),
-    fetch: new Map<DueAttempt, LeftTexts>(),
+    fetch: new Map<DueAttempt, UnfetchedTexts>(),
   };
   let length = 0;
   let isFull = false;
   for (const attempt of attempts) {
     const built: Built | 'Later' =
-      isFull || !mayLeave(outbox, attempt) ? 'Later' : publicationOf(context, attempt, length);
+      isFull || !mayPublish(outbox, attempt) ? 'Later' : publicationOf(context, attempt, length);
     if (typeof built === 'object' && 'publish' in built) {
       addPublished(made, built);
       length += lengthOf(built.publish);
@@ -130,19 +130,19 @@ function addPublished(
 }
 
 interface Lacking {
-  readonly records: Recorded[];
+  readonly records: SlotRecord[];
   readonly runAgain: Set<number>;
-  readonly fetch: Map<DueAttempt, LeftTexts>;
+  readonly fetch: Map<DueAttempt, UnfetchedTexts>;
 }
 
-function addUnpublished({ records, runAgain, fetch }: Lacking, attempt: DueAttempt, lack: Failed | Lack): void {
+function addUnpublished({ records, runAgain, fetch }: Lacking, attempt: DueAttempt, lack: Failed | MissingInput): void {
   if ('runAgain' in lack) runAgain.add(lack.runAgain);
   else if ('fetch' in lack) fetch.set(attempt, lack.fetch);
   else records.push(lack);
 }
 
 /** Whether the message may be published now. The outbox accepts only as much as other brokers can soon take. */
-function mayLeave(outbox: PublishingRun['outbox'], { route }: DueAttempt): boolean {
+function mayPublish(outbox: PublishingRun['outbox'], { route }: DueAttempt): boolean {
   return route.sentBy === 'Store' || outbox.hasCapacity;
 }
 
@@ -160,13 +160,13 @@ function lengthOf({ dispatch }: Publish): number {
   return dispatch.by === 'Store' ? dispatch.message.length : dispatch.entry.length;
 }
 
-function dueSince({ view: { state }, nowTicks: atTicks }: Context, at: number): Recorded {
+function dueSince({ view: { state }, nowTicks: atTicks }: Context, at: number): SlotRecord {
   return { at, slot: { ...readSlot(state.slots, at), state: 'Scheduled', atTicks } };
 }
 
-type Failed = Recorded & Required<Pick<Recorded, 'keep'>>;
+type Failed = SlotRecord & Required<Pick<SlotRecord, 'keep'>>;
 /** `Full`: the message does not fit into this call. */
-type Built = Failed | Lack | Published | 'Full';
+type Built = Failed | MissingInput | Published | 'Full';
 interface Published {
   readonly publish: Publish;
   readonly prerequisite: StoredFailure | undefined;
@@ -177,12 +177,12 @@ function publicationOf(context: Context, attempt: DueAttempt, before: number): B
   const { view, outcome, nowTicks } = context;
   const { at, step, member } = attempt;
   const { state } = view;
-  const stands = readSlot(state.slots, at);
-  const keepsDue = stands.state === 'Scheduled' && countsFromDue(step);
-  const slot = { ...stands, atTicks: keepsDue ? stands.atTicks : nowTicks };
+  const current = readSlot(state.slots, at);
+  const keepsDue = current.state === 'Scheduled' && countsFromDue(step);
+  const slot = { ...current, atTicks: keepsDue ? current.atTicks : nowTicks };
   if (context.given.revokeOf({ step: step.index, member }) !== undefined)
     return { at, slot: { ...slot, state: 'Cancelled' }, keep: encodeFailure(revokedFailure) };
-  const called = attempted(view, () => callOf(view, step, member, outcome));
+  const called = tryBuildCall(view, () => callOf(view, step, member, outcome));
   if ('runAgain' in called || 'fetch' in called) return called;
   if ('failure' in called) {
     return { at, slot: { ...slot, state: failedAs(step) }, keep: encodeFailure(called.failure) };
@@ -225,14 +225,14 @@ function formFor(view: RunView, { step, member, route }: DueAttempt): MessageFor
   return { queue, carriesErrbacks, maxChildrenBytes, ...defined({ valuesAbove, join: joinFor(view, step, member) }) };
 }
 
-function attempted(
+function tryBuildCall(
   { plan, state }: RunView,
   build: () => DueCall,
-): Lack | { readonly call: DueCall } | { readonly failure: Failure } {
+): MissingInput | { readonly call: DueCall } | { readonly failure: Failure } {
   try {
     return { call: build() };
   } catch (error) {
-    const lack = lackOf(plan, state, error);
+    const lack = missingInputOf(plan, state, error);
     if (lack !== undefined) return lack;
     const failure = failureOfValue(error);
     if (failure === undefined) throw error;

@@ -5,7 +5,7 @@ import { errorTypeOfRun, errorTypeOfTask } from '#core/telemetry/error-types.ts'
 import { stepAt } from '#core/canvas/plan.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { taskIdOf, type RunIdentity } from '#core/workflow/publish/message.ts';
-import type { Recorded } from '#core/workflow/state/advance.ts';
+import type { SlotRecord } from '#core/workflow/state/advance.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { isInFlight, readSlot, slotStateAt, tickMs, type Slot } from '#core/workflow/state/slots.ts';
@@ -15,7 +15,7 @@ import type { LiveRunOptions, LiveRunPorts } from './live-run-options.ts';
 import { RunTrace, type TracedTask } from './run-trace.ts';
 
 /** The part of the run that the telemetry reads. */
-interface ReportedRun {
+interface TelemetryRun {
   readonly view: RunView;
   readonly identity: RunIdentity;
   readonly begunAtMs: number;
@@ -28,21 +28,21 @@ interface WrittenPass {
   readonly before: Decision['before'];
   /** When the decision was made. A short wait may be over before the store has replied. */
   readonly decidedAtTicks: number;
-  readonly records: readonly Recorded[];
+  readonly records: readonly SlotRecord[];
   readonly published: readonly DueAttempt[];
 }
 
 /** When tasks were published whose slots no longer record it, in ticks. */
 export type SentTimes = readonly (readonly [slot: number, atTicks: number])[];
 
-interface EndedAttempt extends Recorded {
+interface EndedAttempt extends SlotRecord {
   /** The slot while the attempt was in flight. */
   readonly former: Slot;
   readonly sentAtTicks: number | undefined;
 }
 
 /** Once a task is seen to run, its slot no longer records when it was published, so this class remembers that. */
-export class ReportedTasks {
+export class TaskTelemetry {
   /** Undefined when tracing is off. */
   readonly trace: RunTrace | undefined;
   readonly #namespace: string;
@@ -71,7 +71,7 @@ export class ReportedTasks {
 
   /** Records the telemetry of one pass. `routeOf` finds the route of an attempt that ended. */
   report(
-    run: ReportedRun,
+    run: TelemetryRun,
     { before, decidedAtTicks, records, published }: WrittenPass,
     routeOf: (slot: number) => Route | undefined,
   ): void {
@@ -89,12 +89,12 @@ export class ReportedTasks {
     this.#reportSent(published);
   }
 
-  #reportWait(run: ReportedRun, at: number, slot: Slot, sinceTicks: number): void {
+  #reportWait(run: TelemetryRun, at: number, slot: Slot, sinceTicks: number): void {
     if (this.trace !== undefined && slot.atTicks > sinceTicks)
       this.trace.addWait(tracedTask(run, at, slot, [sinceTicks, slot.atTicks]));
   }
 
-  #reportEnd(run: ReportedRun, ended: EndedAttempt, route: Route | undefined): void {
+  #reportEnd(run: TelemetryRun, ended: EndedAttempt, route: Route | undefined): void {
     const { at, slot, former, sentAtTicks } = ended;
     this.#sentAtTicks.delete(at);
     const queue = this.#queueOf(route);
@@ -114,7 +114,7 @@ export class ReportedTasks {
   }
 
   /** Reports that a round of the run is over. Idempotent. */
-  reportEnd({ view, identity, begunAtMs, nowTicks }: ReportedRun): void {
+  reportEnd({ view, identity, begunAtMs, nowTicks }: TelemetryRun): void {
     if (this.#endedRound === identity.round) return;
     this.#endedRound = identity.round;
     const startMs = begunAtMs + (identity.roundsAt.at(-1) ?? 0) * tickMs;
@@ -147,7 +147,7 @@ function secondsOf(ticks: number): number {
 }
 
 function tracedTask(
-  { view: { plan, state }, identity, begunAtMs }: ReportedRun,
+  { view: { plan, state }, identity, begunAtMs }: TelemetryRun,
   at: number,
   { attempt }: Slot,
   [start, end]: readonly [start: number, end: number],

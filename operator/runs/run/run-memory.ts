@@ -2,32 +2,32 @@
 // follows from it. A decision is applied optimistically, and then committed or rolled back when the store replies.
 import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
-import { alikeOf } from '#core/canvas/alike.ts';
+import { routingRepresentativesOf } from '#core/canvas/alike.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import { hasReference } from '#core/celery/large-value.ts';
 import type { AdvanceRequest, RunHead, StoredRun } from '#core/workflow/state/advance.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { Blocks } from '#core/workflow/evaluate/blocks.ts';
+import { EvaluationCache } from '#core/workflow/evaluate/blocks.ts';
 import type { GroupsOf } from '#core/workflow/decide/begin-maps.ts';
-import { decideHere, type Decision } from '#core/workflow/decide/decide.ts';
-import { dueWay } from '#core/workflow/evaluate/due-way.ts';
+import { decideInPlace, type Decision } from '#core/workflow/decide/decide.ts';
+import { routingClassOf } from '#core/workflow/evaluate/due-way.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
-import { judgeOf, type RunFacts } from '#core/workflow/decide/judge-conditions.ts';
+import { conditionEvaluatorOf, type RunFacts } from '#core/workflow/decide/judge-conditions.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { QueueRetry } from '#core/workflow/decide/record.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
-import type { KeptText } from '#core/workflow/state/left-texts.ts';
+import type { RetainedText } from '#core/workflow/state/left-texts.ts';
 import { slotBytes, slotStateAt, tickMs, ticksSince, writeSlot, type Moment } from '#core/workflow/state/slots.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { RetainedBudget } from '../memory/held-room.ts';
-import { KeptTexts } from '../memory/kept-texts.ts';
+import { RetainedTexts } from '../memory/kept-texts.ts';
 import { partsOfLongLists } from '../memory/long-list-parts.ts';
 import type { RunsMemory } from '../memory/runs-memory.ts';
 import type { StoreClock } from '../ports/store-clock.ts';
 import { Outbox } from './outbox.ts';
 
-export interface RunMemoryContext {
+export interface RunStateCacheContext {
   readonly run: RunFacts;
   readonly payloadLimits: PayloadLimits;
   /** The clock of the run's Redis. */
@@ -43,23 +43,23 @@ interface Before extends Pick<StoredRun, 'maps'> {
   readonly size: number;
   /** By slot. */
   readonly slots: ReadonlyMap<number, Uint8Array>;
-  readonly kept: ReadonlyMap<number, KeptText | undefined>;
+  readonly kept: ReadonlyMap<number, RetainedText | undefined>;
 }
 
 /**
  * Between `learn` and `settle` this copy is ahead of the store: `view` shows what was decided, and `remembered` what
  * was acknowledged.
  */
-export class RunMemory {
+export class RunStateCache {
   readonly plan: Plan;
   readonly outbox = new Outbox();
   /** The results and failures that the run retains, as far as they are in memory. */
-  readonly texts: KeptTexts;
-  readonly #context: RunMemoryContext;
+  readonly texts: RetainedTexts;
+  readonly #context: RunStateCacheContext;
   #head: RunHead;
   /** The slots are mutated in place. Code that keeps them must copy them. */
   #state: RunState;
-  #blocks = new Blocks();
+  #blocks = new EvaluationCache();
   #evaluation: Evaluation;
   /** The backlog counts as last written: how many due messages are held back, by queue. */
   #backlogCounts: ReadonlyMap<string, number>;
@@ -67,19 +67,19 @@ export class RunMemory {
   #before: Before | undefined;
   #failureLength = 0;
 
-  constructor(plan: Plan, stored: StoredRun, context: RunMemoryContext) {
+  constructor(plan: Plan, stored: StoredRun, context: RunStateCacheContext) {
     this.plan = plan;
     this.#context = context;
     this.#head = stored.head;
-    this.texts = new KeptTexts({
+    this.texts = new RetainedTexts({
       room: context.memory?.held ?? new RetainedBudget(),
       namespace: context.run.namespace,
-      mayLeave: (at) => this.#before?.kept.has(at) !== true && !this.#isFailure(at),
+      mayEvict: (at) => this.#before?.kept.has(at) !== true && !this.#isFailure(at),
     });
     this.#state = this.#stateOf(stored);
-    this.#takeTexts(stored);
+    this.#loadTexts(stored);
     this.#backlogCounts = stored.ledger;
-    this.outbox.take(stored.outbox);
+    this.outbox.load(stored.outbox);
     this.#evaluation = this.#evaluated();
   }
 
@@ -132,9 +132,9 @@ export class RunMemory {
     this.#head = stored.head;
     this.#before = undefined;
     this.#state = this.#stateOf(stored);
-    this.#takeTexts(stored);
-    this.#blocks = new Blocks();
-    this.outbox.take(stored.outbox);
+    this.#loadTexts(stored);
+    this.#blocks = new EvaluationCache();
+    this.outbox.load(stored.outbox);
     this.#backlogCounts = stored.ledger;
     this.#evaluation = this.#evaluated();
   }
@@ -142,20 +142,20 @@ export class RunMemory {
   /** Decides what follows from the observations. Call `learn` to apply the decision. */
   decide(seen: readonly Observation[], run48: string, retryOf: QueueRetry, groupsOf?: GroupsOf): Decision {
     const { run, payloadLimits } = this.#context;
-    const areFailuresMany = this.#failureLength > limits.wholeFailuresBytes;
+    const areFailuresMany = this.#failureLength > limits.fullFailuresBytes;
     const context = { ...this.#now(), run48, run, payloadLimits, blocks: this.#blocks, areFailuresMany, retryOf };
-    return decideHere(this.plan, this.#state, seen, { ...context, groupsOf });
+    return decideInPlace(this.plan, this.#state, seen, { ...context, groupsOf });
   }
 
   /** Applies a decision that is about to be written. `settle` or `forget` must follow. */
-  learn({ state, records, expansions, before, evaluation }: Decision): void {
+  applyDecision({ state, records, expansions, before, evaluation }: Decision): void {
     if (records.length + expansions.length > 0) {
       const { slots, maps } = this.#state;
       const kept = new Map(records.map(({ at }) => [at, this.texts.get(at)]));
       this.#before = { size: slots.length, slots: before, maps, kept };
     }
     this.#state = { ...state, kept: this.texts };
-    this.#keep(records);
+    this.#retain(records);
     this.#evaluation = evaluation;
   }
 
@@ -165,23 +165,23 @@ export class RunMemory {
     const { slots, maps, kept } = this.#acknowledged();
     this.#before = undefined;
     this.#state = this.#stateOf({ head: this.#head, slots, maps });
-    this.#takeTexts({ kept });
-    this.#blocks = new Blocks();
+    this.#loadTexts({ kept });
+    this.#blocks = new EvaluationCache();
     this.#evaluation = this.#evaluated();
   }
 
   /** Commits: the store has written the request and is now at this revision. */
   settle({ publishes, records, ledger }: AdvanceRequest, rev: number): void {
     this.#before = undefined;
-    this.texts.bound();
+    this.texts.enforceLimits();
     this.#head = { ...this.#head, rev };
     const { slots } = this.#state;
     for (const { at, slot } of [...records, ...publishes]) {
       writeSlot(slots, at, slot);
       this.#blocks.touch(at, this.#state.maps);
     }
-    this.#keep(records);
-    this.#passOn(partsOfLongLists(this.plan, this.#state, records));
+    this.#retain(records);
+    this.#evictListParts(partsOfLongLists(this.plan, this.#state, records));
     for (const { dispatch } of publishes) if (dispatch.by === 'Outbox') this.outbox.add(dispatch.entry);
     if (ledger.length > 0) {
       const all = new Map([...this.#backlogCounts, ...ledger.map(({ queue, held }) => [queue, held] as const)]);
@@ -194,10 +194,10 @@ export class RunMemory {
    * Evicts the parts of long lists. References stay in memory: they are short, and spare their tasks a second run if
    * Redis loses them.
    */
-  #passOn(parts: AdvanceRequest['records']): void {
+  #evictListParts(parts: AdvanceRequest['records']): void {
     if (parts.length === 0) return;
     const values = parts.filter(({ keep = '' }) => !hasReference(keep));
-    this.#context.memory?.passedThrough(parts.length, this.texts.leaveThese(values.map(({ at }) => at)));
+    this.#context.memory?.passedThrough(parts.length, this.texts.evictSlots(values.map(({ at }) => at)));
   }
 
   /**
@@ -210,16 +210,16 @@ export class RunMemory {
     if (due.some((at) => recorded.has(at))) return this.#evaluated();
     const published = new Set(publishes.map(({ at }) => at));
     const counts = new Map(dueCounts);
-    const alike = alikeOf(this.plan);
+    const alike = routingRepresentativesOf(this.plan);
     for (const at of published) {
       const step = stepAt(this.plan, stepMemberOfSlot(this.#state.maps, at).step);
-      const way = dueWay(alike, step, this.#state.slots, at);
+      const way = routingClassOf(alike, step, this.#state.slots, at);
       counts.set(way, (counts.get(way) ?? 1) - 1);
     }
     return { ...this.#evaluation, due: due.filter((at) => !published.has(at)), dueCounts: counts };
   }
 
-  #keep(records: AdvanceRequest['records']): void {
+  #retain(records: AdvanceRequest['records']): void {
     for (const { at, keep } of records) {
       if (keep === undefined) continue;
       if (this.texts.get(at) === undefined && this.#isFailure(at)) this.#failureLength += keep.length;
@@ -227,7 +227,7 @@ export class RunMemory {
     }
   }
 
-  #takeTexts({ kept }: Pick<StoredRun, 'kept'>): void {
+  #loadTexts({ kept }: Pick<StoredRun, 'kept'>): void {
     this.texts.replace(kept);
     this.#failureLength = 0;
     for (const [at, text] of kept)
@@ -239,11 +239,11 @@ export class RunMemory {
   }
 
   #evaluated(): Evaluation {
-    const judge = judgeOf(this.plan, this.#state, this.#context.run);
+    const judge = conditionEvaluatorOf(this.plan, this.#state, this.#context.run);
     return evaluate(this.plan, this.#state, { ...this.#now(), judge, blocks: this.#blocks });
   }
 
-  #acknowledged(): Pick<StoredRun, 'slots' | 'maps'> & { readonly kept: ReadonlyMap<number, KeptText> } {
+  #acknowledged(): Pick<StoredRun, 'slots' | 'maps'> & { readonly kept: ReadonlyMap<number, RetainedText> } {
     const { slots, maps } = this.#state;
     if (this.#before === undefined) return { slots, maps, kept: this.texts.all };
     const { size, slots: bytes, maps: mapsBefore, kept: texts } = this.#before;

@@ -53,7 +53,7 @@ export class RunTrace {
   readonly #isSampled: boolean;
   readonly #headers: TraceHeaders;
   readonly #stableName: string;
-  readonly #about: Readonly<Record<string, string>>;
+  readonly #attributes: Readonly<Record<string, string>>;
 
   private constructor(
     { traceId, spanId, isSampled }: Omit<SpanContext, 'spanId'> & { readonly spanId?: string },
@@ -68,7 +68,7 @@ export class RunTrace {
     this.#isSampled = isSampled;
     this.#headers = trace;
     this.#stableName = `workflow ${schedule ?? template ?? ''}`.trimEnd();
-    this.#about = {
+    this.#attributes = {
       ...{ 'k8s.namespace.name': namespace, 'arpeggio.workflow': name },
       ...defined({ 'arpeggio.schedule': schedule, 'arpeggio.template': template }),
     };
@@ -86,8 +86,8 @@ export class RunTrace {
 
   /** The headers with which a worker's span becomes a part of this trace. */
   headersOf(id: TaskId): TraceHeaders {
-    const own = { traceId: this.#traceId, spanId: taskSpanId(id), isSampled: this.#isSampled };
-    return { ...this.#headers, traceparent: encodeTraceparent(own) };
+    const context = { traceId: this.#traceId, spanId: taskSpanId(id), isSampled: this.#isSampled };
+    return { ...this.#headers, traceparent: encodeTraceparent(context) };
   }
 
   addTask({ id, task, round, ...times }: TracedTask, { queue, routingKey, ...end }: TracedEnd): void {
@@ -114,7 +114,7 @@ export class RunTrace {
 
   addRound({ round }: RunIdentity, state: string, end: TracedRound): void {
     this.#add({
-      ...{ kind: 'Internal', name: `workflow ${this.#about['arpeggio.workflow'] ?? ''}`, ...end },
+      ...{ kind: 'Internal', name: `workflow ${this.#attributes['arpeggio.workflow'] ?? ''}`, ...end },
       ...{ spanId: runSpanId(this.#run48, round), parentId: round === 0 ? this.#parentId : runSpanId(this.#run48, 0) },
       ...{ outcome: state.toLowerCase(), stableName: this.#stableName, attributes: { 'arpeggio.round': round } },
     });
@@ -122,7 +122,7 @@ export class RunTrace {
 
   #add(span: Omit<Parameters<Tracing['add']>[0], 'traceId' | 'isSampled'>): void {
     if (!this.#isSampled) return;
-    const attributes = { ...this.#about, ...span.attributes };
+    const attributes = { ...this.#attributes, ...span.attributes };
     this.#tracing.add({
       ...span,
       traceId: this.#traceId,

@@ -9,7 +9,7 @@ type Counts = ReadonlyMap<string, number>;
 /** A run, and whether its driver considers it active. */
 interface Driven {
   readonly run: LiveRun;
-  readonly isGoingOn: boolean;
+  readonly isActive: boolean;
 }
 
 /** `count` is called several times a second, so it recounts only the runs that have changed. */
@@ -25,27 +25,27 @@ export class ScheduledTasks {
 
   forget(driven: Driven): void {
     this.#changed.delete(driven);
-    this.#takeOut(driven);
+    this.#subtract(driven);
   }
 
   count(): Counts {
-    for (const driven of this.#changed) this.#countAgain(driven);
+    for (const driven of this.#changed) this.#recount(driven);
     this.#changed.clear();
     return new Map(this.#sums);
   }
 
-  #countAgain(driven: Driven): void {
+  #recount(driven: Driven): void {
     const { run } = driven;
-    const waits = driven.isGoingOn && run.view.evaluation.nextDueTicks !== undefined;
+    const waits = driven.isActive && run.view.evaluation.nextDueTicks !== undefined;
     if (waits && this.#known.get(driven)?.rev === run.rev) return;
-    this.#takeOut(driven);
+    this.#subtract(driven);
     if (!waits) return;
     const counts = countIn(run);
     this.#known.set(driven, { rev: run.rev, counts });
     this.#add(counts, 1);
   }
 
-  #takeOut(driven: Driven): void {
+  #subtract(driven: Driven): void {
     this.#add(this.#known.get(driven)?.counts ?? new Map(), -1);
     this.#known.delete(driven);
   }

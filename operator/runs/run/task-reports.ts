@@ -6,7 +6,7 @@ import { taskSlotOf } from '#core/workflow/state/layout.ts';
 import type { AttemptReport, LastErrors, Observation } from '#core/workflow/decide/observation.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
-import type { Workers } from '#core/workflow/status/whereabouts.ts';
+import type { WorkersBySlot } from '#core/workflow/status/whereabouts.ts';
 import { LatestBySlot } from './latest-by-slot.ts';
 
 /** The latest reports, workers and errors of one run's tasks, by slot. */
@@ -27,7 +27,7 @@ export class TaskReports {
     return this.#reports.all;
   }
 
-  get workers(): Workers {
+  get workers(): WorkersBySlot {
     return this.#workers.all;
   }
 

@@ -1,10 +1,10 @@
 // Types for a pass: one cycle of the engine over a run, which decides from new observations and then writes all changes
 // to Redis at once.
 import { limits } from '#core/base/limits.ts';
-import type { AdvanceAnswer } from '#core/workflow/state/advance.ts';
+import type { AdvanceResponse } from '#core/workflow/state/advance.ts';
 import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';
 
-type Refusal = Exclude<AdvanceAnswer, { ok: true }>['refusal'];
+type Refusal = Exclude<AdvanceResponse, { ok: true }>['refusal'];
 
 /** The outcome of one pass. The caller decides what to do about it. */
 export type PassOutcome =
@@ -18,7 +18,7 @@ export type PassOutcome =
   | { readonly did: 'Lost'; readonly recovered: RecoveredRun | undefined; readonly isOfCache?: true };
 
 /** True when the pass was not refused and found no data loss, so that the run may continue from it. */
-export function isDone(outcome: PassOutcome): outcome is Extract<PassOutcome, { readonly did: 'Nothing' | 'Something' }> {
+export function isPassAccepted(outcome: PassOutcome): outcome is Extract<PassOutcome, { readonly did: 'Nothing' | 'Something' }> {
   return outcome.did === 'Nothing' || outcome.did === 'Something';
 }
 

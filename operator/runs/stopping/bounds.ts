@@ -6,11 +6,11 @@ import { tickMs } from '#core/workflow/state/slots.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
-import { OverdueMessages } from './overdue-messages.ts';
-import { askBack, stopAll } from './withdraw.ts';
+import { OverdueReasons } from './overdue-messages.ts';
+import { tryWithdraw, stopAll } from './withdraw.ts';
 
 /** Delay before a broker that did not respond is tried again. */
-const askAgainMs = 1_000;
+const retryDelayMs = 1_000;
 
 /**
  * Ends overdue attempts. An attempt that waited too long ends only if its message could be withdrawn. Otherwise a
@@ -26,14 +26,14 @@ export async function endOverdue(
     const sentOf = (each: Overdue): readonly Outstanding[] =>
       [outstanding.get(keyOf(each))].filter((sent) => sent !== undefined);
     const waited = overdue.filter(({ by }) => by === 'Withdraw').flatMap(sentOf);
-    const messages = new OverdueMessages(driver.run);
+    const messages = new OverdueReasons(driver.run);
     const described = overdue.map((each) => ({ ...each, message: messages.of(each, outstanding.get(keyOf(each))) }));
-    const { withdrawn, unanswered } = await askBack(waited, ports);
+    const { withdrawn, unanswered } = await tryWithdraw(waited, ports);
     const unknown = new Set(unanswered.map(keyOf));
     const taken = new Set(withdrawn.map(keyOf));
     for (const each of described) if (!unknown.has(keyOf(each))) end(driver, each, taken.has(keyOf(each)));
     await stopAll(overdue.filter(({ by }) => by === 'Fail').flatMap(sentOf), ports);
-    if (unanswered.length > 0) return Math.min(askAgainMs, msUntil(driver, nextTicks ?? Infinity));
+    if (unanswered.length > 0) return Math.min(retryDelayMs, msUntil(driver, nextTicks ?? Infinity));
   }
   return nextTicks === undefined ? undefined : msUntil(driver, nextTicks);
 }

@@ -2,9 +2,9 @@
 // Waiting messages are withdrawn, and running tasks are revoked.
 import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { goesOn } from '#core/workflow/decide/observe-note.ts';
+import { isAttemptActive } from '#core/workflow/decide/observe-note.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
-import { isCalledOff } from '#core/workflow/state/given-up.ts';
+import { isCancelledOrAborted } from '#core/workflow/state/given-up.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
 import { readAttemptEvents } from '../ports/attempt-notes.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
@@ -14,12 +14,12 @@ import { withdraw } from './withdraw.ts';
 
 const stopGraceMs = limits.stopGraceSeconds * 1_000;
 /** The interval at which revokes are repeated. A worker that began a task since the last one has not received it. */
-const askAgainMs = 5_000;
+const revokeIntervalMs = 5_000;
 /**
  * Minimum interval between searches for an aborted element. The rest of its run continues, and each of the run's passes
  * would trigger one.
  */
-const shortestPauseMs = 250;
+const minIntervalMs = 250;
 
 /**
  * Tasks that have not stopped after the grace period are recorded as `Unstoppable`. Handlers are left alone. When
@@ -29,8 +29,8 @@ export class Cancellation {
   readonly #driver: DrivenRun;
   readonly #ports: Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results'>;
   /** When each running task was first revoked, by the id of its message. */
-  #askedAtMs: ReadonlyMap<string, number> | undefined;
-  #passedAtMs = -Infinity;
+  #revokedAtMs: ReadonlyMap<string, number> | undefined;
+  #enforcedAtMs = -Infinity;
   #isBusy = false;
 
   constructor(driver: DrivenRun, ports: Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results'>) {
@@ -40,50 +40,50 @@ export class Cancellation {
 
   /** Forgets earlier calls, once nothing is cancelled any more. */
   reset(): void {
-    this.#askedAtMs = undefined;
-    this.#passedAtMs = -Infinity;
+    this.#revokedAtMs = undefined;
+    this.#enforcedAtMs = -Infinity;
   }
 
   /**
    * Withdraws and revokes the cancelled tasks. Idempotent. Returns the milliseconds until the next call is due, or
    * undefined when none is needed.
    */
-  async pursue(): Promise<number | undefined> {
+  async enforce(): Promise<number | undefined> {
     if (this.#isBusy) return undefined;
     const nowMs = this.#ports.clock.nowMs();
-    const pauseMs = this.#passedAtMs + shortestPauseMs - nowMs;
-    if (pauseMs > 0 && this.#driver.run.view.state.cancelled === '') return Math.min(pauseMs, shortestPauseMs);
-    this.#passedAtMs = nowMs;
+    const pauseMs = this.#enforcedAtMs + minIntervalMs - nowMs;
+    if (pauseMs > 0 && this.#driver.run.view.state.cancelled === '') return Math.min(pauseMs, minIntervalMs);
+    this.#enforcedAtMs = nowMs;
     this.#isBusy = true;
     try {
-      return await this.#pass();
+      return await this.#enforceOnce();
     } finally {
       this.#isBusy = false;
     }
   }
 
-  async #pass(): Promise<number | undefined> {
+  async #enforceOnce(): Promise<number | undefined> {
     const { plan, state } = this.#driver.run.view;
-    const members = outstandingOf(this.#driver).filter((each) => isCalledOff(plan, state, each));
+    const members = outstandingOf(this.#driver).filter((each) => isCancelledOrAborted(plan, state, each));
     if (members.length === 0) return undefined;
     const withdrawn = await withdraw(await this.#mayWait(members), this.#ports);
     for (const each of withdrawn) this.#end(each, 'Cancelled', 'its message was taken back from the queue');
-    const gone = new Set(withdrawn);
-    return this.#stop(members.filter((each) => !gone.has(each)));
+    const removed = new Set(withdrawn);
+    return this.#stop(members.filter((each) => !removed.has(each)));
   }
 
   async #stop(running: readonly Outstanding[]): Promise<number | undefined> {
     const nowMs = this.#ports.clock.nowMs();
-    const asked = new Map(running.map(({ messageId }) => [messageId, this.#askedAtMs?.get(messageId) ?? nowMs]));
-    this.#askedAtMs = asked;
-    const leftMs = ({ messageId }: Outstanding): number => (asked.get(messageId) ?? nowMs) + stopGraceMs - nowMs;
-    for (const each of running.filter((task) => leftMs(task) <= 0)) {
+    const revokedAtMs = new Map(running.map(({ messageId }) => [messageId, this.#revokedAtMs?.get(messageId) ?? nowMs]));
+    this.#revokedAtMs = revokedAtMs;
+    const remainingGraceMs = ({ messageId }: Outstanding): number => (revokedAtMs.get(messageId) ?? nowMs) + stopGraceMs - nowMs;
+    for (const each of running.filter((task) => remainingGraceMs(task) <= 0)) {
       this.#end(each, 'Unstoppable', `it was asked to stop and had not ${limits.stopGraceSeconds} s later`);
     }
-    const inGrace = running.filter((each) => leftMs(each) > 0);
+    const inGrace = running.filter((each) => remainingGraceMs(each) > 0);
     if (inGrace.length === 0) return undefined;
-    await this.#ask(inGrace);
-    return inGrace.reduce((minMs, each) => Math.min(minMs, leftMs(each)), askAgainMs);
+    await this.#revoke(inGrace);
+    return inGrace.reduce((minMs, each) => Math.min(minMs, remainingGraceMs(each)), revokeIntervalMs);
   }
 
   /**
@@ -95,11 +95,11 @@ export class Cancellation {
     const running = members.filter(({ slot }) => slotStateAt(slots, slot) === 'Running');
     const ids = running.map(({ id }) => id);
     const events = await readAttemptEvents(this.#ports, ids).catch(() => []);
-    const goingOn = new Set(running.filter((_, index) => goesOn(events[index])));
-    return members.filter((each) => !goingOn.has(each));
+    const active = new Set(running.filter((_, index) => isAttemptActive(events[index])));
+    return members.filter((each) => !active.has(each));
   }
 
-  async #ask(running: readonly Outstanding[]): Promise<void> {
+  async #revoke(running: readonly Outstanding[]): Promise<void> {
     try {
       await this.#ports.broker.revoke(new Set(running.map(({ messageId }) => messageId)));
     } catch (error) {

@@ -1,7 +1,7 @@
 // Formats the error message of a task that exceeded a time limit, naming what it was waiting for: a suspension, a
 // missing route, the cache, `maxParallel` or a paused queue.
 import { stepAt } from '#core/canvas/plan.ts';
-import { counted } from '#core/why/why.ts';
+import { pluralize } from '#core/why/why.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import type { Overdue } from '#core/workflow/status/overdue.ts';
 import type { Route } from '../ports/route.ts';
@@ -12,7 +12,7 @@ import { membersInFlight } from '../window/due-attempts.ts';
 const suspended = 'the Workflow was suspended';
 
 /** Create one for each check of a run, because it caches the number of tasks in flight. */
-export class OverdueMessages {
+export class OverdueReasons {
   readonly #run: LiveRun;
   #inFlight: number | undefined;
 
@@ -50,7 +50,7 @@ export class OverdueMessages {
     this.#inFlight ??= membersInFlight(this.#run.view);
     return this.#inFlight < maxParallel
       ? undefined
-      : `spec.maxParallel let ${counted(maxParallel, 'task')} run at once`;
+      : `spec.maxParallel let ${pluralize(maxParallel, 'task')} run at once`;
   }
 
   #keptInOutboxBy({ messageId }: Outstanding): string | undefined {

@@ -5,7 +5,7 @@ import type { DrivenRun } from '../run/driven-run.ts';
 import type { LiveRun } from '../run/live-run.ts';
 
 /** Forwards observations to a run, and knows whether the run has processed them. */
-export class OwnObservations implements DrivenRun {
+export class PendingObservations implements DrivenRun {
   readonly run: LiveRun;
   readonly #driver: DrivenRun;
   #last: Observation | undefined;

@@ -5,13 +5,13 @@ import { decodeTaskId } from '#core/base/task-id.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
 import { readError } from '#core/workflow/state/failure.ts';
-import { isCalledOff } from '#core/workflow/state/given-up.ts';
+import { isCancelledOrAborted } from '#core/workflow/state/given-up.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
 import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
-import { askBack, type AskedBack } from './withdraw.ts';
+import { tryWithdraw, type WithdrawalOutcome } from './withdraw.ts';
 
 /** Batches the searches for revoked messages of one engine. */
 export class RevokedMessages {
@@ -35,17 +35,17 @@ export class RevokedMessages {
    * Handles a stored REVOKED. Returns the search for its message, or undefined if none is needed. A search resolves to
    * the ids of the attempts that a worker had already claimed.
    */
-  takeBack(id: string, text: string): Promise<ReadonlySet<string>> | undefined {
+  withdrawRevoked(id: string, text: string): Promise<ReadonlySet<string>> | undefined {
     const waiting = mayBeUnheld(text) ? this.#waiting(id) : undefined;
     if (waiting === undefined) return undefined;
     if (this.#searches.has(id)) return this.#searches.get(id);
     const search = async (): Promise<ReadonlySet<string>> => {
       const all = [...this.#next.values()];
       this.#next.clear();
-      const asked = await askBack(all, this.#ports).finally(() => {
+      const outcome = await tryWithdraw(all, this.#ports).finally(() => {
         for (const each of all) this.#searches.delete(each.id);
       });
-      return takenAmong(all, asked);
+      return takenAmong(all, outcome);
     };
     if (this.#next.size === 0) this.#searched = this.#searched.then(search, search);
     this.#next.set(id, waiting);
@@ -60,7 +60,7 @@ export class RevokedMessages {
     if (fields === undefined || driver === undefined) return undefined;
     const { identity, view } = driver.run;
     const at = taskSlotOf(view.plan, view.state.maps, fields);
-    if (at === undefined || isCalledOff(view.plan, view.state, fields)) return undefined;
+    if (at === undefined || isCancelledOrAborted(view.plan, view.state, fields)) return undefined;
     const slot = readSlot(view.state.slots, at);
     const position = { step: fields.step, member: fields.member, attempt: slot.attempt };
     if (!isInFlight(slot.state) || taskIdOf(identity, position) !== id) return undefined;
@@ -68,7 +68,7 @@ export class RevokedMessages {
   }
 }
 
-function takenAmong(all: readonly Outstanding[], { withdrawn, unanswered }: AskedBack): ReadonlySet<string> {
+function takenAmong(all: readonly Outstanding[], { withdrawn, unanswered }: WithdrawalOutcome): ReadonlySet<string> {
   const others = new Set([...withdrawn, ...unanswered]);
   return new Set(all.filter((each) => !others.has(each)).map(({ id }) => id));
 }

@@ -3,7 +3,7 @@
 import { tickMs } from '#core/workflow/state/slots.ts';
 import { endOverdue } from './bounds.ts';
 import { Cancellation } from './cancellation.ts';
-import { OwnObservations } from './own-observations.ts';
+import { PendingObservations } from './own-observations.ts';
 import { Suspension } from './suspension.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
@@ -27,42 +27,42 @@ export class RunAlarm {
   readonly #ports: AlarmPorts;
   readonly #cancellation: Cancellation;
   readonly suspension: Suspension;
-  readonly #ofCancel: OwnObservations;
-  readonly #ofLimits: OwnObservations;
-  #takeBack: () => void = () => undefined;
+  readonly #ofCancel: PendingObservations;
+  readonly #ofLimits: PendingObservations;
+  #cancelTimer: () => void = () => undefined;
   #isClosed = false;
 
   constructor(driver: DrivenRun, ports: AlarmPorts) {
     this.#driver = driver;
     this.#ports = ports;
-    this.#ofCancel = new OwnObservations(driver);
-    this.#ofLimits = new OwnObservations(driver);
+    this.#ofCancel = new PendingObservations(driver);
+    this.#ofLimits = new PendingObservations(driver);
     this.#cancellation = new Cancellation(this.#ofCancel, ports);
     this.suspension = new Suspension(driver, ports);
   }
 
   /** Does what is due by now, and sets the timer for what comes next. */
-  async attend(): Promise<void> {
+  async runDue(): Promise<void> {
     const { state, evaluation } = this.#driver.run.view;
     const isStopping = state.cancelled !== '' || evaluation.isStopping === true;
     if (!isStopping) this.#cancellation.reset();
     // A check that is skipped needs no timer: more passes follow, and each pause between them leads here again.
     const waits = [
-      isStopping && this.#ofCancel.areDecided ? await this.#cancellation.pursue() : undefined,
+      isStopping && this.#ofCancel.areDecided ? await this.#cancellation.enforce() : undefined,
       this.#ofLimits.areDecided ? await endOverdue(this.#ofLimits, this.#ports) : undefined,
-      this.suspension.isNeeded ? await this.suspension.pursue() : undefined,
+      this.suspension.isNeeded ? await this.suspension.enforce() : undefined,
       this.#untilTicks(evaluation.nextDueTicks),
       this.#untilDeadline(),
     ].filter((wait) => wait !== undefined);
-    this.#takeBack();
+    this.#cancelTimer();
     if (waits.length === 0 || this.#isClosed) return;
     const waitMs = Math.min(maxTimerMs, ...waits);
-    this.#takeBack = this.#ports.clock.after(waitMs, () => this.#driver.schedule());
+    this.#cancelTimer = this.#ports.clock.after(waitMs, () => this.#driver.schedule());
   }
 
   close(): void {
     this.#isClosed = true;
-    this.#takeBack();
+    this.#cancelTimer();
   }
 
   #untilTicks(ticks: number | undefined): number | undefined {

@@ -9,17 +9,17 @@ import { byQueue, outstandingOf } from '../run/outstanding.ts';
  * Messages that were set aside return by themselves after this time, for example if the run was resumed while no
  * operator ran.
  */
-const ASIDE_MS = 30_000;
-const AGAIN_MS = 5_000;
+const SET_ASIDE_TTL_MS = 30_000;
+const RENEW_INTERVAL_MS = 5_000;
 /** By then, messages that were just published have been parked. */
-const SORTED_MS = 1_000;
+const PARKING_DELAY_MS = 1_000;
 
 /** Renews the set-aside while the run is suspended, and ends it afterwards. */
 export class Suspension {
   readonly #driver: DrivenRun;
   readonly #ports: Pick<RunPorts, 'broker' | 'log' | 'clock'>;
   /** When to renew. Undefined while nothing is set aside. */
-  #againAtMs: number | undefined;
+  #renewAtMs: number | undefined;
 
   constructor(driver: DrivenRun, ports: Pick<RunPorts, 'broker' | 'log' | 'clock'>) {
     this.#driver = driver;
@@ -35,22 +35,22 @@ export class Suspension {
    * them.
    */
   get isResumed(): boolean {
-    return this.#againAtMs !== undefined && !this.#isSuspended;
+    return this.#renewAtMs !== undefined && !this.#isSuspended;
   }
 
   /** Returns the milliseconds until the next call is due, or undefined when none is needed. */
-  async pursue(): Promise<number | undefined> {
+  async enforce(): Promise<number | undefined> {
     const nowMs = this.#ports.clock.nowMs();
     if (!this.#isSuspended) {
-      if (!(await this.#setAside(0))) return SORTED_MS;
-      this.#againAtMs = undefined;
+      if (!(await this.#setAside(0))) return PARKING_DELAY_MS;
+      this.#renewAtMs = undefined;
       return undefined;
     }
-    if (this.#againAtMs !== undefined && this.#againAtMs > nowMs) return this.#againAtMs - nowMs;
+    if (this.#renewAtMs !== undefined && this.#renewAtMs > nowMs) return this.#renewAtMs - nowMs;
     if (this.#keyed().size === 0) return undefined;
-    const waitMs = this.#againAtMs === undefined ? SORTED_MS : AGAIN_MS;
-    this.#againAtMs = nowMs + waitMs;
-    await this.#setAside(ASIDE_MS);
+    const waitMs = this.#renewAtMs === undefined ? PARKING_DELAY_MS : RENEW_INTERVAL_MS;
+    this.#renewAtMs = nowMs + waitMs;
+    await this.#setAside(SET_ASIDE_TTL_MS);
     return waitMs;
   }
 

@@ -13,7 +13,7 @@ import type { RunPorts } from '../ports/run-ports.ts';
 type BrokerPorts = Pick<RunPorts, 'broker' | 'log'>;
 
 /** The outcome of withdrawing messages. A message that is in neither list was already claimed by a worker. */
-export interface AskedBack {
+export interface WithdrawalOutcome {
   readonly withdrawn: readonly Outstanding[];
   /** Messages whose whereabouts are unknown: their broker did not respond, or they are being sent right now. */
   readonly unanswered: readonly Outstanding[];
@@ -27,16 +27,16 @@ export async function withdraw(
   outstanding: readonly Outstanding[],
   ports: BrokerPorts,
 ): Promise<readonly Outstanding[]> {
-  return (await askBack(outstanding, ports)).withdrawn;
+  return (await tryWithdraw(outstanding, ports)).withdrawn;
 }
 
 /**
  * Like `withdraw`, but also returns the messages whose fate is unknown. Messages that were not sent yet need no request
  * to a broker.
  */
-export async function askBack(outstanding: readonly Outstanding[], { broker, log }: BrokerPorts): Promise<AskedBack> {
-  const { withheld: withdrawn, leaving: unanswered, sent: asked } = withhold(outstanding);
-  for (const [queue, sent] of byQueue(asked)) {
+export async function tryWithdraw(outstanding: readonly Outstanding[], { broker, log }: BrokerPorts): Promise<WithdrawalOutcome> {
+  const { withheld: withdrawn, leaving: unanswered, sent: inBroker } = withhold(outstanding);
+  for (const [queue, sent] of byQueue(inBroker)) {
     try {
       const removed = await broker.withdraw(queue, new Set(sent.map(({ messageId }) => messageId)));
       withdrawn.push(...sent.filter(({ messageId }) => removed.has(messageId)));
@@ -86,23 +86,23 @@ export async function stopStored(
   queues: readonly string[],
   ports: BrokerPorts,
 ): Promise<boolean> {
-  const ids = new Set([...inFlightIds(run48, stored), ...leftIds(stored)]);
-  let isAnswered = true;
+  const ids = new Set([...inFlightIds(run48, stored), ...outboxIds(stored)]);
+  let didRespond = true;
   for (const queue of queues) {
     if (ids.size === 0) break;
     try {
       for (const id of await ports.broker.withdraw(queue, ids)) ids.delete(id);
     } catch (error) {
-      isAnswered = false;
+      didRespond = false;
       ports.log.warn({ queue, error: errorText(error) }, 'could not take back what waits; its results will be ignored');
     }
   }
   const isRevoked = await revoke(ids, ports);
-  return ids.size === 0 || (isAnswered && isRevoked) || stored.outbox.length === 0;
+  return ids.size === 0 || (didRespond && isRevoked) || stored.outbox.length === 0;
 }
 
 /** The ids of the messages in the outbox. It is unknown whether their broker has them. */
-function leftIds({ outbox }: StoredRun): readonly string[] {
+function outboxIds({ outbox }: StoredRun): readonly string[] {
   return outbox.map((text) => outboxMessageOf(text).id);
 }
 

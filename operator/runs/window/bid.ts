@@ -1,6 +1,6 @@
 // Data types of backpressure: what each team and run holds in a queue, and how many more messages a run wants to
 // publish there. Permits to publish are distributed fairly from these.
-import type { RecentCount } from './recent-count.ts';
+import type { SlidingWindowCounter } from './recent-count.ts';
 
 /** The runs that share one fair part of a queue. */
 export interface Team {
@@ -13,7 +13,7 @@ export interface Team {
 }
 
 /** One run's usage of one queue. */
-export interface Part {
+export interface RunUsage {
   readonly run: string;
   readonly team: Team;
   /** The run's requests, by priority. */
@@ -23,12 +23,12 @@ export interface Part {
   /** The number of permits that are reserved for it. */
   allotted: number;
   /** The tasks that ended within the last second. */
-  readonly endedLately: RecentCount;
+  readonly recentlyEnded: SlidingWindowCounter;
 }
 
 /** What one run wants to publish to one queue at one priority. */
 export interface Bid {
-  readonly part: Part;
+  readonly part: RunUsage;
   readonly priority: number;
   /** Attempts that are due and not granted. */
   wanted: number;
@@ -37,6 +37,6 @@ export interface Bid {
   allottedAtMs: number;
 }
 
-export function heldBy({ inFlight, allotted }: Part): number {
+export function heldBy({ inFlight, allotted }: RunUsage): number {
   return inFlight + allotted;
 }

@@ -1,14 +1,14 @@
 // Collects the task attempts that a run could publish now, with their routes and priorities, within the run's
 // `maxParallel`. Backpressure then decides how many of them are published.
-import { alikeOf } from '#core/canvas/alike.ts';
+import { routingRepresentativesOf } from '#core/canvas/alike.ts';
 import { stepAt, type TaskStep } from '#core/canvas/plan.ts';
-import { dueWay, stepOfWay } from '#core/workflow/evaluate/due-way.ts';
+import { routingClassOf, stepOfRoutingClass } from '#core/workflow/evaluate/due-way.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { isInFlight, readSlot, slotStateAt } from '#core/workflow/state/slots.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { isRoute, type NoRoute, type Route, type RouteCache } from '../ports/route.ts';
-import { usualPriority } from './window.ts';
+import { defaultPriority } from './window.ts';
 
 /** A due step without a route, and why it has none. */
 export interface Blocked extends NoRoute {
@@ -53,8 +53,8 @@ export interface DueAttemptsContext {
 export function dueAttemptsOf(view: RunView, { routes, suspended, maxParallel }: DueAttemptsContext): DueAttempts {
   const list = new DueAttemptList(maxParallel === undefined ? Infinity : maxParallel - membersInFlight(view));
   if (!suspended) {
-    for (const at of view.evaluation.due) addNamed(list, view, { at, routes });
-    for (const [way, count] of view.evaluation.dueCounts) addUnnamed(list, view, { way, count, routes });
+    for (const at of view.evaluation.due) addListed(list, view, { at, routes });
+    for (const [way, count] of view.evaluation.dueCounts) addUnlisted(list, view, { way, count, routes });
   }
   list.attempts.sort((a, b) => b.priority - a.priority);
   const { counts, attempts, blocked, stranded } = list;
@@ -88,7 +88,7 @@ class DueAttemptList {
   }
 }
 
-function addNamed(
+function addListed(
   list: DueAttemptList,
   view: RunView,
   { at, routes }: { readonly at: number; readonly routes: RouteCache },
@@ -98,7 +98,7 @@ function addNamed(
   const step = taskAt(view, position.step);
   const slot = readSlot(state.slots, at);
   const route = routes.find(step, slot);
-  const way = dueWay(alikeOf(view.plan), step, state.slots, at);
+  const way = routingClassOf(routingRepresentativesOf(view.plan), step, state.slots, at);
   list.named.set(way, (list.named.get(way) ?? 0) + 1);
   if (!isRoute(route)) {
     list.blocked ??= { step: step.index, ...route };
@@ -112,22 +112,22 @@ function addNamed(
 }
 
 /** Counts the due attempts of one routing class (`dueWay`) that the evaluation does not list individually. */
-function addUnnamed(
+function addUnlisted(
   list: DueAttemptList,
   view: RunView,
   { way, count, routes }: { readonly way: number; readonly count: number; readonly routes: RouteCache },
 ): void {
-  const { step: index, escalated } = stepOfWay(alikeOf(view.plan), way);
+  const { step: index, escalated } = stepOfRoutingClass(routingRepresentativesOf(view.plan), way);
   const step = taskAt(view, index);
-  const unnamed = count - (list.named.get(way) ?? 0);
-  const route = unnamed > 0 ? routes.find(step, { attempt: escalated ? 1 : 0, lost: 0 }) : undefined;
+  const unlisted = count - (list.named.get(way) ?? 0);
+  const route = unlisted > 0 ? routes.find(step, { attempt: escalated ? 1 : 0, lost: 0 }) : undefined;
   if (route === undefined || !isRoute(route)) return;
-  const taken = list.take(step, unnamed);
+  const taken = list.take(step, unlisted);
   if (taken > 0) list.add(route.queue, priorityOf(step, route), taken);
 }
 
 function priorityOf({ priority }: TaskStep, route: Route): number {
-  return priority ?? route.usualPriority ?? usualPriority;
+  return priority ?? route.defaultPriority ?? defaultPriority;
 }
 
 function taskAt({ plan }: RunView, index: number): TaskStep {

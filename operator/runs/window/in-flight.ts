@@ -19,13 +19,13 @@ interface Grant {
 }
 
 /** The permits of one run. */
-export class InFlight {
+export class RunPermits {
   readonly #uid: string;
   readonly #backpressure: Backpressure;
   /** Granted permits whose messages wait for texts from the store, by priority and queue. */
   #kept = new Map<string, number>();
   /** The queue of each expedited attempt in flight, by its slot. */
-  readonly #ahead = new Map<number, string>();
+  readonly #expedited = new Map<number, string>();
 
   constructor(uid: string, backpressure: Backpressure) {
     this.#uid = uid;
@@ -37,7 +37,7 @@ export class InFlight {
     const counts = new Map<string, number>();
     forEachTaskSlot(plan, maps, (_step, _member, at) => {
       const queue = isInFlight(slotStateAt(slots, at)) ? queueOf(at) : undefined;
-      if (queue === undefined) this.#ahead.delete(at);
+      if (queue === undefined) this.#expedited.delete(at);
       else counts.set(queue, (counts.get(queue) ?? 0) + 1);
     });
     this.#kept.clear();
@@ -48,25 +48,25 @@ export class InFlight {
    * Releases the permits of the attempts that a decision ended. Those that no worker finished do not count as
    * throughput.
    */
-  landed({ landed, unanswered }: Pick<Decision, 'landed' | 'unanswered'>, queueOf: QueueOf): void {
+  releaseEnded({ landed, unanswered }: Pick<Decision, 'landed' | 'unanswered'>, queueOf: QueueOf): void {
     const ended = new Map<string, number>();
-    const gone = new Map<string, number>();
+    const removed = new Map<string, number>();
     for (const at of landed) {
-      this.#ahead.delete(at);
+      this.#expedited.delete(at);
       const queue = queueOf(at);
-      const counts = unanswered.has(at) ? gone : ended;
+      const counts = unanswered.has(at) ? removed : ended;
       if (queue !== undefined) counts.set(queue, (counts.get(queue) ?? 0) + 1);
     }
-    const aheadIn = (queue: string): number => [...this.#ahead.values()].filter((each) => each === queue).length;
+    const aheadIn = (queue: string): number => [...this.#expedited.values()].filter((each) => each === queue).length;
     for (const [queue, count] of ended) this.#backpressure.recordEnded(this.#uid, queue, count, aheadIn(queue));
-    for (const [queue, count] of gone) this.#backpressure.recordRemoved(this.#uid, queue, count, aheadIn(queue));
+    for (const [queue, count] of removed) this.#backpressure.recordRemoved(this.#uid, queue, count, aheadIn(queue));
   }
 
   /** Acquires permits, and returns the due attempts that may be published now, at most `maxCount`. */
   granted({ counts, attempts }: DueAttempts, maxCount: number): readonly DueAttempt[] {
     const permits = this.#kept;
     this.#kept = new Map();
-    this.#backpressure.request(this.#uid, withoutPlaced(counts, permits));
+    this.#backpressure.request(this.#uid, withoutPermitted(counts, permits));
     const granted: DueAttempt[] = [];
     const grants = new Map<string, Grant>();
     let grant: Grant | undefined;
@@ -79,12 +79,12 @@ export class InFlight {
         grants.set(key, grant);
       }
       if (grant.left === 0) continue;
-      granted.push(grant.ahead > 0 ? this.#goingFirst(attempt) : attempt);
+      granted.push(grant.ahead > 0 ? this.#expedite(attempt) : attempt);
       grant.left -= 1;
       grant.ahead -= 1;
     }
     for (const [key, { left }] of grants) permits.set(key, left);
-    this.#giveBack(permits);
+    this.#release(permits);
     return granted;
   }
 
@@ -94,23 +94,23 @@ export class InFlight {
    */
   keep(attempts: Iterable<DueAttempt>): void {
     for (const attempt of attempts) {
-      this.#ahead.delete(attempt.at);
+      this.#expedited.delete(attempt.at);
       const key = keyOf(attempt);
       this.#kept.set(key, (this.#kept.get(key) ?? 0) + 1);
     }
   }
 
   /** Releases the kept permits, because the texts will not arrive soon. */
-  letGo(): void {
-    this.#giveBack(this.#kept);
+  releaseKept(): void {
+    this.#release(this.#kept);
     this.#kept.clear();
   }
 
   /** Releases the permits of attempts that were granted and not published. */
-  giveBack(attempts: Iterable<DueAttempt>): void {
+  releaseUnused(attempts: Iterable<DueAttempt>): void {
     for (const { at, route } of attempts) {
-      this.#ahead.delete(at);
-      this.#backpressure.giveBack(this.#uid, route.queue, 1);
+      this.#expedited.delete(at);
+      this.#backpressure.release(this.#uid, route.queue, 1);
     }
   }
 
@@ -118,8 +118,8 @@ export class InFlight {
     this.#backpressure.drop(this.#uid);
   }
 
-  #goingFirst(attempt: DueAttempt): DueAttempt {
-    this.#ahead.set(attempt.at, attempt.route.queue);
+  #expedite(attempt: DueAttempt): DueAttempt {
+    this.#expedited.set(attempt.at, attempt.route.queue);
     return { ...attempt, goesFirst: true };
   }
 
@@ -132,9 +132,9 @@ export class InFlight {
     return { queue, priority, left: kept + count, ahead: this.#backpressure.grantAhead(this.#uid, queue, count) };
   }
 
-  #giveBack(permits: ReadonlyMap<string, number>): void {
+  #release(permits: ReadonlyMap<string, number>): void {
     for (const [key, left] of permits) {
-      if (left > 0) this.#backpressure.giveBack(this.#uid, key.slice(key.indexOf('/') + 1), left);
+      if (left > 0) this.#backpressure.release(this.#uid, key.slice(key.indexOf('/') + 1), left);
     }
   }
 }
@@ -148,7 +148,7 @@ function keyOf({ route, priority }: DueAttempt): string {
 }
 
 /** The due attempts by queue and priority, excluding those that already have a permit. */
-function withoutPlaced(counts: DueAttempts['counts'], permits: ReadonlyMap<string, number>): DueAttempts['counts'] {
+function withoutPermitted(counts: DueAttempts['counts'], permits: ReadonlyMap<string, number>): DueAttempts['counts'] {
   if (permits.size === 0) return counts;
   const less = (queue: string, priority: number, count: number): number =>
     Math.max(0, count - (permits.get(`${priority}/${queue}`) ?? 0));

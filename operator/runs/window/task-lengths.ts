@@ -1,38 +1,38 @@
 // Estimates how long the tasks of each run take in one queue, so that backpressure can expedite runs with short tasks.
 // Workers do not report when a short task begins, so this simulates the queue: they take messages from its front
 // whenever they have a free slot.
-import type { Part } from './bid.ts';
+import type { RunUsage } from './bid.ts';
 
 /** The weight of the latest task in the moving average of its run's durations. */
 const WEIGHT_OF_LATEST = 0.25;
 /** Tasks count as short beside others that take more than this many times as long. */
-const SHORT_BY = 2;
+const SHORT_FACTOR = 2;
 
 /** Consecutive messages of one run in the queue. */
-interface Stretch {
-  readonly part: Part;
+interface Segment {
+  readonly part: RunUsage;
   count: number;
 }
 
 interface Running {
-  readonly part: Part;
+  readonly part: RunUsage;
   readonly sinceMs: number;
 }
 
 /** A model of one queue's waiting and running tasks. */
-export class TaskLengths {
-  readonly #usualMs = new WeakMap<Part, number>();
-  #waiting: Stretch[] = [];
+export class TaskDurations {
+  readonly #averageMs = new WeakMap<RunUsage, number>();
+  #waiting: Segment[] = [];
   /** The oldest first. */
   readonly #running: Running[] = [];
 
   /** Records messages at the back of the queue. */
-  add(part: Part, count: number): void {
+  add(part: RunUsage, count: number): void {
     this.#waiting.push({ part, count });
   }
 
   /** Records that `count` of the messages that were just added went to the front instead. */
-  moveAhead(part: Part, count: number): void {
+  moveAhead(part: RunUsage, count: number): void {
     const last = this.#waiting.at(-1);
     if (count === 0 || last?.part !== part || last.count < count) return;
     last.count -= count;
@@ -50,36 +50,36 @@ export class TaskLengths {
   }
 
   /** Removes the run's oldest messages. `endedAtMs` is when workers finished them, if they did. */
-  remove(part: Part, count: number, endedAtMs?: number): void {
-    let left = count;
-    for (let at = 0; left > 0 && at < this.#running.length;) {
+  remove(part: RunUsage, count: number, endedAtMs?: number): void {
+    let remaining = count;
+    for (let at = 0; remaining > 0 && at < this.#running.length;) {
       const each = this.#running[at];
       if (each?.part === part) {
         this.#running.splice(at, 1);
-        left -= 1;
-        if (endedAtMs !== undefined) this.#took(part, Math.max(0, endedAtMs - each.sinceMs));
+        remaining -= 1;
+        if (endedAtMs !== undefined) this.#recordDuration(part, Math.max(0, endedAtMs - each.sinceMs));
       } else at += 1;
     }
-    if (left === 0) return;
+    if (remaining === 0) return;
     this.#waiting = this.#waiting.filter((each) => {
-      const gone = each.part === part ? Math.min(left, each.count) : 0;
-      left -= gone;
-      each.count -= gone;
+      const removed = each.part === part ? Math.min(remaining, each.count) : 0;
+      remaining -= removed;
+      each.count -= removed;
       return each.count > 0;
     });
   }
 
   /** Whether the run's tasks are much shorter than those that occupy the workers. True until one of them has ended. */
-  mayBeShort(part: Part, nowMs: number): boolean {
-    const ownMs = this.#usualMs.get(part);
+  mayBeShort(part: RunUsage, nowMs: number): boolean {
+    const ownMs = this.#averageMs.get(part);
     // Compare with the first quartile, not the oldest: a single task of hours must not make all others short.
     const old = this.#running[Math.floor(this.#running.length / 4)];
     if (ownMs === undefined || old === undefined) return true;
-    return ownMs * SHORT_BY < Math.max(nowMs - old.sinceMs, this.#usualMs.get(old.part) ?? 0);
+    return ownMs * SHORT_FACTOR < Math.max(nowMs - old.sinceMs, this.#averageMs.get(old.part) ?? 0);
   }
 
-  #took(part: Part, ms: number): void {
-    const usualMs = this.#usualMs.get(part) ?? ms;
-    this.#usualMs.set(part, usualMs + (ms - usualMs) * WEIGHT_OF_LATEST);
+  #recordDuration(part: RunUsage, ms: number): void {
+    const averageMs = this.#averageMs.get(part) ?? ms;
+    this.#averageMs.set(part, averageMs + (ms - averageMs) * WEIGHT_OF_LATEST);
   }
 }

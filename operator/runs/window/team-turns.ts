@@ -1,7 +1,7 @@
 // Two-level fair scheduling for one queue and priority: permits to publish are divided equally among teams, and then
 // equally among the runs of each team.
 import { shareFairly } from '#core/workflow/decide/share-window.ts';
-import { heldBy, type Bid, type Part, type Team } from './bid.ts';
+import { heldBy, type Bid, type RunUsage, type Team } from './bid.ts';
 import { RoundRobin } from './turn-ring.ts';
 
 /** Maximum number of teams, and of runs per team, that are compared at a time. The others are served later. */
@@ -38,7 +38,7 @@ export class FairScheduler {
    * Divides permits among the next teams and runs in round-robin order, and marks them as served. `mayHave` restricts
    * which runs are eligible (default: all).
    */
-  distribute(permits: number, mayHave = (_part: Part): boolean => true): readonly (readonly [bid: Bid, share: number])[] {
+  distribute(permits: number, mayHave = (_part: RunUsage): boolean => true): readonly (readonly [bid: Bid, share: number])[] {
     const wantedBy = ({ wanted, allotted, part }: Bid): number => (mayHave(part) ? wanted - allotted : 0);
     const maxCompared = Math.max(permits, MAX_COMPARED);
     const teams = this.#teams.first(maxCompared).map((team) => ({ team, bids: this.#bids.get(team)?.first(maxCompared) ?? [] }));

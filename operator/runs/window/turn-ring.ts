@@ -16,27 +16,27 @@ export class RoundRobin<T> {
   }
 
   /** Adds a member. One that is already here keeps its position. */
-  join(one: T): void {
-    if (this.#now.has(one) || this.#next.has(one)) return;
+  join(member: T): void {
+    if (this.#now.has(member) || this.#next.has(member)) return;
     if (this.size === 0) this.#mayStillJoin = 3;
-    if (this.#mayStillJoin === 0) this.#next.add(one);
+    if (this.#mayStillJoin === 0) this.#next.add(member);
     else {
       this.#mayStillJoin -= 1;
-      this.#now.add(one);
+      this.#now.add(member);
     }
   }
 
-  leave(one: T): void {
-    if (!this.#now.delete(one)) this.#next.delete(one);
+  leave(member: T): void {
+    if (!this.#now.delete(member)) this.#next.delete(member);
   }
 
   /** The next members to be served, at most `maxCount`. */
   first(maxCount: number): readonly T[] {
     const found: T[] = [];
     for (const part of [this.#now, this.#next]) {
-      for (const one of part) {
+      for (const member of part) {
         if (found.length >= maxCount) return found;
-        found.push(one);
+        found.push(member);
       }
     }
     return found;
@@ -46,12 +46,12 @@ export class RoundRobin<T> {
    * Marks a member as served, and moves it to the end. It may have been served in this round already: the round cannot
    * end while a member is skipped because it holds more than the others.
    */
-  serve(one: T): void {
+  serve(member: T): void {
     if (this.#now.size === 0) {
       this.#now = this.#next;
       this.#next = new Set();
       this.#mayStillJoin = this.#now.size + 1;
     }
-    if (this.#now.delete(one) || this.#next.delete(one)) this.#next.add(one);
+    if (this.#now.delete(member) || this.#next.delete(member)) this.#next.add(member);
   }
 }

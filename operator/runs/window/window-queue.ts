@@ -1,17 +1,17 @@
 // Backpressure for one queue. It tracks how many messages wait there, and divides the free capacity among the runs as
 // permits to publish: by priority, then fairly by team and run. Narrow runs may be expedited past wide ones.
 import {
-  allowedAhead,
+  maxExpeditedMessages,
   allowedUnclaimed,
   keyedPublishCapacityOf,
   publishCapacityOf,
   type KeyedQueueLoad,
   type BackpressureFacts,
 } from '#core/workflow/decide/share-window.ts';
-import { AheadMessages } from './ahead-messages.ts';
-import { heldBy, type Bid, type Part, type Team } from './bid.ts';
-import { RecentCount } from './recent-count.ts';
-import { TaskLengths } from './task-lengths.ts';
+import { ExpeditedMessages } from './ahead-messages.ts';
+import { heldBy, type Bid, type RunUsage, type Team } from './bid.ts';
+import { SlidingWindowCounter } from './recent-count.ts';
+import { TaskDurations } from './task-lengths.ts';
 import { FairScheduler } from './team-turns.ts';
 
 /** All priorities, the most urgent first. */
@@ -37,12 +37,12 @@ interface Now {
 export class QueueLimiter {
   readonly #schedulers = new Map<number, FairScheduler>();
   readonly #teams = new Map<string, Team>();
-  readonly #ended = new RecentCount();
-  readonly #endedLately = new RecentCount(SLOW_MS);
-  readonly #ahead = new AheadMessages();
-  readonly #lengths = new TaskLengths();
+  readonly #ended = new SlidingWindowCounter();
+  readonly #endedLately = new SlidingWindowCounter(SLOW_MS);
+  readonly #expedited = new ExpeditedMessages();
+  readonly #durations = new TaskDurations();
   /** The bids with reserved permits, in the order in which they got them. */
-  readonly #kept = new Set<Bid>();
+  readonly #reservedBids = new Set<Bid>();
   #allotted = 0;
   #inFlight = 0;
   #held = 0;
@@ -74,15 +74,15 @@ export class QueueLimiter {
   }
 
   /** Creates the usage record of a run in this team. */
-  partOf(run: string, teamName: string): Part {
+  partOf(run: string, teamName: string): RunUsage {
     const team = this.#teams.get(teamName) ?? { name: teamName, held: 0, runs: 0, busyRuns: 0 };
     this.#teams.set(teamName, team);
     team.runs += 1;
-    return { run, team, bids: new Map(), inFlight: 0, allotted: 0, endedLately: new RecentCount(SLOW_MS) };
+    return { run, team, bids: new Map(), inFlight: 0, allotted: 0, recentlyEnded: new SlidingWindowCounter(SLOW_MS) };
   }
 
   /** Forgets a run, with what it wants and has in flight. */
-  drop(part: Part): void {
+  drop(part: RunUsage): void {
     for (const bid of part.bids.values()) this.request(bid, 0);
     this.change(part, -part.inFlight);
     part.team.runs -= 1;
@@ -92,7 +92,7 @@ export class QueueLimiter {
   request(bid: Bid, wanted: number): void {
     this.#held += wanted - bid.wanted;
     bid.wanted = wanted;
-    if (bid.allotted > wanted) this.#keep(bid, wanted);
+    if (bid.allotted > wanted) this.#setReserved(bid, wanted);
     const scheduler = this.#schedulerOf(bid.priority);
     if (bid.wanted > bid.allotted) scheduler.join(bid);
     else scheduler.leave(bid);
@@ -101,7 +101,7 @@ export class QueueLimiter {
   /** Grants the run its reserved permits, at most `maxCount`. */
   grant(bid: Bid, maxCount: number): number {
     const granted = Math.min(bid.allotted, maxCount);
-    this.#keep(bid, bid.allotted - granted);
+    this.#setReserved(bid, bid.allotted - granted);
     bid.wanted -= granted;
     this.#held -= granted;
     this.change(bid.part, granted);
@@ -110,16 +110,16 @@ export class QueueLimiter {
   }
 
   /** How many of the `count` messages that were just granted go to the front of the queue. */
-  grantAhead(part: Part, count: number, { slots, nowMs }: Now): number {
+  grantAhead(part: RunUsage, count: number, { slots, nowMs }: Now): number {
     // In a keyed queue, an expedited message would overtake earlier messages with the same key.
     if (this.lines !== undefined) return 0;
     const facts = this.#facts({ slots, nowMs });
-    const hasStrangers = (this.#waiting ?? 0) > this.#inFlight + facts.endedLately + MAX_FOREIGN_MESSAGES;
-    const mayGo = !hasStrangers && this.#isBehind(part, { slots, nowMs });
-    const ahead = mayGo ? Math.min(count, this.#ahead.allowanceFor(part.inFlight === 1, this.#usable(slots), nowMs)) : 0;
-    this.#ahead.add(part, ahead, nowMs);
-    this.#lengths.moveAhead(part, ahead);
-    this.#lengths.begin(this.#usable(slots), nowMs);
+    const hasForeignMessages = (this.#waiting ?? 0) > this.#inFlight + facts.recentlyEnded + MAX_FOREIGN_MESSAGES;
+    const mayGo = !hasForeignMessages && this.#mayExpedite(part, { slots, nowMs });
+    const ahead = mayGo ? Math.min(count, this.#expedited.allowanceFor(part.inFlight === 1, this.#usableSlots(slots), nowMs)) : 0;
+    this.#expedited.add(part, ahead, nowMs);
+    this.#durations.moveAhead(part, ahead);
+    this.#durations.begin(this.#usableSlots(slots), nowMs);
     return ahead;
   }
 
@@ -127,21 +127,21 @@ export class QueueLimiter {
    * Adjusts the number of a run's messages in the queue or at workers. At most `stillAhead` of them were expedited.
    * `endedAtMs` is set if there are fewer because workers have finished them.
    */
-  change(part: Part, by: number, stillAhead = Infinity, endedAtMs?: number): void {
+  change(part: RunUsage, by: number, stillAhead = Infinity, endedAtMs?: number): void {
     const inFlight = Math.max(0, part.inFlight + by);
-    if (by > 0) this.#lengths.add(part, by);
-    else if (inFlight < part.inFlight) this.#lengths.remove(part, part.inFlight - inFlight, endedAtMs);
+    if (by > 0) this.#durations.add(part, by);
+    else if (inFlight < part.inFlight) this.#durations.remove(part, part.inFlight - inFlight, endedAtMs);
     this.#inFlight += inFlight - part.inFlight;
     this.#hold(part, { inFlight, allotted: part.allotted });
-    if (by < 0) this.#ahead.end(part, -by, Math.min(inFlight, stillAhead));
+    if (by < 0) this.#expedited.end(part, -by, Math.min(inFlight, stillAhead));
   }
 
   /** Records that workers have just finished `count` tasks. They will soon claim as many again. */
-  recordEnded(part: Part, count: number, { slots, nowMs }: Now): void {
-    this.#lengths.begin(this.#usable(slots), nowMs);
+  recordEnded(part: RunUsage, count: number, { slots, nowMs }: Now): void {
+    this.#durations.begin(this.#usableSlots(slots), nowMs);
     this.#ended.add(count, nowMs);
     this.#endedLately.add(count, nowMs);
-    part.endedLately.add(count, nowMs);
+    part.recentlyEnded.add(count, nowMs);
   }
 
   /** Records a reading of the broker. It may or may not include what was granted while the reading was in progress. */
@@ -153,40 +153,40 @@ export class QueueLimiter {
   }
 
   /** Reserves the free capacity for the runs that are served next, and returns their bids. */
-  deal({ slots, nowMs }: Now): readonly Bid[] {
-    this.#lengths.begin(this.#usable(slots), nowMs);
+  allocate({ slots, nowMs }: Now): readonly Bid[] {
+    this.#durations.begin(this.#usableSlots(slots), nowMs);
     if (this.#held === 0) return [];
-    const dealt: Bid[] = [];
+    const allocated: Bid[] = [];
     const capacity = (): number => publishCapacityOf(this.#facts({ slots, nowMs })) - this.#allotted;
     const open = priorities.flatMap((priority) => this.#schedulers.get(priority) ?? []).filter((scheduler) => !scheduler.isEmpty);
     if (this.lines !== undefined) return this.#allocateKeyed(open, this.lines, { slots, nowMs });
     for (const scheduler of open) {
       const permits = capacity();
       if (permits <= 0) break;
-      for (const [bid, permitCount] of scheduler.distribute(permits)) dealt.push(this.#reserve(bid, permitCount, nowMs));
+      for (const [bid, permitCount] of scheduler.distribute(permits)) allocated.push(this.#reserve(bid, permitCount, nowMs));
     }
     // Narrow runs need not wait until a wide one frees capacity. While nobody takes messages, as when all workers have
     // long tasks, only a fixed number may exceed the limit, however many runs there are.
-    const maxCount = allowedAhead(slots);
-    const places = Math.min(this.#ahead.allowanceFor(true, this.#usable(slots), nowMs) - this.#allotted, capacity() + maxCount);
+    const maxCount = maxExpeditedMessages(slots);
+    const places = Math.min(this.#expedited.allowanceFor(true, this.#usableSlots(slots), nowMs) - this.#allotted, capacity() + maxCount);
     const urgent = places > 0 ? open.find(({ isEmpty }) => !isEmpty) : undefined;
-    const mayGoAhead = (part: Part): boolean =>
-      this.#ahead.allowanceFor(part.inFlight === 0, this.#usable(slots), nowMs) > 0 &&
-      this.#isBehind(part, { slots, nowMs });
-    for (const [bid, permitCount] of urgent?.distribute(places, mayGoAhead) ?? []) dealt.push(this.#reserve(bid, permitCount, nowMs));
-    return dealt;
+    const mayGoAhead = (part: RunUsage): boolean =>
+      this.#expedited.allowanceFor(part.inFlight === 0, this.#usableSlots(slots), nowMs) > 0 &&
+      this.#mayExpedite(part, { slots, nowMs });
+    for (const [bid, permitCount] of urgent?.distribute(places, mayGoAhead) ?? []) allocated.push(this.#reserve(bid, permitCount, nowMs));
+    return allocated;
   }
 
   /**
    * Reclaims the permits that were reserved by `beforeMs` and not taken. Such a run is skipped until it requests again.
    * A run that has not been notified of its permits keeps them, because it has no reason to request.
    */
-  takeBack(beforeMs: number, untold: ReadonlySet<Bid>): void {
-    for (const bid of this.#kept) {
+  reclaim(beforeMs: number, unnotified: ReadonlySet<Bid>): void {
+    for (const bid of this.#reservedBids) {
       // Bids are in the order in which they got permits, so all further ones are newer.
       if (bid.allottedAtMs > beforeMs) break;
-      if (untold.has(bid)) continue;
-      this.#keep(bid, 0);
+      if (unnotified.has(bid)) continue;
+      this.#setReserved(bid, 0);
       this.#schedulerOf(bid.priority).leave(bid);
     }
   }
@@ -196,35 +196,35 @@ export class QueueLimiter {
    * begin.
    */
   #allocateKeyed(open: readonly FairScheduler[], keyedFacts: KeyedQueueLoad, now: Now): readonly Bid[] {
-    const [dealt, facts]: [Bid[], BackpressureFacts] = [[], this.#facts(now)];
-    const distribute = (capacity: number, mayHave?: (part: Part) => boolean): void => {
+    const [allocated, facts]: [Bid[], BackpressureFacts] = [[], this.#facts(now)];
+    const distribute = (capacity: number, mayHave?: (part: RunUsage) => boolean): void => {
       for (const scheduler of open) {
         if (capacity <= this.#allotted) return;
         for (const [bid, permits] of scheduler.distribute(capacity - this.#allotted, mayHave))
-          dealt.push(this.#reserve(bid, permits, now.nowMs));
+          allocated.push(this.#reserve(bid, permits, now.nowMs));
       }
     };
     const known = { ...keyedFacts, unsorted: keyedFacts.unsorted + this.#grantedSince + this.#grantedBefore };
     // A wide run without keys gains nothing from round-robin by key, and would block all other tasks without a key.
     distribute(keyedPublishCapacityOf(facts, keyedFacts.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known));
-    const usual = (now.slots ?? 0) + allowedUnclaimed(facts);
-    const hasLittle = (part: Part): boolean => heldBy(part) < usual;
+    const normalLimit = (now.slots ?? 0) + allowedUnclaimed(facts);
+    const hasLittle = (part: RunUsage): boolean => heldBy(part) < normalLimit;
     distribute(Math.max(publishCapacityOf(facts), keyedPublishCapacityOf(facts, known)), hasLittle);
-    return dealt;
+    return allocated;
   }
 
   /**
    * The worker slots that this queue really gets. Its limits, or other queues of the same pools, may leave it only a
    * few. If half of all slots could then be expedited, the messages behind would never start.
    */
-  #usable(slots = 0): number {
+  #usableSlots(slots = 0): number {
     return Math.min(slots, this.#runningAtLastReading);
   }
 
   #facts({ slots, nowMs }: Now): BackpressureFacts {
     const mostWaiting =
       this.#waiting === undefined ? undefined : this.#waiting + this.#grantedSince + this.#grantedBefore;
-    return { slots, inFlight: this.#inFlight, endedLately: this.#ended.sum(nowMs), mostWaiting };
+    return { slots, inFlight: this.#inFlight, recentlyEnded: this.#ended.sum(nowMs), mostWaiting };
   }
 
   /**
@@ -232,16 +232,16 @@ export class QueueLimiter {
    * Among runs with equally long tasks none qualifies by duration: it would stay at the front, and get more than its
    * fair part.
    */
-  #isBehind(part: Part, { slots = 0, nowMs }: Now): boolean {
+  #mayExpedite(part: RunUsage, { slots = 0, nowMs }: Now): boolean {
     const { team, inFlight } = part;
     const busyTeams = [...this.#teams.values()].filter(({ held }) => held > 0);
     const ofTeams = busyTeams.reduce((sum, { held }) => sum + held, 0) / busyTeams.length;
     if (heldBy(part) < team.held / team.busyRuns / 2 || team.held < ofTeams / 2) return true;
-    const endedOfOthers = this.#endedLately.sum(nowMs) - part.endedLately.sum(nowMs);
-    return this.#inFlight - inFlight > slots + endedOfOthers && this.#lengths.mayBeShort(part, nowMs);
+    const endedOfOthers = this.#endedLately.sum(nowMs) - part.recentlyEnded.sum(nowMs);
+    return this.#inFlight - inFlight > slots + endedOfOthers && this.#durations.mayBeShort(part, nowMs);
   }
 
-  #hold(part: Part, { inFlight, allotted }: Pick<Part, 'inFlight' | 'allotted'>): void {
+  #hold(part: RunUsage, { inFlight, allotted }: Pick<RunUsage, 'inFlight' | 'allotted'>): void {
     const before = heldBy(part);
     Object.assign(part, { inFlight, allotted });
     const after = heldBy(part);
@@ -250,21 +250,21 @@ export class QueueLimiter {
   }
 
   #reserve(bid: Bid, permitCount: number, nowMs: number): Bid {
-    this.#keep(bid, bid.allotted + permitCount, nowMs);
+    this.#setReserved(bid, bid.allotted + permitCount, nowMs);
     if (bid.allotted === bid.wanted) this.#schedulerOf(bid.priority).leave(bid);
     return bid;
   }
 
-  #keep(bid: Bid, permits: number, nowMs?: number): void {
+  #setReserved(bid: Bid, permits: number, nowMs?: number): void {
     this.#allotted += permits - bid.allotted;
     this.#hold(bid.part, { inFlight: bid.part.inFlight, allotted: bid.part.allotted + permits - bid.allotted });
     bid.allotted = permits;
     if (nowMs !== undefined) {
       bid.allottedAtMs = nowMs;
-      this.#kept.delete(bid);
+      this.#reservedBids.delete(bid);
     }
-    if (permits === 0) this.#kept.delete(bid);
-    else this.#kept.add(bid);
+    if (permits === 0) this.#reservedBids.delete(bid);
+    else this.#reservedBids.add(bid);
   }
 
   #schedulerOf(priority: number): FairScheduler {

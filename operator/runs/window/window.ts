@@ -2,16 +2,16 @@
 // due tasks in the operator. That way runs share a queue fairly, and a wide map cannot block a short chain.
 import type { KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
 import type { Clock } from '../ports/run-ports.ts';
-import type { Bid, Part } from './bid.ts';
+import type { Bid, RunUsage } from './bid.ts';
 import { QueueLimiter } from './window-queue.ts';
 
 /** While attempts are held back, capacity is rechecked at this interval, because workers come and go without notice. */
 const recheckIntervalMs = 100;
 /** How long permits stay reserved for a run that was notified of them. */
-const keptForMs = 250;
+const reservationTtlMs = 250;
 
 /** The priority of a task that names none: on Redis, Celery's messages without one are served first. */
-export const usualPriority = 9;
+export const defaultPriority = 9;
 
 export interface BackpressureOptions {
   readonly clock: Clock;
@@ -26,7 +26,7 @@ export interface BackpressureOptions {
 
 interface Wanted {
   readonly queueName: string;
-  readonly part: Part;
+  readonly part: RunUsage;
   readonly counts: ReadonlyMap<number, number>;
 }
 
@@ -43,11 +43,11 @@ interface Leaving {
 export class Backpressure {
   readonly #options: BackpressureOptions;
   readonly #queues = new Map<string, QueueLimiter>();
-  readonly #runs = new Map<string, Map<string, Part>>();
+  readonly #runs = new Map<string, Map<string, RunUsage>>();
   readonly #teams = new Map<string, string>();
-  readonly #untold = new Set<Bid>();
+  readonly #unnotified = new Set<Bid>();
   #keyedFacts: ReadonlyMap<string, KeyedQueueLoad> = new Map();
-  #isTelling = false;
+  #isAllocationScheduled = false;
   #cancelRecheck: (() => void) | undefined;
   #isClosed = false;
 
@@ -95,10 +95,10 @@ export class Backpressure {
    * Releases the permits of attempts that were granted and not published, for example because the store refused the
    * write.
    */
-  giveBack(run: string, queueName: string, count: number): void {
+  release(run: string, queueName: string, count: number): void {
     if (!this.#runs.has(run)) return;
     this.#change(run, queueName, -count);
-    this.#dealSoon();
+    this.#allocateSoon();
   }
 
   /**
@@ -120,7 +120,7 @@ export class Backpressure {
    */
   recordEnded(run: string, queueName: string, count: number, stillAhead = 0): void {
     const now = this.#now(queueName);
-    const ended = this.#leave(run, queueName, count, { stillAhead, endedAtMs: now.nowMs });
+    const ended = this.#removeInFlight(run, queueName, count, { stillAhead, endedAtMs: now.nowMs });
     if (ended > 0) this.#queueOf(queueName).recordEnded(this.#partOf(run, queueName), ended, now);
   }
 
@@ -129,7 +129,7 @@ export class Backpressure {
    * throughput.
    */
   recordRemoved(run: string, queueName: string, count: number, stillAhead = 0): void {
-    this.#leave(run, queueName, count, { stillAhead });
+    this.#removeInFlight(run, queueName, count, { stillAhead });
   }
 
   /** Records a reading of the broker: the messages in a queue that no worker has claimed and that wait for no key. */
@@ -157,7 +157,7 @@ export class Backpressure {
       queue.drop(part);
       if (queue.isIdle) this.#queues.delete(queueName);
     }
-    this.#dealSoon();
+    this.#allocateSoon();
   }
 
   /** Due attempts that are held back, by queue. Queues without any are left out. */
@@ -168,7 +168,7 @@ export class Backpressure {
   close(): void {
     this.#isClosed = true;
     this.#cancelRecheck?.();
-    this.#untold.clear();
+    this.#unnotified.clear();
   }
 
   #replace({ queueName, part, counts }: Wanted): void {
@@ -180,27 +180,27 @@ export class Backpressure {
       bids.delete(priority);
     }
     for (const [priority, wanted] of counts) queue.request(bidOf(part, priority), wanted);
-    this.#deal(queueName, queue);
+    this.#allocate(queueName, queue);
   }
 
-  #deal(name: string, queue: QueueLimiter): void {
-    for (const bid of queue.deal(this.#now(name))) this.#untold.add(bid);
+  #allocate(name: string, queue: QueueLimiter): void {
+    for (const bid of queue.allocate(this.#now(name))) this.#unnotified.add(bid);
     if (queue.isWatched) this.#scheduleRecheck();
-    if (this.#untold.size > 0) this.#dealSoon();
+    if (this.#unnotified.size > 0) this.#allocateSoon();
   }
 
   /**
    * Reserves permits and notifies the runs, once for everything that happens in this tick. A run that has already taken
    * its permits is not notified.
    */
-  #dealSoon(): void {
-    if (this.#isTelling || this.#isClosed) return;
-    this.#isTelling = true;
+  #allocateSoon(): void {
+    if (this.#isAllocationScheduled || this.#isClosed) return;
+    this.#isAllocationScheduled = true;
     this.#options.clock.soon(() => {
-      for (const [name, queue] of this.#queues) if (queue.isWatched) this.#deal(name, queue);
-      this.#isTelling = false;
-      const runs = new Set([...this.#untold].flatMap(({ part, allotted }) => (allotted > 0 ? [part.run] : [])));
-      this.#untold.clear();
+      for (const [name, queue] of this.#queues) if (queue.isWatched) this.#allocate(name, queue);
+      this.#isAllocationScheduled = false;
+      const runs = new Set([...this.#unnotified].flatMap(({ part, allotted }) => (allotted > 0 ? [part.run] : [])));
+      this.#unnotified.clear();
       if (runs.size > 0 && !this.#isClosed) this.#options.onCapacity([...runs]);
     });
   }
@@ -209,22 +209,22 @@ export class Backpressure {
     if (this.#cancelRecheck !== undefined || this.#isClosed) return;
     this.#cancelRecheck = this.#options.clock.after(recheckIntervalMs, () => {
       this.#cancelRecheck = undefined;
-      const beforeMs = this.#options.clock.nowMs() - keptForMs;
+      const beforeMs = this.#options.clock.nowMs() - reservationTtlMs;
       for (const [name, queue] of this.#queues) {
-        queue.takeBack(beforeMs, this.#untold);
-        this.#deal(name, queue);
+        queue.reclaim(beforeMs, this.#unnotified);
+        this.#allocate(name, queue);
       }
     });
   }
 
   /** Removes up to `count` messages from what is in flight, and returns how many were removed. */
-  #leave(run: string, queueName: string, count: number, { stillAhead, endedAtMs }: Leaving): number {
+  #removeInFlight(run: string, queueName: string, count: number, { stillAhead, endedAtMs }: Leaving): number {
     const part = this.#runs.get(run)?.get(queueName);
     if (part === undefined) return 0;
-    const left = Math.min(count, part.inFlight);
-    this.#queueOf(queueName).change(part, -left, stillAhead, endedAtMs);
-    this.#dealSoon();
-    return left;
+    const removed = Math.min(count, part.inFlight);
+    this.#queueOf(queueName).change(part, -removed, stillAhead, endedAtMs);
+    this.#allocateSoon();
+    return removed;
   }
 
   #change(run: string, queueName: string, inFlight: number): void {
@@ -242,15 +242,15 @@ export class Backpressure {
     return queue;
   }
 
-  #partOf(run: string, queueName: string): Part {
-    const parts = this.#runs.get(run) ?? new Map<string, Part>();
+  #partOf(run: string, queueName: string): RunUsage {
+    const parts = this.#runs.get(run) ?? new Map<string, RunUsage>();
     const part = parts.get(queueName) ?? this.#queueOf(queueName).partOf(run, this.#teams.get(run) ?? '');
     this.#runs.set(run, parts.set(queueName, part));
     return part;
   }
 }
 
-function bidOf(part: Part, priority: number): Bid {
+function bidOf(part: RunUsage, priority: number): Bid {
   const bid = part.bids.get(priority) ?? { part, priority, wanted: 0, allotted: 0, allottedAtMs: 0 };
   part.bids.set(priority, bid);
   return bid;

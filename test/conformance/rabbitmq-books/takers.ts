@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { tagHead } from '#io/brokers/delivery-tag.ts';
+import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { attemptKey } from '#io/brokers/message-text.ts';
 import { callOf } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
 import { InFlightRecorder, type TaggedMessage, type Verdict } from '#io/brokers/rabbitmq/held-messages/message-books.ts';
@@ -38,7 +38,7 @@ export interface CurrentTaker extends Taker {
 }
 
 export async function typeScriptTaker(client: Redis, podUid: string): Promise<CurrentTaker> {
-  const head = `${tagHead(`${podUid}.${await client.incr(keys.counter(podUid))}`)}${queue}:`;
+  const head = `${workerTagPrefix(`${podUid}.${await client.incr(keys.incarnationCounter(podUid))}`)}${queue}:`;
   const books = new InFlightRecorder({ client, keys, podUid, resultPrefix: '' });
   const held = new Map<string, TaggedMessage>();
   let number = 0;
@@ -49,7 +49,7 @@ export async function typeScriptTaker(client: Redis, podUid: string): Promise<Cu
       const tag = head + String((number += 1));
       const isStillOurs = () => Promise.resolve(!arrival.endsWith('Overtaken'));
       const message = { tag, queue, text, isAgain: arrival.startsWith('Again'), isStillOurs, ...callOf(text, tag) };
-      const [entered] = await books.enter([message]);
+      const [entered] = await books.record([message]);
       if (entered?.verdict === 'Run') held.set(text, message);
       return entered!.verdict;
     },
@@ -59,7 +59,7 @@ export async function typeScriptTaker(client: Redis, podUid: string): Promise<Cu
     },
     release: () => Promise.resolve(),
     async compare() {
-      await books.keep([...held.values()]);
+      await books.restore([...held.values()]);
     },
   };
 }
@@ -77,7 +77,7 @@ export function releasedTypeScriptTakers(): (client: Redis, podUid: string) => P
   const verdicts = ['Run', 'Withdrawn', 'Copy', 'Ended', 'Shut'] as const;
   const [enter, recordEndsWithoutProof] = [scriptOf('enterAll'), scriptOf('noteAllRetried')];
   return (client, podUid) => {
-    const tagOf = (text: string): string => `${tagHead(`${podUid}.1`)}${queue}:${attemptKey(text)}`;
+    const tagOf = (text: string): string => `${workerTagPrefix(`${podUid}.1`)}${queue}:${attemptKey(text)}`;
     const names = ['unacked', 'unacked_index', 'arp:attempts', 'arp:marked', 'arp:traffic', 'arp:retried', 'arp:rest:'];
     return Promise.resolve({
       podUid,

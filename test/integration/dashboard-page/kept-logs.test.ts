@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { TaskLog } from '#core/logs/show-task-log.ts';
-import { KeptLogs } from '#io/logs/kept-logs.ts';
+import { TaskLogStore } from '#io/logs/kept-logs.ts';
 import { call, chain, siteIn } from '../../support/canvas-site.ts';
 import { kubectlOf } from '../../support/kubectl.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../../support/plugin.ts';
@@ -127,6 +127,6 @@ test('a namespace does not see the logs of an earlier one with its name', async 
   onTestFinished(() => client.disconnect());
   const log = { task: 'talk', retries: 0, pod, pool: 'cpu', state: 'Failed', isCut: false, text: 'x' } as const;
   const at = (id: string, atMs: number) => ({ ...log, id, beganAtMs: atMs, savedAtMs: atMs });
-  await new KeptLogs(client, '', 'shop').write([at('before', Date.now() - 86_400_000), at('since', Date.now())]);
+  await new TaskLogStore(client, '', 'shop').write([at('before', Date.now() - 86_400_000), at('since', Date.now())]);
   expect(await kept('?fieldSelector=taskId+in+(before,since)')).toMatchObject([{ taskId: 'since' }]);
 });

@@ -8,7 +8,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
-import { whatViewSees } from '../../../dashboard/page/text/evidence-words.ts';
+import { viewRoleExplanation } from '../../../dashboard/page/text/evidence-words.ts';
 import { redisClient } from '../../support/run-stores.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
 import { tooWideIn } from './page-looks.ts';
@@ -114,7 +114,7 @@ test('many failures leave the tabs on the screen, reverse no text, and tell a vi
     (await page.getByRole('navigation', { name: 'Views of the run' }).boundingBox()) ?? {};
   expect(y + height).toBeLessThan(640);
   await line.click();
-  await page.getByText(whatViewSees).waitFor();
+  await page.getByText(viewRoleExplanation).waitFor();
   expect(await page.locator('body').innerHTML()).not.toContain('\u202e');
   await page.getByRole('main').getByRole('link', { name: 'Tasks', exact: true }).click();
   await page.getByText(/ask for the role edit in the namespace shop/).waitFor();
@@ -199,7 +199,7 @@ test('the page of a queue shows its busiest keys as text, and a viewer only thei
     );
   // The operator sorts only the queues of pools.
   const lines = new RedisKeyQueues({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
-  await expect.poll(async () => (await lines.tend('tenants', 0)).parked, patient).toBe(4);
+  await expect.poll(async () => (await lines.maintain('tenants', 0)).parked, patient).toBe(4);
   const [editor, viewer] = [await open('#/queues/shop/tenants'), await open('#/queues/shop/tenants', 'viewer')];
   const cells = (page: Page) => () =>
     page.getByRole('region', { name: 'Busiest keys' }).locator('tbody tr > *').allTextContents();

@@ -20,7 +20,7 @@ QueuesFeed.prototype.take = async function (this: QueuesFeed, ...given) {
   return deliveries;
 };
 
-InFlightRecorder.prototype.enter = async function (this: InFlightRecorder, messages) {
+InFlightRecorder.prototype.record = async function (this: InFlightRecorder, messages) {
   if (messages.some(({ tag }) => parseTag(tag)?.n === 1)) {
     await rest(HEARD_WITHIN_MS);
     process.kill(process.pid, 'SIGKILL');

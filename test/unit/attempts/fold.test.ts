@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import type { AttemptEvent } from '#core/attempts/attempt-note.ts';
-import { addDuration, noDurations, quantileMs } from '#core/attempts/fold/durations.ts';
-import { countSince, withFailures } from '#core/attempts/fold/failure-groups.ts';
-import { followWorker, type ClusterFacts, type Followed } from '#core/attempts/fold/follow-worker.ts';
-import { QueueWaits } from '#core/attempts/fold/queue-waits.ts';
+import { addDuration, emptyHistogram, quantileMs } from '#core/attempts/fold/durations.ts';
+import { countFailuresSince, withFailures } from '#core/attempts/fold/failure-groups.ts';
+import { trackWorker, type ClusterFacts, type TrackedWorkerUpdate } from '#core/attempts/fold/follow-worker.ts';
+import { QueueWaitEstimator } from '#core/attempts/fold/queue-waits.ts';
 import { packAttempts, unpackAttempts, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
-import { judgeSilence, silentAfterMs } from '#core/attempts/fold/silent-worker.ts';
+import { judgeLiveness, unresponsiveAfterMs } from '#core/attempts/fold/silent-worker.ts';
 import { withAttempts } from '#core/attempts/fold/task-profile.ts';
-import { decodeBatch, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
+import { decodeEventBatch, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { showSummary } from '#core/attempts/show/show-summary.ts';
-import { selectorValue } from '#core/attempts/show/selector-value.ts';
+import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
 import { taskSelectionOf } from '#core/attempts/show/task-selection.ts';
 import { parseSelector } from '#core/queue-contents/selector.ts';
 import { TaskLabels } from '#core/telemetry/task-labels.ts';
@@ -33,11 +33,11 @@ const begun: AttemptEvent = {
 };
 const returned: AttemptEvent = { ...begun, attempt: 'Returned', endedAtMs: 3_000 };
 
-function follow(first: Partial<AttemptEventBatch>, ...later: readonly Partial<AttemptEventBatch>[]): Followed {
+function follow(first: Partial<AttemptEventBatch>, ...later: readonly Partial<AttemptEventBatch>[]): TrackedWorkerUpdate {
   const batchOf = (more: Partial<AttemptEventBatch>, serial: number): AttemptEventBatch => {
     return { atMs: 20_000, worker: 'w@p', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial, notes: [], ...more };
   };
-  return followWorker(undefined, [batchOf(first, 1), ...later.map((each, at) => batchOf(each, at + 2))], {
+  return trackWorker(undefined, [batchOf(first, 1), ...later.map((each, at) => batchOf(each, at + 2))], {
     cluster,
     nowMs,
   });
@@ -45,10 +45,10 @@ function follow(first: Partial<AttemptEventBatch>, ...later: readonly Partial<At
 
 test('a merged call names its survivor, and counts neither as a failure nor with a time', () => {
   const note = { ...returned, attempt: 'Raised', error: 'Boom()', mergedInto: 'first' };
-  const { ended, worker } = follow({ notes: decodeBatch(JSON.stringify({ notes: [note] }))?.notes ?? [] });
+  const { ended, worker } = follow({ notes: decodeEventBatch(JSON.stringify({ notes: [note] }))?.notes ?? [] });
   expect(unpackAttempts(packAttempts(ended))).toMatchObject([{ state: 'Merged', mergedInto: 'first' }]);
   const [{ tally } = {}] = withAttempts(undefined, ended).releases;
-  expect([worker.failed, tally]).toMatchObject([0, { failed: 0, other: 1, waited: noDurations() }]);
+  expect([worker.failed, tally]).toMatchObject([0, { failed: 0, other: 1, waited: emptyHistogram() }]);
 });
 
 describe('an attempt that has begun', () => {
@@ -77,7 +77,7 @@ describe('an attempt that has begun', () => {
     ]);
   });
 
-  const silent = { hasPod: true, isBusy: false, listeningSinceMs: 0, nowMs: nowMs + silentAfterMs };
+  const silent = { hasPod: true, isBusy: false, listeningSinceMs: 0, nowMs: nowMs + unresponsiveAfterMs };
   test.each([
     ['is lost when its worker is silent and has no tasks', {}, 1],
     ['runs on if it only keeps its worker from writing', { isBusy: true }, 0],
@@ -85,12 +85,12 @@ describe('an attempt that has begun', () => {
     ['runs on if the operator was not listening', { listeningSinceMs: nowMs + 1 }, 0],
     ['is lost at once with its pod', { hasPod: false, nowMs }, 1],
   ])('%s', (_, signs, lost) => {
-    expect(judgeSilence(follow({ notes: [begun] }).worker, { ...silent, ...signs })?.ended ?? []).toHaveLength(lost);
+    expect(judgeLiveness(follow({ notes: [begun] }).worker, { ...silent, ...signs })?.ended ?? []).toHaveLength(lost);
   });
 
   const causeOf = (startedAtMs: number): string => `the end of worker ${startedAtMs}`;
   test('is lost with the cause of the death of its own worker', () => {
-    const { ended = [] } = judgeSilence(follow({ notes: [begun] }).worker, { ...silent, causeOf }) ?? {};
+    const { ended = [] } = judgeLiveness(follow({ notes: [begun] }).worker, { ...silent, causeOf }) ?? {};
     expect(ended).toMatchObject([{ error: "WorkerLost('the end of worker 1: its worker stopped reporting')" }]);
   });
 
@@ -98,13 +98,13 @@ describe('an attempt that has begun', () => {
     const { ended, worker } = follow({ notes: [begun] }, { startedAtMs: 9_000, notes: [{ ...begun, id: 'b' }] });
     expect(ended).toMatchObject([{ error: "WorkerLost('cause unknown: its worker started again')" }]);
     const signs = { ...silent, isBusy: true, causeOf };
-    const verdict = judgeSilence(worker, signs)!;
+    const verdict = judgeLiveness(worker, signs)!;
     expect(verdict).toMatchObject({
       ended: [],
       explained: [{ id: 'a', error: "WorkerLost('the end of worker 1: its worker started again')" }],
       worker: { running: [{ id: 'b' }] },
     });
-    expect(judgeSilence(verdict.worker!, signs)).toBeUndefined();
+    expect(judgeLiveness(verdict.worker!, signs)).toBeUndefined();
   });
 });
 
@@ -140,7 +140,7 @@ describe('failures', () => {
   test('are counted within the time that is asked for', () => {
     const [group] = groupsOf([30 * hourMs, 3 * hourMs, 20 * minuteMs, minuteMs].map((agoMs) => failed('E()', agoMs)));
     const counts = [10 * minuteMs, hourMs, 24 * hourMs].map(
-      (agoMs) => group && countSince(group, nowMs - agoMs, nowMs),
+      (agoMs) => group && countFailuresSince(group, nowMs - agoMs, nowMs),
     );
     expect(counts).toEqual([1, 2, 3]);
     expect(group).toMatchObject({ count: 4, firstAtMs: nowMs - 30 * hourMs, lastAtMs: nowMs - minuteMs });
@@ -182,7 +182,7 @@ describe('the change since a release', () => {
 });
 
 test('percentiles are right within a tenth', () => {
-  const durations = noDurations();
+  const durations = emptyHistogram();
   for (let ms = 1; ms <= 10_000; ms += 1) addDuration(durations, ms);
   for (const part of [0.01, 0.5, 0.95])
     expect(Math.abs(quantileMs(durations, part) / (part * 10_000) - 1)).toBeLessThan(0.1);
@@ -190,10 +190,10 @@ test('percentiles are right within a tenth', () => {
 
 describe('the wait in a queue', () => {
   /** Four readings a second. Each pair is what waits and what was taken during one second. */
-  function waitsAfter(seconds: readonly (readonly [waiting: number, taken: number])[]): QueueWaits {
-    const waits = new QueueWaits();
+  function waitsAfter(seconds: readonly (readonly [waiting: number, taken: number])[]): QueueWaitEstimator {
+    const waits = new QueueWaitEstimator();
     for (const [second, [waiting, taken]] of seconds.entries())
-      for (const quarter of [0, 1, 2, 3]) waits.see({ atMs: second * 1_000 + quarter * 250, waiting, taken });
+      for (const quarter of [0, 1, 2, 3]) waits.addReading({ atMs: second * 1_000 + quarter * 250, waiting, taken });
     return waits;
   }
 
@@ -228,7 +228,7 @@ describe('the wait in a queue', () => {
 
 test('any name of a task can be selected', () => {
   const task = 'add(2, 3) != 100% \\ é';
-  const parsed = parseSelector(`task=${selectorValue(task)}`);
+  const parsed = parseSelector(`task=${escapeSelectorValue(task)}`);
   const asked = taskSelectionOf(parsed.ok ? parsed.value : [], ['task'], nowMs);
   expect(asked.ok && asked.value.valuesOf('task')).toEqual([task]);
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { MuteWorkers } from '#operator/attempts/mute-workers.ts';
+import { NonReportingWorkers } from '#operator/attempts/mute-workers.ts';
 
 /** What each look finds, ten seconds apart. `undefined` stands for a pod of which the record has notes. */
 function looksAt(endedSoFar: readonly (number | undefined)[]): readonly (number | undefined)[] {
-  const mute = new MuteWorkers();
+  const mute = new NonReportingWorkers();
   return endedSoFar.map((ended, at) => {
     const leases =
       ended === undefined ? [] : [{ podUid: 'u', slots: 1, busy: 0, done: { ended, workedMs: 0, running: 0 } }];

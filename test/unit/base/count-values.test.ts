@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { countValues } from '#core/base/count-values.ts';
+import { countJsonValues } from '#core/base/count-values.ts';
 import { isPythonJson } from '#core/base/python-json.ts';
 
 test('lists and objects count beside what they hold, and keys do not', () => {
-  expect(countValues(' {"a": [1, NaN, {}, [ ]], "b\\"": -Infinity} ')).toBe(7);
+  expect(countJsonValues(' {"a": [1, NaN, {}, [ ]], "b\\"": -Infinity} ')).toBe(7);
 });
 
 test('a text has a count exactly if the parser takes it', () => {
@@ -18,7 +18,7 @@ test('a text has a count exactly if the parser takes it', () => {
     fc.array(token).map((tokens) => tokens.join('')),
   );
   fc.assert(
-    fc.property(texts, (text) => (countValues(text) !== undefined) === isPythonJson(text)),
+    fc.property(texts, (text) => (countJsonValues(text) !== undefined) === isPythonJson(text)),
     { numRuns: 1_000 },
   );
 });

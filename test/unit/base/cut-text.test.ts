@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cutText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/cut-text.ts';
 
 test.each([
   { text: 'abcdef', most: 4, want: 'abcd' },
@@ -9,5 +9,5 @@ test.each([
   { text: '🎶🎶🎶', most: 4, want: '🎶🎶' },
   { text: '', most: 4, want: '' },
 ])('$text cut to $most characters is $want', ({ text, most, want }) => {
-  expect(cutText(text, most)).toBe(want);
+  expect(truncateText(text, most)).toBe(want);
 });

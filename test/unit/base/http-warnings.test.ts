@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { warningsIn } from '#core/base/http-warnings.ts';
+import { parseWarningHeader } from '#core/base/http-warnings.ts';
 
 test('reads the warnings of an API server, one or several in a header', () => {
   const away = '299 - "connection arpeggio: \\"redis\\" is away, try later"';
   const sentence = 'connection arpeggio: "redis" is away, try later';
-  expect(warningsIn(away)).toEqual([sentence]);
-  expect(warningsIn([away, '299 - "old"'])).toEqual([sentence, 'old']);
-  expect(warningsIn(`${away}, 299 kube "old"`)).toEqual([sentence, 'old']);
-  expect([warningsIn(undefined), warningsIn('nonsense')]).toEqual([[], []]);
+  expect(parseWarningHeader(away)).toEqual([sentence]);
+  expect(parseWarningHeader([away, '299 - "old"'])).toEqual([sentence, 'old']);
+  expect(parseWarningHeader(`${away}, 299 kube "old"`)).toEqual([sentence, 'old']);
+  expect([parseWarningHeader(undefined), parseWarningHeader('nonsense')]).toEqual([[], []]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { alikeOf } from '#core/canvas/alike.ts';
+import { routingRepresentativesOf } from '#core/canvas/alike.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
@@ -7,7 +7,7 @@ import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 function alike(spec: object): readonly number[] {
   const parsed = parseWorkflowSpec(spec);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
-  return alikeOf(planOf(normalise(parsed.value)));
+  return routingRepresentativesOf(planOf(normalise(parsed.value)));
 }
 
 test('tasks of one name go the same way, whatever they are called with', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
-import { tasksReadHere } from '#core/canvas/read-values.ts';
+import { tasksReadByOperator } from '#core/canvas/read-values.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 
 const a = { task: 'a' };
@@ -42,7 +42,7 @@ test.each([
   const parsed = parseWorkflowSpec(spec);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   const plan = planOf(normalise(parsed.value));
-  const names = [...tasksReadHere(plan)]
+  const names = [...tasksReadByOperator(plan)]
     .toSorted((one, other) => one - other)
     .map((index) => {
       const step = plan.steps[index];

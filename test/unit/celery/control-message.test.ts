@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import {
   decodeControlRequest,
   encodeControlRequest,
-  isMeant,
+  isAddressedTo,
   revokedIds,
   revokeRequest,
 } from '#core/celery/control-message.ts';
@@ -85,6 +85,6 @@ describe('a remote control request', () => {
     },
   ])('$why', ({ body, nodename, want }) => {
     const request = decodeControlRequest(asPublished({ method: 'ping', arguments: {}, ...body }));
-    expect(request.ok && isMeant(nodename, request.value)).toBe(want);
+    expect(request.ok && isAddressedTo(nodename, request.value)).toBe(want);
   });
 });

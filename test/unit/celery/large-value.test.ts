@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { keptResult, referenceText, withMarkedValues } from '#core/celery/large-value.ts';
-import { factsOf } from '#core/queue-contents/message-facts.ts';
+import { toRunStateText, referenceText, withMarkedValues } from '#core/celery/large-value.ts';
+import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
 
 const reference = referenceText({ url: `s3://results/run/${'0'.repeat(64)}`, bytes: 5 });
 
 test('a waiting message with a large argument shows its own task', () => {
-  const argsText = `[${keptResult(reference, true)}]` as JsonText;
+  const argsText = `[${toRunStateText(reference, true)}]` as JsonText;
   const draft = { id: 'a', task: 'train', argsText, kwargsText: '{}' as JsonText, queue: 'gpu', deliveryTag: 'tag' };
   const text = encodeTaskMessage(withMarkedValues(draft));
   expect(text).toContain('"task":"arpeggio.with_large_values"');
-  expect(factsOf({ text, isCut: false }, { maxCharacters: 1_000 })).toMatchObject({ task: 'train' });
+  expect(messageFactsOf({ text, isCut: false }, { maxCharacters: 1_000 })).toMatchObject({ task: 'train' });
 });
 
 test('a result that has the text of a kept reference is none, unless its worker says so', () => {
-  const kept = keptResult(reference, true);
+  const kept = toRunStateText(reference, true);
   expect(JSON.parse(kept)).toEqual(JSON.parse(reference));
   for (const text of [reference, kept, `[${kept}]` as JsonText]) {
-    const found = keptResult(text, false);
+    const found = toRunStateText(text, false);
     expect(JSON.parse(found)).toEqual(JSON.parse(text));
     const draft = { id: 'a', task: 'a', argsText: `[${found}]` as JsonText, kwargsText: '{}' as JsonText };
     expect(withMarkedValues({ ...draft, queue: 'gpu', deliveryTag: 'tag' })).not.toHaveProperty('headers');

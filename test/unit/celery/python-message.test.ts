@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pythonMessage } from '#core/celery/python-message.ts';
+import { messageFromTraceback } from '#core/celery/python-message.ts';
 
 const frame = '  File "/app/tasks.py", line 7, in run\n    raise problem\n    ^^^^^^^^^^^^^\n';
 const begin = `Traceback (most recent call last):\n${frame}`;
@@ -61,5 +61,5 @@ test.each([
   { why: 'another class at its end', type: 'ValueError', text: `${begin}KeyError: 'x'\n`, says: undefined },
   { why: "JavaScript's form", type: 'Error', text: 'Error: no\n    at run (/app/tasks.ts:7:9)', says: undefined },
 ])('a traceback with $why says "$says"', ({ type, text, says }) => {
-  expect(pythonMessage(text, type)).toBe(says);
+  expect(messageFromTraceback(text, type)).toBe(says);
 });

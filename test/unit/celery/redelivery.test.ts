@@ -48,38 +48,38 @@ const older = {
 
 describe('a message whose worker went', () => {
   test.each<{ why: string; raw: string; want: Losses }>([
-    { why: 'was never out', raw: sent(), want: { wasCutOff: false, deaths: 0 } },
-    { why: 'died with it', raw: died(died(sent())), want: { wasCutOff: true, deaths: 2 } },
+    { why: 'was never out', raw: sent(), want: { wasInterrupted: false, deaths: 0 } },
+    { why: 'died with it', raw: died(died(sent())), want: { wasInterrupted: true, deaths: 2 } },
     {
       why: 'was asked to go, however often',
       raw: stopped(stopped(stopped(stopped(sent())))),
-      want: { wasCutOff: true, deaths: 0 },
+      want: { wasInterrupted: true, deaths: 0 },
     },
-    { why: 'did one and the other', raw: stopped(died(stopped(sent()))), want: { wasCutOff: true, deaths: 1 } },
-    { why: 'was told by its task to put it back', raw: putBack(sent()), want: { wasCutOff: false, deaths: 0 } },
-    { why: 'put it back after a death', raw: putBack(died(sent())), want: { wasCutOff: true, deaths: 1 } },
-    { why: 'was an older one', raw: older.handedBack(older.handedBack(sent())), want: { wasCutOff: true, deaths: 2 } },
+    { why: 'did one and the other', raw: stopped(died(stopped(sent()))), want: { wasInterrupted: true, deaths: 1 } },
+    { why: 'was told by its task to put it back', raw: putBack(sent()), want: { wasInterrupted: false, deaths: 0 } },
+    { why: 'put it back after a death', raw: putBack(died(sent())), want: { wasInterrupted: true, deaths: 1 } },
+    { why: 'was an older one', raw: older.handedBack(older.handedBack(sent())), want: { wasInterrupted: true, deaths: 2 } },
     {
       why: 'was an older one after a stop',
       raw: older.handedBack(stopped(sent())),
-      want: { wasCutOff: true, deaths: 1 },
+      want: { wasInterrupted: true, deaths: 1 },
     },
     {
       why: 'was an older one between two deaths',
       raw: died(older.handedBack(died(sent()))),
-      want: { wasCutOff: true, deaths: 3 },
+      want: { wasInterrupted: true, deaths: 3 },
     },
   ])('$why', ({ raw, want }) => expect(lossesOf(decoded(raw))).toEqual(want));
 
   test('counts afresh when it was retried', () => {
     const message = decoded(died(sent()));
-    expect(lossesOf({ ...message, retries: 1, redelivered: false })).toEqual({ wasCutOff: false, deaths: 0 });
+    expect(lossesOf({ ...message, retries: 1, redelivered: false })).toEqual({ wasInterrupted: false, deaths: 0 });
     expect(lossesOf(decoded(died(sent({ arpeggio_deaths: '[0,2]' }, { retries: 1 }))))).toMatchObject({ deaths: 1 });
   });
 
   test('was cut off when another client of the broker says redelivered, nobody knows why', () => {
     const message = { headers: new Map(), retries: 0, redelivered: true };
-    expect(lossesOf(message)).toEqual({ wasCutOff: true, deaths: 0 });
+    expect(lossesOf(message)).toEqual({ wasInterrupted: true, deaths: 0 });
   });
 
   test('tells older workers as much as they understand', () => {

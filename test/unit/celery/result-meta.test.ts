@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { decodeResultMeta, exceptionText, resultBytesOf, statusOf } from '#core/celery/result-meta.ts';
+import { decodeResultMeta, formatExceptionArguments, resultBytesOf, statusOf } from '#core/celery/result-meta.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 
 function decoded(text: string) {
@@ -85,5 +85,5 @@ describe('a stored result', () => {
     { text: '["kaput"]', want: 'kaput' },
     { text: '["kaput", 42]', want: 'kaput, 42' },
     { text: '[]', want: '' },
-  ])('people read $text as $want', ({ text, want }) => expect(exceptionText(text as JsonText)).toBe(want));
+  ])('people read $text as $want', ({ text, want }) => expect(formatExceptionArguments(text as JsonText)).toBe(want));
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { saysEnded } from '#core/celery/result-meta.ts';
-import { whyUnreadable } from '#core/celery/unreadable-result.ts';
+import { isFinalResult } from '#core/celery/result-meta.ts';
+import { explainUnreadableResult } from '#core/celery/unreadable-result.ts';
 
 /** The first bytes, as Celery 5.4 and 5.7 wrote them. */
 const pickle =
@@ -28,13 +28,13 @@ describe('a result that cannot be read', () => {
       text: '{"result": 1}',
       says: 'no result of Celery: it is a broken JSON object, or has no',
     },
-  ])('is told what it is: $how', ({ text, says }) => expect(whyUnreadable(text)).toContain(says));
+  ])('is told what it is: $how', ({ text, says }) => expect(explainUnreadableResult(text)).toContain(says));
 
   test.each([pickle, pickle2, msgpack, yaml])('shows whether its task has ended: %j', (text) => {
     const states = ['SUCCESS', 'FAILURE', 'REVOKED', 'STARTED', 'PROGRESS'];
-    const ended = states.filter((state) => saysEnded(text.replace('STATE', state)));
+    const ended = states.filter((state) => isFinalResult(text.replace('STATE', state)));
     expect(ended).toEqual(['SUCCESS', 'FAILURE', 'REVOKED']);
   });
 
-  test('is that of a task that has ended where it shows nothing', () => expect(saysEnded(compressed)).toBe(true));
+  test('is that of a task that has ended where it shows nothing', () => expect(isFinalResult(compressed)).toBe(true));
 });

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Cancelling, type CancellingOptions } from '#cli/local/cancelling.ts';
+import { RunCanceller, type RunCancellerOptions } from '#cli/local/cancelling.ts';
 
 test('a Ctrl-C that npm or a shell passes on again is the same one; one after a second leaves at once', () => {
   vi.useFakeTimers({ toFake: ['performance'] });
@@ -8,7 +8,7 @@ test('a Ctrl-C that npm or a shell passes on again is the same one; one after a 
   const display = { say: vi.fn(), end: vi.fn() };
   const others = process.listeners('SIGINT');
   const parts = { run: { configure }, display, terminal: { err: vi.fn() } };
-  const cancelling = new Cancelling(parts as unknown as CancellingOptions);
+  const cancelling = new RunCanceller(parts as unknown as RunCancellerOptions);
   onTestFinished(() => {
     cancelling.end();
     exit.mockRestore();

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { AppAnswer, AskedCall, Misfit } from '#cli/check/app-answer.ts';
+import type { AppInspection, CallToCheck, SignatureMismatch } from '#cli/check/app-answer.ts';
 import { checkApp } from '#cli/check/check-app.ts';
 import { checkManifests } from '#cli/check/check-manifests.ts';
-import { findingText, inOrder } from '#cli/manifest/finding.ts';
+import { formatFinding, sortFindings } from '#cli/manifest/finding.ts';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
 import { runWorkflow } from '#cli/testing/testing-api.ts';
 
@@ -11,8 +11,8 @@ const object = (kind: string, name: string, spec: string): string =>
 const workflow = (spec: string): string => object('Workflow', 'w', spec);
 
 interface App {
-  readonly tasks?: AppAnswer['tasks'];
-  readonly misfit?: Partial<Misfit>;
+  readonly tasks?: AppInspection['tasks'];
+  readonly misfit?: Partial<SignatureMismatch>;
   readonly others?: readonly string[];
 }
 
@@ -20,17 +20,17 @@ interface App {
 async function check(objects: readonly string[], { tasks = { a: {}, b: {} }, misfit, others = [] }: App = {}) {
   const checked = checkManifests(parseManifests({ name: 'f', text: objects.join('\n---\n') }).manifests);
   expect(checked.findings.filter(({ severity }) => severity === 'error')).toEqual([]);
-  let asked: readonly AskedCall[] = [];
+  let asked: readonly CallToCheck[] = [];
   const usual = { parameters: 'x', problem: 'no', fitsWith: [], isDoubtful: false };
-  const ask = (calls: readonly AskedCall[]): Promise<AppAnswer> => {
+  const ask = (calls: readonly CallToCheck[]): Promise<AppInspection> => {
     asked = calls;
     const misfits = calls.map(({ task, inFront }) =>
       misfit && task === 'a' ? { ...usual, inFront, ...misfit } : null,
     );
     return Promise.resolve({ tasks, misfits });
   };
-  const findings = inOrder(await checkApp(checked, { ask, others: new Set(others) }));
-  return { asked, said: findings.map((finding) => findingText(finding).replace(/^f:\d+:\d+: /, '')) };
+  const findings = sortFindings(await checkApp(checked, { ask, others: new Set(others) }));
+  return { asked, said: findings.map((finding) => formatFinding(finding).replace(/^f:\d+:\d+: /, '')) };
 }
 
 test('the calls that are checked are those that the engine makes', async () => {
@@ -203,5 +203,5 @@ test.each([
   ['{ canvases: {}, perKey: { key: task } }', /spec: perKey and unique are for tasks; set them on the queues/],
 ])('a TaskQueue with %s is refused', (spec, said) => {
   const { manifests } = parseManifests({ name: 'f', text: object('TaskQueue', 'q', spec) });
-  expect(checkManifests(manifests).findings.map(findingText)).toEqual([expect.stringMatching(said)]);
+  expect(checkManifests(manifests).findings.map(formatFinding)).toEqual([expect.stringMatching(said)]);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkManifests } from '#cli/check/check-manifests.ts';
 import { missingFromModules, nearestTask } from '#cli/check/check-tasks.ts';
-import { findingText } from '#cli/manifest/finding.ts';
+import { formatFinding } from '#cli/manifest/finding.ts';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
 
 function check(text: string, known?: readonly string[]): readonly string[] {
@@ -10,7 +10,7 @@ function check(text: string, known?: readonly string[]): readonly string[] {
     known === undefined
       ? undefined
       : ({ known: new Set(known), severity: 'warning', missing: missingFromModules } as const);
-  return checkManifests(manifests, tasks).findings.map(findingText);
+  return checkManifests(manifests, tasks).findings.map(formatFinding);
 }
 
 const object = (kind: string, spec: string, name = 'x'): string =>

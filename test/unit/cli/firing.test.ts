@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkManifests } from '#cli/check/check-manifests.ts';
-import { chooseWorkflow, type Choice } from '#cli/local/choose-workflow.ts';
+import { chooseWorkflow, type WorkflowSelector } from '#cli/local/choose-workflow.ts';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
 
 const object = (kind: string, name: string, spec: object) => ({
@@ -14,7 +14,7 @@ const schedule = (timing: object) => object('CronWorkflow', 'nightly', { ...timi
 const berlin = schedule({ cron: ['30 2 * * *'], timeZone: 'Europe/Berlin' });
 const nowMs = Date.parse('2027-01-10T01:30:00.400Z');
 
-function choose(objects: readonly object[], at?: string, more: Partial<Choice> = {}) {
+function choose(objects: readonly object[], at?: string, more: Partial<WorkflowSelector> = {}) {
   const text = objects.map((each) => JSON.stringify(each)).join('\n');
   const checked = checkManifests(parseManifests({ name: 'f', text }).manifests);
   const firing = { at, nowMs, option: '--at' };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { graphOf, rowText } from '#core/canvas/graph-element.ts';
-import { mermaidText } from '#cli/graph/mermaid.ts';
+import { graphOf, formatElementRow } from '#core/canvas/graph-element.ts';
+import { renderMermaid } from '#cli/graph/mermaid.ts';
 import { treeRows } from '#cli/graph/tree-rows.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
@@ -14,7 +14,7 @@ function specOf(value: object): WorkflowSpec {
 function drawn(value: object, maxChildren = 40): string {
   return treeRows(graphOf(specOf(value)), { maxChildren })
     .map(({ lead, element, hidden }) =>
-      element === undefined ? `${lead}${hidden ?? 0} more` : `${lead}${rowText(element)}`,
+      element === undefined ? `${lead}${hidden ?? 0} more` : `${lead}${formatElementRow(element)}`,
     )
     .join('\n');
 }
@@ -57,7 +57,7 @@ describe('the tree of a graph', () => {
 
   test('shows first what matters more, in the order of the file', () => {
     const root = graphOf(specOf({ group: [{ task: 'a' }, { task: 'b' }, { task: 'c' }] }));
-    const rows = treeRows(root, { maxChildren: 2, mattersMore: ({ label }) => (label === 'c' ? 1 : 0) });
+    const rows = treeRows(root, { maxChildren: 2, priorityOf: ({ label }) => (label === 'c' ? 1 : 0) });
     expect(rows.map(({ element }) => element?.label)).toEqual(['group', 'a', 'c', undefined]);
   });
 });
@@ -65,7 +65,7 @@ describe('the tree of a graph', () => {
 describe('the graph in Mermaid', () => {
   test('has an arrow for each need', () => {
     expect(
-      mermaidText(
+      renderMermaid(
         graphOf(specOf({ chain: [{ task: 'a' }, { group: [{ task: 'b' }, { task: 'c' }] }, { task: 'd' }] })),
       ),
     ).toBe(
@@ -84,19 +84,19 @@ describe('the graph in Mermaid', () => {
 
   test('lets many to many meet in a point, and draws handlers apart', () => {
     const pair = { group: [{ task: 'a' }, { task: 'b' }] };
-    const text = mermaidText(graphOf(specOf({ chain: [pair, pair], finally: [{ task: 'z' }] })));
+    const text = renderMermaid(graphOf(specOf({ chain: [pair, pair], finally: [{ task: 'z' }] })));
     expect(text.match(/-->/g)).toHaveLength(4);
     expect(text).toContain('((" "))');
     expect(text.match(/-\. finally \.->/g)).toHaveLength(2);
   });
 
   test('lets no text of a user break out of its label', () => {
-    const text = mermaidText(graphOf(specOf({ chain: [{ task: 'a' }, { task: 'b', when: 'result == "x]; end"' }] })));
+    const text = renderMermaid(graphOf(specOf({ chain: [{ task: 'a' }, { task: 'b', when: 'result == "x]; end"' }] })));
     expect(text).toContain('s2["b  [when result == #quot;x]; end#quot;]"]');
   });
 
   test('draws what every item of a map runs as a box', () => {
-    const text = mermaidText(graphOf(specOf(everything)));
+    const text = renderMermaid(graphOf(specOf(everything)));
     expect(text).toContain('subgraph');
     expect(text).toContain('[["map save');
   });
@@ -105,7 +105,7 @@ describe('the graph in Mermaid', () => {
 test('a chain as errback is drawn with its steps', () => {
   const spec = { task: 'a', linkError: [{ chain: [{ task: 'undo' }, { task: 'tell' }] }] };
   expect(drawn(spec)).toMatch(/linkError: chain\n.*undo\n.*tell$/);
-  expect(mermaidText(graphOf(specOf(spec)))).toMatch(
+  expect(renderMermaid(graphOf(specOf(spec)))).toMatch(
     /(\w+)\["a"\]\s+(\w+)\["undo"\]\s+(\w+)\["tell"\]\s+\2 --> \3\s+\1 -\. linkError \.-> \2\n$/,
   );
 });
@@ -117,7 +117,7 @@ test('dependsOn is named in the tree, and gives the arrows in Mermaid', () => {
     { task: 't', name: 'b', dependsOn: ['a'] },
   ];
   expect(drawn({ group })).toBe('group\n├─ j after a, b\n├─ t (a)\n└─ t (b) after a');
-  const lines = mermaidText(graphOf(specOf({ chain: [{ task: 'first' }, { group }, { task: 'last' }] }))).split('\n');
+  const lines = renderMermaid(graphOf(specOf({ chain: [{ task: 'first' }, { group }, { task: 'last' }] }))).split('\n');
   expect(lines).toContain('  s2["j"]');
   expect(lines.filter((line) => line.includes('-->')).map((line) => line.trim())).toEqual([
     's3 --> s2',

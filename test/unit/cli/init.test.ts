@@ -3,9 +3,9 @@ import { checkManifests } from '#cli/check/check-manifests.ts';
 import type { AppDescription } from '#cli/kubectl/init/app-description.ts';
 import { appManifests } from '#cli/kubectl/init/app-manifests.ts';
 import { applyApp, assertCanApply } from '#cli/kubectl/init/apply-app.ts';
-import { buildAskingPod } from '#cli/kubectl/init/asking-pod.ts';
+import { buildInspectionPod } from '#cli/kubectl/init/asking-pod.ts';
 import { readInitOptions } from '#cli/kubectl/init/init-options.ts';
-import { judgeEnding } from '#cli/kubectl/init/pod-ending.ts';
+import { inspectionResultOf } from '#cli/kubectl/init/pod-ending.ts';
 import { fieldsOf } from '#cli/manifest/manifest.ts';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
@@ -187,14 +187,14 @@ test.each([
 
 test('the advice on an image that cannot be pulled covers a local cluster and a private registry', () => {
   const says: unknown = expect.stringMatching(/local cluster.*--load-image.*private registry.*--image-pull-secret/);
-  expect(judgeEnding({ waiting: { reason: 'ErrImagePull' } }, [])).toEqual({ is: 'Failed', says });
+  expect(inspectionResultOf({ waiting: { reason: 'ErrImagePull' } }, [])).toEqual({ is: 'Failed', says });
 });
 
 test('the advice on a refused file names the options of init', () => {
   const ways = (user: string, volume: string) =>
     `PermissionError; pools never run as root: ${user} 7, or ${volume}/logs`;
   const message = `AppNotImportable: ${ways('set spec.runAsUser to', 'add an emptyDir to spec.volumes at ')}`;
-  expect(judgeEnding({ terminated: { exitCode: 78, message } }, [])).toEqual({
+  expect(inspectionResultOf({ terminated: { exitCode: 78, message } }, [])).toEqual({
     is: 'Failed',
     says: ways('give --run-as-user', 'give --mount emptydir:'),
   });
@@ -202,7 +202,7 @@ test('the advice on a refused file names the options of init', () => {
 
 test.each([true, false])('only a pod without the ENTRYPOINT learns where the broker is: %s', (usesEntrypoint) => {
   const start = { python: ['python'], usesEntrypoint, namespaceChoosesUser: false };
-  const pod = buildAskingPod(optionsOf({}), start, { name: 'ask' });
+  const pod = buildInspectionPod(optionsOf({}), start, { name: 'ask' });
   expect(JSON.stringify(pod).includes('secretKeyRef')).toBe(!usesEntrypoint);
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '#core/base/json-text.ts';
-import { findingText } from '#cli/manifest/finding.ts';
+import { formatFinding } from '#cli/manifest/finding.ts';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
 
 const parse = (text: string) => parseManifests({ name: 'f.yaml', text });
@@ -93,7 +93,7 @@ const read: readonly (readonly [what: string, text: string, json: string])[] = [
 describe('a file is read as kubectl reads it', () => {
   test.each(read)('%s: %j', (_what, text, json) => {
     const { manifests, findings } = parse(text);
-    expect(findings.map(findingText)).toEqual([]);
+    expect(findings.map(formatFinding)).toEqual([]);
     expect(canonicalJson(manifests.map(({ value }) => value))).toBe(canonicalJson(JSON.parse(json)));
   });
 });
@@ -119,7 +119,7 @@ describe('what kubectl refuses or leaves out without a word is told', () => {
     ['a\0:\0', '1:2: error: is no text, or UTF-16 without a byte-order mark'],
     ['a: \u001b[0m\n', '1:4: error: holds the control character U+001B'],
   ])('%j: %s', (text, said) => {
-    expect(parse(text).findings.map(findingText).join('\n')).toContain(said);
+    expect(parse(text).findings.map(formatFinding).join('\n')).toContain(said);
   });
 
   test.each([

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
-import { findingText } from '#cli/manifest/finding.ts';
+import { formatFinding } from '#cli/manifest/finding.ts';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
-import { findNode, stepsOf } from '#cli/manifest/yaml-node.ts';
+import { findNode, parseFieldPath } from '#cli/manifest/yaml-node.ts';
 import { positionIn } from '#cli/manifest/position.ts';
 
 const parse = (text: string) => parseManifests({ name: 'f.yaml', text });
@@ -12,7 +12,7 @@ describe('the objects of a file', () => {
   test('are read one by one, and one that is broken hides no other', () => {
     const { manifests, findings } = parse('kind: A\n---\n{[}\n---\nkind: B\n---\n# nothing\n');
     expect(manifests.map(({ kind }) => kind)).toEqual(['A', 'B']);
-    expect(findings.map(findingText)).toEqual([expect.stringMatching(/^f\.yaml:3:\d+: error: is not YAML: /)]);
+    expect(findings.map(formatFinding)).toEqual([expect.stringMatching(/^f\.yaml:3:\d+: error: is not YAML: /)]);
   });
 
   test('are YAML with anchors, merges and blocks', () => {
@@ -55,7 +55,7 @@ describe('the objects of a file', () => {
     ['<<: 5\n', '<< takes an object'],
     ['a:\n\t- b\n', '2:1: error: is not YAML: a tab stands where spaces have to indent'],
   ])('%j: %s', (text, said) => {
-    expect(parse(text).findings.map(findingText).join('\n')).toContain(said);
+    expect(parse(text).findings.map(formatFinding).join('\n')).toContain(said);
   });
 
   test('do not grow without bound by aliases of aliases', () => {
@@ -84,7 +84,7 @@ describe('a place', () => {
     ['spec.chain[0].kwargs.x', '3:7'],
     ['spec.chain[7]', '2:3'],
   ])('%s is found at %s, or where it would stand', (path, at) => {
-    const { line, column } = positionIn(file, findNode(root, stepsOf(path)).start);
+    const { line, column } = positionIn(file, findNode(root, parseFieldPath(path)).start);
     expect(`${line}:${column}`).toBe(at);
   });
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { openPulled, pulledText } from '#cli/local/pulled-run.ts';
+import { parsePulledRun, serializePulledRun } from '#cli/local/pulled-run.ts';
 
 test('a pulled run keeps the results of steps, and calls linkError and finally again', () => {
   const workflow = { kind: 'Workflow', spec: { task: 'train' } };
   const paths = ['spec.chain[0]', 'spec.chain[0].link[0]', 'spec.chain[1].linkError[0]', 'spec.finally[0]'];
   const results = paths.map((path, step) => ({ step, member: 0, path, task: 'a', result: step }));
-  const opened = openPulled({ name: 'nightly.run.json', text: pulledText({ workflow, results }) });
+  const opened = parsePulledRun({ name: 'nightly.run.json', text: serializePulledRun({ workflow, results }) });
   expect([...opened.results]).toEqual([
     ['0/0', '0'],
     ['1/0', '1'],

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { splitTasks } from '#cli/local/python/python-choice.ts';
+import { splitTaskSources } from '#cli/local/python/python-choice.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'arpeggio-choice-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -32,13 +32,13 @@ test.each([
   ['not where Celery lacks', undefined, { ...all, VIRTUAL_ENV: undefined, ARPEGGIO_INSTALLED_PYTHON: ofPipx }, conda],
   ['the PATH', undefined, { PATH: all.PATH }, onPath],
 ])('the Python is chosen: %s', (_why, python, env, program) => {
-  expect(splitTasks({ tasks: [], app: 'shop', python }, env).python?.program).toBe(program);
+  expect(splitTaskSources({ tasks: [], app: 'shop', python }, env).python?.program).toBe(program);
 });
 
 test('a folder stands for its tasks.py only if it has no module in TypeScript', () => {
   const [alone, twin] = [made('alone/tasks.py'), made('twins/tasks.py')];
   made('twins/tasks.ts');
-  const split = splitTasks({ tasks: [dirname(alone), dirname(twin), twin] }, all);
+  const split = splitTaskSources({ tasks: [dirname(alone), dirname(twin), twin] }, all);
   expect([split.modules, split.python?.files]).toEqual([[dirname(twin)], [alone, twin]]);
 });
 
@@ -49,5 +49,5 @@ test.each([
   [{ tasks: ['tasks.ts'], python: venv }, 'and no task is in Python; add --app'],
   [{ tasks: [], app: 'shop' }, 'there is no python3 on PATH; activate'],
 ])('%j is refused with the way out', (options, said) => {
-  expect(() => splitTasks(options, { PATH: folder })).toThrow(said);
+  expect(() => splitTaskSources(options, { PATH: folder })).toThrow(said);
 });

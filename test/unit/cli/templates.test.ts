@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkManifests } from '../../../cli/check/check-manifests.ts';
 import { chooseWorkflow } from '../../../cli/local/choose-workflow.ts';
-import { findingText } from '../../../cli/manifest/finding.ts';
+import { formatFinding } from '../../../cli/manifest/finding.ts';
 import { parseManifests } from '../../../cli/manifest/parse-manifests.ts';
 import { runWorkflow } from '../../../cli/testing/run-workflow.ts';
 
@@ -47,7 +47,7 @@ test.each([
   { objects: [`${calling('{}')}  dedline: 1h\n`], says: [/error: spec.dedline: unknown field; did you mean deadline/] },
   { objects: [`${head('Workflow', 'june')}  template: train\n`], says: [/error: spec.template: must be an object/] },
 ])('arpeggio check says $says', ({ objects, says }) => {
-  const said = check(...objects).findings.map(findingText);
+  const said = check(...objects).findings.map(formatFinding);
   expect(said).toEqual(says.map((each) => (typeof each === 'string' ? each : (expect.stringMatching(each) as string))));
 });
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
-import { yamlText } from '#cli/manifest/yaml-text.ts';
+import { formatYaml } from '#cli/manifest/yaml-text.ts';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 
 /** What kubectl would read; it sorts the keys of objects. */
@@ -54,7 +54,7 @@ describe('printed YAML', () => {
     '.inf',
     '-',
   ])('is read back as it was: %j', (text) => {
-    expect(readBack(yamlText({ spec: { args: [text, [text], { [text]: text }] } }))).toEqual({
+    expect(readBack(formatYaml({ spec: { args: [text, [text], { [text]: text }] } }))).toEqual({
       spec: { args: [text, [text], { [text]: text }] },
     });
   });
@@ -71,23 +71,23 @@ describe('printed YAML', () => {
     }));
     fc.assert(
       fc.property(tree, (value) => {
-        expect(readBack(yamlText({ spec: value, kind: 'X' }))).toEqual({ spec: value, kind: 'X' });
+        expect(readBack(formatYaml({ spec: value, kind: 'X' }))).toEqual({ spec: value, kind: 'X' });
       }),
     );
   });
 
   test('keeps the text of numbers', () => {
-    expect(yamlText({ spec: parseJson('{"args":[1.50,9007199254740993]}') as object })).toBe(
+    expect(formatYaml({ spec: parseJson('{"args":[1.50,9007199254740993]}') as object })).toBe(
       'spec:\n  args: [1.50, 9007199254740993]\n',
     );
-    expect(stringifyJson(readBack(yamlText({ spec: parseJson('[9007199254740993]') })))).toBe(
+    expect(stringifyJson(readBack(formatYaml({ spec: parseJson('[9007199254740993]') })))).toBe(
       '{"spec":[9007199254740993]}',
     );
   });
 
   test('has steps in lines of their own', () => {
     const chain = [{ task: 'load', args: [1] }, { group: [{ task: 'a' }, { task: 'b', link: [{ task: 'c' }] }] }];
-    expect(yamlText({ metadata: { name: 'x' }, spec: { chain } })).toBe(
+    expect(formatYaml({ metadata: { name: 'x' }, spec: { chain } })).toBe(
       [
         'metadata:',
         '  name: x',

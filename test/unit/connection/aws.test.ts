@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { identitySourceOf } from '#core/connection/pod-identity.ts';
 import { parseObjectStoreLocation } from '#core/connection/value-address.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
-import { TemporaryKeys } from '#io/values/s3/temporary-keys.ts';
+import { TemporaryCredentials } from '#io/values/s3/temporary-keys.ts';
 
 const cases = JSON.parse(readFileSync(new URL('./aws-cases.json', import.meta.url), 'utf8')) as {
   domains: Record<string, string>;
@@ -41,6 +41,6 @@ test.each(cases.storeErrors)("the store's %i %s is a refusal: %s; the advice has
 
 test.each(cases.issuerErrors)("the advice for the issuer's %i %s has %j", async (status, code, advice) => {
   const url = await failingWith(status, code);
-  const keys = new TemporaryKeys({ kind: 'Container', url, tokenFile: undefined, token: undefined });
+  const keys = new TemporaryCredentials({ kind: 'Container', url, tokenFile: undefined, token: undefined });
   await expect(keys.now()).rejects.toThrow(advice);
 });

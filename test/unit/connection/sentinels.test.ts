@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseConnection } from '#core/connection/connection.ts';
-import { isSameServer, parseRedisAddress, serverText } from '#core/connection/redis-address.ts';
+import { isSameServer, parseRedisAddress, formatRedisServer } from '#core/connection/redis-address.ts';
 
 const url = 'sentinel://:s3cret@a:26380/2;sentinel://:s3cret@b:26379/2';
 const hosts = [
@@ -50,7 +50,7 @@ describe('a connection through Sentinels', () => {
     expect(parsed.ok && parsed.value.operatorBroker).toEqual({ ...address, tls: true, sentinels });
     expect(parsed.ok && parsed.value.operatorResults.sentinels?.master).toBe('other');
     expect(parsed.ok && isSameServer(parsed.value.broker, parsed.value.results)).toBe(false);
-    expect(parsed.ok && serverText(parsed.value.broker)).toBe('mymaster (Sentinel a:26380)');
+    expect(parsed.ok && formatRedisServer(parsed.value.broker)).toBe('mymaster (Sentinel a:26380)');
     const plain = parseConnection({ ...data, sentinelTls: 'servers' });
     expect(plain.ok && [plain.value.broker.tls, plain.value.broker.sentinels?.tls]).toEqual([true, false]);
   });

@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
-import { followWorker, type FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
-import { judgeSilence } from '#core/attempts/fold/silent-worker.ts';
+import { trackWorker, type TrackedWorker } from '#core/attempts/fold/follow-worker.ts';
+import { judgeLiveness } from '#core/attempts/fold/silent-worker.ts';
 import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { chargeIdleTime, type SeenPod } from '#core/cost/book-idle.ts';
+import { chargeIdleTime, type ObservedPod } from '#core/cost/book-idle.ts';
 import { chargeWork, type PodWork } from '#core/cost/book-work.ts';
 import { Charges, costParts } from '#core/cost/charges.ts';
-import { openAccount, type Hold, type PodAccount, type PodSize } from '#core/cost/pod-account.ts';
-import { packRunCost, runCostIn, showRunCost, unpackRunCost, withCharges } from '#core/cost/run-cost.ts';
+import { openAccount, type PodHold, type PodAccount, type PodSize } from '#core/cost/pod-account.ts';
+import { packRunCost, runCostFromStatus, showRunCost, unpackRunCost, withCharges } from '#core/cost/run-cost.ts';
 import { showPoolCost, type PoolCost } from '#core/cost/show-pool-cost.ts';
 import type { DeviceTime } from '#core/resources/device-time.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
@@ -43,11 +43,11 @@ const ended = (note: AttemptEvent, until: number): AttemptEvent => ({
 /** One pod with its worker and an operator. Account and worker pass through JSON, as they do between two turns. */
 class Lab {
   readonly charges = new Charges();
-  holds: readonly Hold[] = [];
+  holds: readonly PodHold[] = [];
   runsBegan = 0;
   isLive = true;
   #account: PodAccount;
-  #worker: FollowedWorker | undefined;
+  #worker: TrackedWorker | undefined;
   #serial = 0;
   readonly #size: PodSize;
 
@@ -64,8 +64,8 @@ class Lab {
 
   fold(second: number, batches: readonly AttemptEventBatch[]): this {
     const before = this.#worker;
-    const { worker, ended } = followWorker(before, batches as [AttemptEventBatch], { cluster, nowMs: at(second) });
-    this.#worker = JSON.parse(JSON.stringify(worker)) as FollowedWorker;
+    const { worker, ended } = trackWorker(before, batches as [AttemptEventBatch], { cluster, nowMs: at(second) });
+    this.#worker = JSON.parse(JSON.stringify(worker)) as TrackedWorker;
     return this.#book(second, { before, batches, running: worker.running, ended });
   }
 
@@ -76,13 +76,13 @@ class Lab {
   giveUp(second: number): this {
     const before = this.#worker;
     const verdict =
-      before && judgeSilence(before, { hasPod: true, isBusy: false, listeningSinceMs: 0, nowMs: at(second) });
+      before && judgeLiveness(before, { hasPod: true, isBusy: false, listeningSinceMs: 0, nowMs: at(second) });
     this.#worker = verdict?.worker;
     return this.#book(second, { before, batches: [], running: [], ended: verdict?.ended ?? [] });
   }
 
   /** `pod` is null for one that has gone unseen. */
-  look(second: number, pod: Partial<SeenPod> | null = {}): this {
+  look(second: number, pod: Partial<ObservedPod> | null = {}): this {
     const usual = { ...this.#size, sinceMs: at(0), endedAtMs: undefined, mayBeBusy: false, hasWorked: false };
     const next = chargeIdleTime(new Map([['pod', this.#account]]), {
       ...{ charges: this.charges, nowMs: at(second), overflowedAtMs: 0 },
@@ -93,7 +93,7 @@ class Lab {
     return this;
   }
 
-  end(second: number, pod: Partial<SeenPod> = {}): this {
+  end(second: number, pod: Partial<ObservedPod> = {}): this {
     return this.look(second + 1, { ...pod, endedAtMs: at(second) });
   }
 
@@ -284,7 +284,7 @@ test('the total of a run has the steps that are not kept, and the steps with GPU
   const shown = showRunCost(withCharges(unpackRunCost(packRunCost(withCharges(undefined, steps))), steps));
   expect(shown).toMatchObject({ slotSeconds: { running: 600.002 }, steps: { length: 50 } });
   expect(shown.steps?.at(-1)).toMatchObject({ task: 'train', gpuSeconds: { running: 0.002 } });
-  expect(showRunCost(runCostIn(shown))).toEqual(shown);
+  expect(showRunCost(runCostFromStatus(shown))).toEqual(shown);
 });
 
 const tasksOfSlot = fc.array(

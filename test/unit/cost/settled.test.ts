@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runCostIn } from '#core/cost/run-cost.ts';
+import { runCostFromStatus } from '#core/cost/run-cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { Change } from '#io/kube/object-store.ts';
@@ -21,11 +21,11 @@ function openCosts(hasPods = true) {
     return object;
   };
   const lastCost = (more: WorkflowStatus = {}, facts = {}, workflow = begin()) =>
-    costs.shownOf(workflow, { finishedAt: 'now', duration: '9s', ...more }, { plan: noop, heardTasks: 0, ...facts });
+    costs.statusCostOf(workflow, { finishedAt: 'now', duration: '9s', ...more }, { plan: noop, heardTasks: 0, ...facts });
   return {
     ...{ costs, begin, lastCost },
     pass: (ms: number) => (nowMs += ms),
-    chargeLast: () => costs.recordCosts('ml', new Map([[String(runs), runCostIn(numbers)]])),
+    chargeLast: () => costs.recordCosts('ml', new Map([[String(runs), runCostFromStatus(numbers)]])),
     /** Ends so many runs, 200 a second. Returns how many need a further write. */
     flood: (count: number, everyMs = 5) =>
       Array.from({ length: count }, () => ((nowMs += everyMs), lastCost())).filter((cost) => !cost?.settled).length,
@@ -38,14 +38,14 @@ test('the last status is settled if no numbers can follow', () => {
   expect(lastCost({ duration: '900ms' })).toEqual({ settled: true });
   expect(openCosts(false).lastCost()).toEqual({ settled: true });
   const refused = { metadata: { namespace: 'ml' } } as Workflow;
-  expect(costs.shownOf(refused, { finishedAt: 'now' })).toEqual({ settled: true });
-  expect(costs.shownOf(refused, {})).toBeUndefined();
+  expect(costs.statusCostOf(refused, { finishedAt: 'now' })).toEqual({ settled: true });
+  expect(costs.statusCostOf(refused, {})).toBeUndefined();
 });
 
 test('a further round is not settled, and numbers wait for the last notes', () => {
   const { costs, begin, lastCost, chargeLast } = openCosts(false);
   const run = begin();
-  expect(costs.shownOf({ ...run, status: { ...run.status, cost: { settled: true } } }, {})).toEqual({ settled: false });
+  expect(costs.statusCostOf({ ...run, status: { ...run.status, cost: { settled: true } } }, {})).toEqual({ settled: false });
   chargeLast();
   expect(lastCost({}, {}, run)).toMatchObject({ ...numbers, settled: false });
   expect(lastCost()).toEqual({ settled: false });
@@ -70,6 +70,6 @@ test('a run of a flood that had a cost after all gets it written, and the next o
   const { costs, flood, chargeLast } = openCosts();
   flood(200);
   chargeLast();
-  expect(costs.unshownIn('ml')?.size).toBe(1);
+  expect(costs.outdatedIn('ml')?.size).toBe(1);
   expect(flood(200)).toBe(200);
 });

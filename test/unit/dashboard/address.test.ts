@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { addressOf, addressWith, parseRoute } from '../../../dashboard/page/address/routes.ts';
+import { pageHref, hrefWithQuery, parseRoute } from '../../../dashboard/page/address/routes.ts';
 
 test('an address leads back to the place that it was made from', () => {
   const name = 'nightly/100% #1?';
-  const address = addressOf('workflow', { namespace: 'ml', name }, { step: 'spec.chain[1].group[0]' });
+  const address = pageHref('workflow', { namespace: 'ml', name }, { step: 'spec.chain[1].group[0]' });
   expect(parseRoute(address)).toEqual({
     page: 'workflow',
     parameters: { namespace: 'ml', name },
@@ -19,6 +19,6 @@ test('an address that leads nowhere, or that somebody mistyped, gives the overvi
 
 test('a filter is changed alone, and an empty one leaves the address', () => {
   const place = parseRoute('#/workflows?show=failed&q=train');
-  expect(addressWith(place, { q: 'a b' })).toBe('#/workflows?show=failed&q=a+b');
-  expect(addressWith(place, { q: '', show: '' })).toBe('#/workflows');
+  expect(hrefWithQuery(place, { q: 'a b' })).toBe('#/workflows?show=failed&q=a+b');
+  expect(hrefWithQuery(place, { q: '', show: '' })).toBe('#/workflows');
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import {
-  countTop,
+  countAxisMax,
   gapsOf,
   pathsOf,
-  rateTop,
-  secondsTop,
-  stretchesOf,
+  rateAxisMax,
+  secondsAxisMax,
+  segmentsOf,
   ticksOf,
 } from '../../../dashboard/page/charts/chart-model.ts';
 
@@ -14,7 +14,7 @@ const momentsOf = (values: Record<number, number | undefined>) =>
   Object.entries(values).map(([atMs, value]) => ({ atMs: Number(atMs), value }));
 
 test('a line does not cross a missing minute or an unknown number', () => {
-  const stretches = stretchesOf(momentsOf({ 0: 1, 10: 2, 30: 0, 40: undefined, 50: 4 }), span);
+  const stretches = segmentsOf(momentsOf({ 0: 1, 10: 2, 30: 0, 40: undefined, 50: 4 }), span);
   expect(stretches.map((stretch) => pathsOf(stretch, span, 4).line)).toEqual([
     'M0 750.0V750.0H100V500.0H200',
     'M300 1000.0V1000.0H400',
@@ -32,9 +32,9 @@ test.each([
 });
 
 test('a scale ends at a round number of its unit', () => {
-  expect([0, 1, 3, 42, 3_879].map(countTop)).toEqual([2, 2, 4, 60, 4_000]);
-  expect([0.03, 45, 61, 3_000, 9_000].map(secondsTop)).toEqual([0.04, 60, 120, 3_600, 14_400]);
-  expect([0.05, 0.9, 12].map(rateTop)).toEqual([4 / 60, 1, 20]);
+  expect([0, 1, 3, 42, 3_879].map(countAxisMax)).toEqual([2, 2, 4, 60, 4_000]);
+  expect([0.03, 45, 61, 3_000, 9_000].map(secondsAxisMax)).toEqual([0.04, 60, 120, 3_600, 14_400]);
+  expect([0.05, 0.9, 12].map(rateAxisMax)).toEqual([4 / 60, 1, 20]);
 });
 
 test('times stand at round hours of the local clock', () => {

@@ -7,7 +7,7 @@ test('events come out whole, wherever the network cuts the text', () => {
   for (let size = 1; size <= text.length; size += 1) {
     const reader = new EventStreamReader();
     const events: string[] = [];
-    for (let at = 0; at < text.length; at += size) events.push(...reader.take(text.slice(at, at + size)));
+    for (let at = 0; at < text.length; at += size) events.push(...reader.push(text.slice(at, at + size)));
     expect(events).toEqual(['{"a":1}', 'one\ntwo', 'last']);
   }
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { askEach, readAcrossNamespaces } from '../../../dashboard/page/connection/every-namespace.ts';
+import { mapSettled, readAcrossNamespaces } from '../../../dashboard/page/connection/every-namespace.ts';
 import { Problem } from '../../../dashboard/page/connection/problem.ts';
 
 const read = (namespace: string): Promise<readonly string[]> =>
@@ -14,7 +14,7 @@ test('a namespace that the caller may not read hides nothing of the others', asy
 test('of a hundred namespaces a few are asked at a time', async () => {
   const names = Array.from({ length: 100 }, (_, n) => `team-${n}`);
   let [open, most] = [0, 0];
-  const answers = await askEach(names, async (name) => {
+  const answers = await mapSettled(names, async (name) => {
     open += 1;
     most = Math.max(most, open);
     await Promise.resolve();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lettersCommand } from '../../../dashboard/page/text/letters-command.ts';
+import { deadLettersCommand } from '../../../dashboard/page/text/letters-command.ts';
 
 const known = [
   ['a', 'mail', 'send it', 'Failed'],
@@ -21,9 +21,9 @@ test.each([
   ['ad', 'a d'],
 ])('the command for the dead letters %s chooses these and no others', (names, words) => {
   const chosen = known.filter(({ metadata }) => names.includes(metadata.name));
-  expect(lettersCommand('drop', chosen, known)).toBe(`kubectl arpeggio dead drop -n ml ${words}`);
+  expect(deadLettersCommand('drop', chosen, known)).toBe(`kubectl arpeggio dead drop -n ml ${words}`);
 });
 
 test('dead letters are named if the others are not known', () => {
-  expect(lettersCommand('send', known, undefined)).toBe('kubectl arpeggio dead send -n ml a b c d');
+  expect(deadLettersCommand('send', known, undefined)).toBe('kubectl arpeggio dead send -n ml a b c d');
 });

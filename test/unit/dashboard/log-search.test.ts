@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import type { PoolRow, WorkerRow } from '../../../dashboard/messages.ts';
 import { Problem, type ProblemKind } from '../../../dashboard/page/connection/problem.ts';
-import { nothingKnown } from '../../../dashboard/page/rows/row-store.ts';
-import { noLogWords, podsServing, searchLogs } from '../../../dashboard/page/workflow/log-search.ts';
+import { unloadedLists } from '../../../dashboard/page/rows/row-store.ts';
+import { describeEmptySearch, podsServing, searchLogs } from '../../../dashboard/page/workflow/log-search.ts';
 
 test('a task without a pod is looked for in the started pods of its queue, or else of its namespace', () => {
   const pools = ['cpu', 'gpu'].map((name) => ({ namespace: 'ml', name, queues: [name] }) as unknown as PoolRow);
   const pod = (name: string, more = {}) =>
     ({ namespace: 'ml', name, pool: name.slice(0, 3), phase: 'Running', ...more }) as WorkerRow;
   const workers = [pod('cpu-1'), pod('gpu-1'), pod('cpu-2', { phase: 'Pending' }), pod('cpu-3', { namespace: 'x' })];
-  expect(podsServing({ ...nothingKnown, pools, workers }, 'ml', 'cpu')).toEqual(['cpu-1']);
-  expect(podsServing({ ...nothingKnown, pools, workers }, 'ml', undefined)).toEqual(['cpu-1', 'gpu-1']);
-  expect(podsServing({ ...nothingKnown, workers }, 'ml', 'cpu')).toEqual(['cpu-1', 'gpu-1']);
+  expect(podsServing({ ...unloadedLists, pools, workers }, 'ml', 'cpu')).toEqual(['cpu-1']);
+  expect(podsServing({ ...unloadedLists, pools, workers }, 'ml', undefined)).toEqual(['cpu-1', 'gpu-1']);
+  expect(podsServing({ ...unloadedLists, workers }, 'ml', 'cpu')).toEqual(['cpu-1', 'gpu-1']);
 });
 
 test.each<[ProblemKind, ProblemKind | undefined]>([
@@ -27,6 +27,6 @@ test.each<[ProblemKind, ProblemKind | undefined]>([
 test('a search that finds nothing says how far it went', async () => {
   const pods = Array.from({ length: 70 }, (_, index) => `cpu-${index}`);
   const { asked } = await searchLogs(pods, 'task-1', () => Promise.resolve(''));
-  expect(noLogWords(asked, 70)).toContain('50 of the 70 pods');
-  expect(noLogWords(0, 0)).toContain('sees none');
+  expect(describeEmptySearch(asked, 70)).toContain('50 of the 70 pods');
+  expect(describeEmptySearch(0, 0)).toContain('sees none');
 });

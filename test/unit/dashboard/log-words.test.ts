@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { keptLogHeading, lackOfLog } from '#core/logs/log-words.ts';
+import { storedLogHeading, describeMissingLog } from '#core/logs/log-words.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 
 test('below the logs of other attempts, nothing says that no log is kept', () => {
-  expect(lackOfLog(0)).toMatch(/^no log of this attempt is kept/);
-  expect(lackOfLog(3)).toBe('the logs above are those of its other attempts');
+  expect(describeMissingLog(0)).toMatch(/^no log of this attempt is kept/);
+  expect(describeMissingLog(3)).toBe('the logs above are those of its other attempts');
 });
 
 test('the log of a crashed process does not call its attempt lost, since that may have failed', () => {
   const log = { pod: 'py-1', state: 'Lost', startTime: '2020-01-01T00:00:00Z' } as TaskLogFields;
-  expect(keptLogHeading(log)).toMatch(/in py-1 and ended when its process or thread died$/);
+  expect(storedLogHeading(log)).toMatch(/in py-1 and ended when its process or thread died$/);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ownFramesOf } from '../../../dashboard/page/text/own-frames.ts';
+import { userFramesOf } from '../../../dashboard/page/text/own-frames.ts';
 
 const packages = '/usr/local/lib/python3.12/site-packages';
 
@@ -56,7 +56,7 @@ const tracebacks = {
 test.each(Object.entries(tracebacks))("a traceback keeps the user's frames and every message: %s", (_what, marked) => {
   const lines = marked.split('\n').slice(1);
   const textOf = (some: readonly string[]): string => some.map((line) => line.slice(1)).join('\n');
-  expect(ownFramesOf(textOf(lines))).toEqual({
+  expect(userFramesOf(textOf(lines))).toEqual({
     text: textOf(lines.filter((line) => !line.startsWith('-'))),
     hidden: lines.filter((line) => /^-[ |]*(File|at) /.test(line)).length,
   });

@@ -3,7 +3,7 @@ import { parseSummary } from '#core/history/past-run.ts';
 import { pastSelectionOf } from '#core/queue-contents/select-past-workflows.ts';
 import { parseSelector } from '#core/queue-contents/selector.ts';
 import { showPastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
-import { earlierSelectorOf, pastSelectorOf } from '../../../dashboard/page/workflow/past-search.ts';
+import { earlierRunsSelectorOf, pastRunSelectorOf } from '../../../dashboard/page/workflow/past-search.ts';
 
 const tasks = ['load_data', 'odd(a=1)'];
 const summary = {
@@ -33,14 +33,14 @@ test.each([
   ['queue!=gpu', false],
   ['state=', true],
 ])('the words "%s" find the run: %s', (words, isFound) => {
-  expect(answerTo(pastSelectorOf(words, '24h'))).toBe(isFound);
+  expect(answerTo(pastRunSelectorOf(words, '24h'))).toBe(isFound);
 });
 
 test('a time that is typed wins against the one that is chosen', () => {
-  const selectors = [pastSelectorOf('since=1h', '24h'), pastSelectorOf('', '24h'), pastSelectorOf('', '')];
+  const selectors = [pastRunSelectorOf('since=1h', '24h'), pastRunSelectorOf('', '24h'), pastRunSelectorOf('', '')];
   expect(selectors).toEqual(['since=1h', 'since=24h', '']);
 });
 
 test('earlier runs are found whatever their tasks are called', () => {
-  expect(answerTo(earlierSelectorOf(tasks, '2026-12-01T00:00:00Z'))).toBe(true);
+  expect(answerTo(earlierRunsSelectorOf(tasks, '2026-12-01T00:00:00Z'))).toBe(true);
 });

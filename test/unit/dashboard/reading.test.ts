@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { Reading } from '../../../dashboard/page/connection/reading.ts';
+import { Poller } from '../../../dashboard/page/connection/reading.ts';
 
 test('a slow server is asked once at a time, and once more for everybody who asked meanwhile', async () => {
   const answers: ((value: number) => void)[] = [];
   const heard: number[] = [];
-  const reading = new Reading(() => new Promise<number>((resolve) => answers.push(resolve)), {
+  const reading = new Poller(() => new Promise<number>((resolve) => answers.push(resolve)), {
     done: (value) => heard.push(value),
     failed: () => undefined,
   });
-  for (let times = 0; times < 5; times += 1) reading.ask();
+  for (let times = 0; times < 5; times += 1) reading.refresh();
   expect(answers).toHaveLength(1);
   answers[0]?.(1);
   await expect.poll(() => answers.length).toBe(2);
@@ -19,11 +19,11 @@ test('a slow server is asked once at a time, and once more for everybody who ask
 
 test('after it was stopped nobody hears of an answer', async () => {
   const heard: unknown[] = [];
-  const reading = new Reading(() => Promise.reject(new Error('late')), {
+  const reading = new Poller(() => Promise.reject(new Error('late')), {
     done: (value) => heard.push(value),
     failed: (error) => heard.push(error),
   });
-  reading.ask();
+  reading.refresh();
   reading.stop();
   await Promise.resolve();
   await Promise.resolve();
@@ -38,15 +38,15 @@ test('what took the server three seconds is not renewed for twelve, but read at 
     nowMs += 3_000;
     return Promise.resolve((readings += 1));
   };
-  const reading = new Reading(read, { done: (value) => heard.push(value), failed: () => undefined }, () => nowMs);
-  reading.renew();
+  const reading = new Poller(read, { done: (value) => heard.push(value), failed: () => undefined }, () => nowMs);
+  reading.refreshIfDue();
   await expect.poll(() => heard).toEqual([1]);
   nowMs += 11_000;
-  reading.renew();
+  reading.refreshIfDue();
   expect(readings).toBe(1);
   nowMs += 1_000;
-  reading.renew();
+  reading.refreshIfDue();
   await expect.poll(() => heard).toEqual([1, 2]);
-  reading.ask();
+  reading.refresh();
   expect(readings).toBe(3);
 });

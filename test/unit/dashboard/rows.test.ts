@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { WorkflowRow } from '../../../dashboard/messages.ts';
-import { attentionOf } from '../../../dashboard/page/rows/attention.ts';
-import { nothingKnown, RowStore } from '../../../dashboard/page/rows/row-store.ts';
+import { attentionItemsOf } from '../../../dashboard/page/rows/attention.ts';
+import { unloadedLists, RowStore } from '../../../dashboard/page/rows/row-store.ts';
 import { filterWorkflows } from '../../../dashboard/page/rows/workflow-filter.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';
@@ -77,7 +77,7 @@ test('what needs attention is what waits for a person, and what failed within a 
     pools: undefined,
     workers: undefined,
   };
-  expect(attentionOf(known, now).map(({ name }) => name)).toEqual(['stuck', 'failed', 'backlog']);
+  expect(attentionItemsOf(known, now).map(({ name }) => name)).toEqual(['stuck', 'failed', 'backlog']);
 });
 
 test('runs that failed alike are one entry, and so are a failing schedule and its runs', () => {
@@ -92,7 +92,7 @@ test('runs that failed alike are one entry, and so are a failing schedule and it
   ];
   const status = { failing: { runs: 2, workflow: 'sync-2', message: 'z' } };
   const schedules = [{ metadata: { name: 'sync', namespace: 'ml' }, spec: {}, status }];
-  const entries = attentionOf({ ...nothingKnown, workflows: rows, schedules }, 0);
+  const entries = attentionItemsOf({ ...unloadedLists, workflows: rows, schedules }, 0);
   expect(entries.map((entry) => [entry, ...entry.sufferers].map(({ name }) => name).join())).toEqual([
     'sync,sync-1,sync-2',
     'a,b',
@@ -103,8 +103,8 @@ test('a run is not said to wait for a queue that was resumed, although its statu
   const message = '0 of 1 tasks done; waiting for a worker: TaskQueue gpu is paused';
   const rows = [workflowRow(workflow('Running', message, { state: 'Running', pausedQueue: 'gpu' }))];
   const namesWith = (paused: boolean) =>
-    attentionOf(
-      { ...nothingKnown, workflows: rows, queues: [queueRow(queue('gpu', { waiting: 1 }, { paused }))] },
+    attentionItemsOf(
+      { ...unloadedLists, workflows: rows, queues: [queueRow(queue('gpu', { waiting: 1 }, { paused }))] },
       0,
     ).flatMap((entry) => [entry, ...entry.sufferers].map(({ name }) => name));
   expect([true, false].map(namesWith)).toEqual([['gpu', 'nightly'], []]);
@@ -128,7 +128,7 @@ test.each([
     status: { conditions, beat: { entries: [{ name: 'add' }, { name: 'nightly', error }] } },
   } as unknown as WorkerPool;
   const known = { workflows: [], queues: [], pools: [poolRow(pool)], workers: [] };
-  expect(attentionOf(known, 0).map(({ why }) => why.sentence)).toEqual(
+  expect(attentionItemsOf(known, 0).map(({ why }) => why.sentence)).toEqual(
     says.map((end) => `the beat of WorkerPool cpu ${end}`),
   );
 });

@@ -5,7 +5,7 @@ import { normalise } from '#core/canvas/normalise.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { elementStates } from '../../../cli/kubectl/runs/element-states.ts';
 import { byUrgency, elementAt } from '../../../dashboard/page/workflow/folding.ts';
-import { standingsOf } from '../../../dashboard/page/workflow/standings.ts';
+import { elementStatusesOf } from '../../../dashboard/page/workflow/standings.ts';
 
 const step = (path: string, state: string, more: Partial<StepStatus> = {}): StepStatus => ({
   id: 0,
@@ -22,11 +22,11 @@ test('a group counts the tasks within it, and a failed one makes it failed only 
     step('spec.chain[1].group[1]', 'Running'),
     step('spec.chain[2]', 'Waiting'),
   ];
-  const running = standingsOf(graph, { steps: rows, done: 2, total: 4, running: 1, failed: 1 });
+  const running = elementStatusesOf(graph, { steps: rows, done: 2, total: 4, running: 1, failed: 1 });
   expect(running.get('spec.chain[1]')).toMatchObject({ state: 'Running', counts: { done: 1, total: 2, failed: 1 } });
   expect(running.get('spec.chain[2]')?.state).toBe('Waiting');
   const steps = rows.map((row) => (row.state === 'Running' ? { ...row, state: 'Succeeded' } : row));
-  expect(standingsOf(graph, { steps, done: 3, total: 4, failed: 1 }).get('spec.chain[1]')?.state).toBe('Failed');
+  expect(elementStatusesOf(graph, { steps, done: 3, total: 4, failed: 1 }).get('spec.chain[1]')?.state).toBe('Failed');
 });
 
 test('a failure within maxFailures does not fail the group, and a map that gave up does not keep it running', () => {
@@ -35,7 +35,7 @@ test('a failure within maxFailures does not fail the group, and a map that gave 
   const failures = [{ step: 0, path: 'spec', type: 'TooManyFailures' }];
   const statuses: readonly WorkflowStatus[] = [{ steps }, { steps, failures }];
   for (const states of [
-    statuses.map((status) => standingsOf(graph, status).get('spec')?.state),
+    statuses.map((status) => elementStatusesOf(graph, status).get('spec')?.state),
     statuses.map((status) => elementStates({ graph, status, tasks: [], nowMs: 0 }).get('spec')?.state),
   ])
     expect(states).toEqual(['Succeeded', 'Failed']);
@@ -49,7 +49,7 @@ test('a map shows how many members failed or were cancelled, and only its own st
     step('spec.group[0]', 'Succeeded', { progress: '9/9', failed: 2 }),
     step('spec.group[1]', 'Continued', { progress: '7/9', failed: 3, cancelled: 4 }),
   ];
-  const standings = standingsOf(graph, { steps });
+  const standings = elementStatusesOf(graph, { steps });
   expect(standings.get('spec.group[0]')?.counts).toMatchObject({ done: 9, failed: 2, cancelled: 0 });
   expect(standings.get('spec')).toMatchObject({ state: 'Succeeded', counts: { done: 16, failed: 5, cancelled: 4 } });
 });
@@ -61,13 +61,13 @@ test.each([
   ['Skipped', 'Skipped'],
 ])('a task in the each of a map that is %s stands as %s', (map, task) => {
   const graph = graphOf({ map: { range: 2, each: { chain: [{ task: 'files' }] } } });
-  expect(standingsOf(graph, { steps: [step('spec', map)] }).get('spec.map.each.chain[0]')?.state).toBe(task);
+  expect(elementStatusesOf(graph, { steps: [step('spec', map)] }).get('spec.map.each.chain[0]')?.state).toBe(task);
 });
 
 test('the header of a chord stands without its body', () => {
   const graph = graphOf({ chord: { header: [{ task: 'a' }], body: { task: 'b' } } });
   const steps = [step('spec.chord.header[0]', 'Succeeded'), step('spec.chord.body', 'Failed')];
-  const standings = standingsOf(graph, { steps });
+  const standings = elementStatusesOf(graph, { steps });
   expect(standings.get('spec.chord.header')).toMatchObject({ state: 'Succeeded', counts: { total: 1, failed: 0 } });
   expect(standings.get('spec')).toMatchObject({ state: 'Failed', counts: { total: 2 } });
 });
@@ -97,7 +97,7 @@ test('of ten thousand members that status does not list, the group still knows h
       step('spec.chain[2]', 'Waiting'),
     ],
   };
-  const standings = standingsOf(graph, status);
+  const standings = elementStatusesOf(graph, status);
   expect(standings.get('spec.chain[1]')?.counts).toMatchObject({ done: 6_000, total: 10_000, running: 10, failed: 1 });
   const members = elementAt(graph, 'spec.chain[1]')?.children ?? [];
   expect(
@@ -109,7 +109,7 @@ test('of ten thousand members that status does not list, the group still knows h
 
 test('a map counts its members, and callbacks have the state of their own', () => {
   const graph = graphOf({ map: { task: 'page', range: 50 }, finally: [{ task: 'clean' }] });
-  const standings = standingsOf(graph, {
+  const standings = elementStatusesOf(graph, {
     steps: [step('spec', 'Running', { progress: '20/50' })],
     handlers: [{ kind: 'Finally', path: 'spec.finally[0]', task: 'clean', state: 'Queued' }],
   });
@@ -119,7 +119,7 @@ test('a map counts its members, and callbacks have the state of their own', () =
 
 test('a callback that never ran is skipped in an ended run, unless status had no room for it', () => {
   const graph = graphOf({ task: 'divide', link: [{ task: 'tell' }] });
-  const stateIn = (status: WorkflowStatus) => standingsOf(graph, status).get('spec.link[0]')?.state;
+  const stateIn = (status: WorkflowStatus) => elementStatusesOf(graph, status).get('spec.link[0]')?.state;
   expect(stateIn({ state: 'Pending' })).toBe('Waiting');
   expect(stateIn({ state: 'Failed' })).toBe('Skipped');
   const other = { kind: 'Finally', path: 'spec.finally[0]', task: 'clean', state: 'Succeeded' } as const;
@@ -132,7 +132,7 @@ test('a chain as errback stands as its tasks do, and does not count for the run'
     ...{ kind: 'LinkError' as const, task: 't', state },
     path: `spec.linkError[0].chain[${at}]`,
   }));
-  const standings = standingsOf(graph, { steps: [step('spec.group[0]', 'Failed')], handlers, done: 1, total: 1 });
+  const standings = elementStatusesOf(graph, { steps: [step('spec.group[0]', 'Failed')], handlers, done: 1, total: 1 });
   expect(standings.get('spec.linkError[0]')).toMatchObject({ state: 'Running', counts: { done: 1, total: 2 } });
   expect(standings.get('spec.linkError[0].chain[0]')?.state).toBe('Succeeded');
   expect(standings.get('spec')).toMatchObject({ state: 'Failed', counts: { total: 1 } });

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { withNeededRole } from '#core/resources/needed-role.ts';
-import { runningAll } from '../../../dashboard/page/actions/for-many.ts';
+import { createBulkRunner } from '../../../dashboard/page/actions/for-many.ts';
 import { Problem } from '../../../dashboard/page/connection/problem.ts';
-import { whatViewSees } from '../../../dashboard/page/text/evidence-words.ts';
-import { spansOf } from '../../../dashboard/page/workflow/task-spans.ts';
+import { viewRoleExplanation } from '../../../dashboard/page/text/evidence-words.ts';
+import { taskDurationsOf } from '../../../dashboard/page/workflow/task-spans.ts';
 
 const at = (seconds: number): string => new Date(seconds * 1_000).toISOString();
 
@@ -24,8 +24,8 @@ test.each([
     [0, 1, 2],
   ],
 ])('waiting and running are apart for a task: %s', (_what, task, seconds) => {
-  const spans = spansOf({ dueAt: at(0), ...task }, 1_000_000);
-  expect([spans?.waitedMs, spans?.ranMs, spans?.wholeMs].map((ms) => ms && ms / 1_000)).toEqual(seconds);
+  const spans = taskDurationsOf({ dueAt: at(0), ...task }, 1_000_000);
+  expect([spans?.waitedMs, spans?.ranMs, spans?.totalElapsedMs].map((ms) => ms && ms / 1_000)).toEqual(seconds);
 });
 
 const cannot = (what: string, group: string, where = 'in the namespace "ml"'): string =>
@@ -54,7 +54,7 @@ test('an action on many rows goes on after a refusal, and then repeats only what
   const ran: string[] = [];
   const run = (name: string): Promise<void> =>
     ran.push(name) === 2 ? Promise.reject(new Problem('Denied', 'you may not')) : Promise.resolve();
-  const runAll = runningAll(['a', 'b', 'c'].map((name) => ({ name, run: () => run(name) })));
+  const runAll = createBulkRunner(['a', 'b', 'c'].map((name) => ({ name, run: () => run(name) })));
   await expect(runAll()).rejects.toThrow('2 of 3 are done.\nb: you may not');
   await runAll();
   expect(ran).toEqual(['a', 'b', 'c', 'b']);
@@ -62,5 +62,5 @@ test('an action on many rows goes on after a refusal, and then repeats only what
 
 test('docs/watch/access.md says what view sees in the words of the page', () => {
   const text = readFileSync(new URL('../../../docs/watch/access.md', import.meta.url), 'utf8');
-  expect(text.replaceAll('`', '').replaceAll('\n', ' ')).toContain(whatViewSees);
+  expect(text.replaceAll('`', '').replaceAll('\n', ' ')).toContain(viewRoleExplanation);
 });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { fitsPattern } from '#core/attempts/error-pattern.ts';
+import { matchesErrorPattern } from '#core/attempts/error-pattern.ts';
 import { parseSelector } from '#core/queue-contents/selector.ts';
-import { countsOf, spanOf } from '../../../dashboard/page/tasks/summary-series.ts';
-import { changeOf, mergeAttempts } from '../../../dashboard/page/tasks/task-order.ts';
+import { countPointsOf, chartRangeOf } from '../../../dashboard/page/tasks/summary-series.ts';
+import { runTimeChangeOf, mergeAttempts } from '../../../dashboard/page/tasks/task-order.ts';
 import { attemptSelectorOf } from '../../../dashboard/page/tasks/task-selector.ts';
 
 const at = (minute: number): string => new Date(minute * 60_000).toISOString();
@@ -42,7 +42,7 @@ test.each([
   [0.001, 0.004, 'same'],
 ])('a task that ran %s s and now runs %s s is %s', (beforeSeconds, afterSeconds, change) => {
   const times = { beforeSeconds, afterSeconds, runRatio: afterSeconds / beforeSeconds };
-  expect(changeOf({ sinceRelease: { ...times, before: '1', after: '2', time: at(0) } })).toBe(change);
+  expect(runTimeChangeOf({ sinceRelease: { ...times, before: '1', after: '2', time: at(0) } })).toBe(change);
 });
 
 test.each([
@@ -59,7 +59,7 @@ test.each([
   ["KeyError('email')", 'KeyError…', true],
   ["KeyErrors('email')", 'KeyError…', false],
 ])('%s belongs to the group %s: %s', (error, pattern, fits) => {
-  expect(fitsPattern(error, pattern)).toBe(fits);
+  expect(matchesErrorPattern(error, pattern)).toBe(fits);
 });
 
 test('a minute without attempts counts 0, but not before the task was first seen', () => {
@@ -67,6 +67,6 @@ test('a minute without attempts counts 0, but not before the task was first seen
   const releases = [{ ...figures, firstSeenTime: at(2.5), lastSeenTime: at(4) }];
   const series = [2, 4].map((minute) => ({ ...figures, time: at(minute) }));
   const summary = { sinceTime: at(0), stepSeconds: 60, series, releases };
-  const counts = countsOf(summary, spanOf(summary, 5.2 * 60_000), ({ ended }) => ended);
+  const counts = countPointsOf(summary, chartRangeOf(summary, 5.2 * 60_000), ({ ended }) => ended);
   expect(counts.map(({ atMs, value }) => `${atMs / 60_000}: ${value}`)).toEqual(['2: 4', '3: 0', '4: 4', '5: 0']);
 });

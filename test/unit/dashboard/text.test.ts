@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
 import { problemOf } from '../../../dashboard/page/connection/problem.ts';
-import { signOf } from '../../../dashboard/page/text/state-signs.ts';
-import { agoWords, inWords, spanWords, timeOf } from '../../../dashboard/page/text/time-words.ts';
+import { stateStyleOf } from '../../../dashboard/page/text/state-signs.ts';
+import { formatTimeAgo, formatTimeUntil, formatTimeSpan, parseTimestamp } from '../../../dashboard/page/text/time-words.ts';
 import { formatLogLine } from '../../../dashboard/page/workflow/task-log.ts';
 
 test('spans and moments are said in words', () => {
-  expect([420, 12_345, 192_000, 7_500_000, 273_600_000].map(spanWords)).toEqual([
+  expect([420, 12_345, 192_000, 7_500_000, 273_600_000].map(formatTimeSpan)).toEqual([
     '420 ms',
     '12 s',
     '3 min 12 s',
     '2 h 5 min',
     '3 d 4 h',
   ]);
-  expect([500, 12_000, 3_600_000].map(agoWords)).toEqual(['just now', '12 s ago', '1 h ago']);
-  expect([-5, 240_000].map(inWords)).toEqual(['any moment', 'in 4 min']);
-  expect([timeOf(undefined), timeOf('soon'), timeOf('1970-01-01T00:00:01Z')]).toEqual([undefined, undefined, 1_000]);
+  expect([500, 12_000, 3_600_000].map(formatTimeAgo)).toEqual(['just now', '12 s ago', '1 h ago']);
+  expect([-5, 240_000].map(formatTimeUntil)).toEqual(['any moment', 'in 4 min']);
+  expect([parseTimestamp(undefined), parseTimestamp('soon'), parseTimestamp('1970-01-01T00:00:01Z')]).toEqual([undefined, undefined, 1_000]);
 });
 
 test('a state that is no end and no step is a reason why something waits for a person', () => {
-  expect(signOf('Succeeded')).toMatchObject({ tone: 'good', shape: 'check' });
-  expect(signOf('ConnectionNotReady')).toEqual({ tone: 'held', shape: 'alert', word: 'Connection not ready' });
-  expect(signOf('constructor')).toMatchObject({ tone: 'held' });
+  expect(stateStyleOf('Succeeded')).toMatchObject({ tone: 'good', shape: 'check' });
+  expect(stateStyleOf('ConnectionNotReady')).toEqual({ tone: 'held', shape: 'alert', word: 'Connection not ready' });
+  expect(stateStyleOf('constructor')).toMatchObject({ tone: 'held' });
 });
 
 test('a refusal of the Kubernetes API is shown with its own words, and a page of a proxy is not', () => {

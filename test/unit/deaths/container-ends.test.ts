@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { endAt, workerIn, type ContainerEnd } from '#core/deaths/container-end.ts';
+import { containerEndAt, incarnationIn, type ContainerEnd } from '#core/deaths/container-end.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import { keepDeathCauses } from '#operator/maintenance/keep-death-causes.ts';
+import { recordDeathCauses } from '#operator/maintenance/keep-death-causes.ts';
 import { containerEndsOf } from '#operator/observed/container-ends.ts';
-import { EndedContainers } from '#operator/observed/ended-containers.ts';
+import { TerminationHistory } from '#operator/observed/ended-containers.ts';
 import type { Reflectors } from '#operator/observed/reflectors.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 import { benchOf } from '../../support/job-bench.ts';
@@ -76,11 +76,11 @@ describe('a cause belongs to the worker of its container', () => {
     ['to none if it died before it had begun', first, [5_000, 22_000], undefined],
     ['to the latest, if the pod went with it', second, [11_000, 20_900, 40_000], 3],
   ])('%s', ([, end, began, n]) => {
-    expect(workerIn(end, new Map(began.map((atMs, at) => [at + 1, atMs])))).toBe(n);
+    expect(incarnationIn(end, new Map(began.map((atMs, at) => [at + 1, atMs])))).toBe(n);
   });
 
   test('and to its attempts', () => {
-    const causes = [5_000, 11_000, 22_000].map((atMs) => endAt([first, second], atMs)?.cause);
+    const causes = [5_000, 11_000, 22_000].map((atMs) => containerEndAt([first, second], atMs)?.cause);
     expect(causes).toEqual([undefined, 'first', 'second']);
   });
 });
@@ -88,7 +88,7 @@ describe('a cause belongs to the worker of its container', () => {
 test('the last version of a pod does not change why its container was killed', () => {
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { list: () => [], subscribe: (listener: typeof hear) => ((hear = listener), () => undefined) };
-  const seen = new EndedContainers(pods as unknown as Reflectors['pods']);
+  const seen = new TerminationHistory(pods as unknown as Reflectors['pods']);
   for (const version of [asked, removed]) hear({ key: 'ml/p', object: podOf({ state: ended(137) }, {}, version) });
   expect(seen.of('u')).toMatchObject([{ cause: 'its pod was deleted' }]);
 });
@@ -96,13 +96,13 @@ test('the last version of a pod does not change why its container was killed', (
 test('a cause is written once the broker is back, although the pod has gone by then', async () => {
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { list: () => [], subscribe: (listener: typeof hear) => ((hear = listener), () => undefined) };
-  const bench = benchOf({ keepDeathCauses }, { reflectors: { pods } });
+  const bench = benchOf({ keepDeathCauses: recordDeathCauses }, { reflectors: { pods } });
   hear({ key: 'ml/p', object: podOf({ state: ended(137, 'OOMKilled') }) });
   hear({ key: 'ml/p', previous: podOf({ state: madeUp }, {}, later) });
   const tried: (readonly ContainerEnd[])[] = [];
-  const keepEnds = (_uid: string, ends: readonly ContainerEnd[]): Promise<void> =>
+  const recordContainerEnds = (_uid: string, ends: readonly ContainerEnd[]): Promise<void> =>
     tried.push(ends) === 1 ? Promise.reject(new Error('away')) : Promise.resolve();
-  bench.open({ ref: { namespace: 'ml', name: 'arpeggio' }, broker: { keepEnds } });
+  bench.open({ ref: { namespace: 'ml', name: 'arpeggio' }, broker: { recordContainerEnds } });
   for (let second = 0; second < 5; second += 1) await bench.clock.pause(1_000);
   bench.end();
   const ends = [{ fromMs: 10_000, untilMs: 20_000, cause: 'out of memory (limit 256Mi)' }];

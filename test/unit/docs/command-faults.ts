@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path';
 import { CommanderError } from 'commander';
 import { errorText } from '#core/base/error-text.ts';
 import { parseCommand } from '../../../cli/command.ts';
-import { inCommanderSpelling } from '../../../cli/kubectl/cluster-options.ts';
-import { programOf } from '../../../cli/kubectl/program.ts';
+import { toCommanderSyntax } from '../../../cli/kubectl/cluster-options.ts';
+import { buildProgram } from '../../../cli/kubectl/program.ts';
 import type { Subcommand } from '../../../cli/kubectl/subcommand.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { readRequest } from '../../../tools/deploy/request.ts';
@@ -51,12 +51,12 @@ function cliFaults(words: readonly string[]): Faults {
 function pluginFaults(words: readonly string[]): Faults {
   if (words.length === 0 || isPlaceholder(words[0] ?? '')) return [];
   const faults: string[] = [];
-  const program = programOf({ out: () => undefined, err: () => undefined }, (subcommand, [action]) => {
+  const program = buildProgram({ out: () => undefined, err: () => undefined }, (subcommand, [action]) => {
     faults.push(...actionFaults(subcommand, action));
     return Promise.resolve();
   });
   try {
-    program.parse(inCommanderSpelling(words), { from: 'user' });
+    program.parse(toCommanderSyntax(words), { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode !== 0) faults.push(error.message);

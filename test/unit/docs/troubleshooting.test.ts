@@ -5,7 +5,7 @@ import * as reasons from '#core/resources/reasons.ts';
 import { redisMemoryReasons } from '#core/resources/redis-memory-reasons.ts';
 import { takesCanvasesReasons } from '#core/resources/takes-canvases-reasons.ts';
 import { cronWorkflowReasons, skipReasons } from '#core/resources/schedules/schedule-reasons.ts';
-import { lostWith } from '#core/workflow/decide/observe-meta.ts';
+import { workerLostExceptions } from '#core/workflow/decide/observe-meta.ts';
 
 const read = (page: string): string =>
   readFileSync(new URL(`../../../docs/look-up/troubleshooting-${page}.md`, import.meta.url), 'utf8');
@@ -40,7 +40,7 @@ describe('the troubleshooting pages', () => {
     expect(reasonsBelow(page, title).toSorted()).toEqual(Object.keys(table).toSorted());
   });
 
-  test.each([...lostWith])('%s, by which a worker says that a task was lost: what it means', (name) => {
+  test.each([...workerLostExceptions])('%s, by which a worker says that a task was lost: what it means', (name) => {
     expect(read('tasks')).toContain(`\`${name}\``);
   });
 

@@ -3,7 +3,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { noResultMarkerIdOf } from '#core/base/task-id.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { isCopy } from '#core/celery/result-copy.ts';
+import { isResultCopy } from '#core/celery/result-copy.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { encodeStepIdHeader, stepIdHeader } from '#core/celery/step-id-header.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
@@ -23,7 +23,7 @@ function stored(id: string, outcome: EndOutcome) {
     arityOf: () => undefined,
     origin: 'w',
   });
-  return store.map((meta) => [meta.id, meta.resultText, isCopy(encodeResultMeta(meta))]);
+  return store.map((meta) => [meta.id, meta.resultText, isResultCopy(encodeResultMeta(meta))]);
 }
 
 test('a task with a given id stores its result under both ids, and its note under the encoded one', () => {

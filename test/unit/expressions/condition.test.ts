@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { conditionHolds, parseCondition, type ConditionScope } from '#core/expressions/condition.ts';
+import { evaluateCondition, parseCondition, type ConditionScope } from '#core/expressions/condition.ts';
 
 interface Given {
   readonly result?: string;
@@ -19,7 +19,7 @@ function scopeOf({ result, steps = {} }: Given): ConditionScope {
 function answer(text: string, given: Given): boolean | string {
   const parsed = parseCondition(text);
   if (!parsed.ok) return `refused: ${parsed.error}`;
-  const held = conditionHolds(parsed.value, scopeOf(given));
+  const held = evaluateCondition(parsed.value, scopeOf(given));
   return held.ok ? held.value : held.error;
 }
 

@@ -2,7 +2,7 @@ import { Environment } from '@marcbachmann/cel-js';
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { conditionHolds, parseCondition } from '#core/expressions/condition.ts';
+import { evaluateCondition, parseCondition } from '#core/expressions/condition.ts';
 import { expressionValueOf } from '#core/expressions/expression-value.ts';
 import { meterExpression, weightOf } from '#core/expressions/meter.ts';
 import type { SyntaxNode } from '#core/expressions/syntax.ts';
@@ -102,7 +102,7 @@ describe('no expression takes more work than it may', () => {
       stepState: () => '',
       run: { name: '', namespace: '', uid: '' },
     };
-    const held = conditionHolds(parsed.value, scope);
+    const held = evaluateCondition(parsed.value, scope);
     const tooMuch = `the condition takes more than ${limits.conditionWork} steps of work`;
     if (holds === undefined) expect(held.ok ? held.value : held.error).toContain(tooMuch);
     else expect(held).toEqual({ ok: true, value: holds });
@@ -118,7 +118,7 @@ describe('no expression takes more work than it may', () => {
       stepState: () => '',
       run: { name: '', namespace: '', uid: '' },
     };
-    for (let time = 0; time < 3; time += 1) expect(conditionHolds(condition, scope)).toEqual({ ok: true, value: true });
+    for (let time = 0; time < 3; time += 1) expect(evaluateCondition(condition, scope)).toEqual({ ok: true, value: true });
   });
 });
 

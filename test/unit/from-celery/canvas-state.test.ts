@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { endText, progressText } from '#core/from-celery/canvas-state.ts';
+import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/from-celery/canvas-state.ts';
 
 const steps = [
   { id: 1, path: 'spec.chain[0]', state: 'Succeeded', taskId: 'one' },
@@ -12,11 +12,11 @@ const stored = (status: string, result: unknown) =>
   JSON.stringify({ status, result, traceback: 'lines', task_id: 'root' });
 
 test('a canvas that runs shows how many of its tasks are done, and their ids', () => {
-  expect(read(progressText('id', { status: { done: 3, total: 6, steps }, total: 0 }))).toMatchObject({
+  expect(read(encodeCanvasProgress('id', { status: { done: 3, total: 6, steps }, total: 0 }))).toMatchObject({
     ...{ status: 'PROGRESS', result: { done: 3, total: 6 } },
     ...{ children: [[['one', null], null]], task_id: 'id', date_done: null },
   });
-  expect(read(progressText('id', { status: {}, total: 6 })).result).toEqual({ done: 0, total: 6 });
+  expect(read(encodeCanvasProgress('id', { status: {}, total: 6 })).result).toEqual({ done: 0, total: 6 });
 });
 
 describe('a canvas that has ended', () => {
@@ -77,7 +77,7 @@ describe('a canvas that has ended', () => {
       want: { status: 'FAILURE', result: { exc_type: 'Invalid', exc_message: ['spec.x: why'] } },
     },
   ])('$why', ({ status, stored: text, want }) => {
-    expect(read(endText('id', { status: { ...status, finishedAt }, stored: text }))).toMatchObject({
+    expect(read(encodeCanvasOutcome('id', { status: { ...status, finishedAt }, stored: text }))).toMatchObject({
       ...want,
       date_done: '2030-01-01T00:00:00+00:00',
     });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readDeclared } from '#core/from-celery/declared-options.ts';
+import { readDeclaredOptions } from '#core/from-celery/declared-options.ts';
 import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
 
 describe('what a worker says about its tasks', () => {
@@ -12,7 +12,7 @@ describe('what a worker says about its tasks', () => {
   const conf = { task_routes: [{ 'video.*': { queue: 'video' }, heavy: 'other' }] };
 
   test('is the options of its decorator, then task_routes', () => {
-    expect(readDeclared(registered, conf)).toEqual({
+    expect(readDeclaredOptions(registered, conf)).toEqual({
       heavy: { queue: 'gpu', priority: 3 },
       plain: {},
       'video.cut': { queue: 'video' },
@@ -22,7 +22,7 @@ describe('what a worker says about its tasks', () => {
 
   test('is the answer of its own router if it has one, whatever the settings seem to say', () => {
     const told = ['cut a video [queue=7 expires=5 arpeggio_route={"queue": "a queue=b", "priority": 1}]'];
-    expect(readDeclared(told, conf)).toEqual({ 'cut a video': { queue: 'a queue=b', priority: 1, expires: 5 } });
+    expect(readDeclaredOptions(told, conf)).toEqual({ 'cut a video': { queue: 'a queue=b', priority: 1, expires: 5 } });
   });
 
   test.each([
@@ -33,18 +33,18 @@ describe('what a worker says about its tasks', () => {
       route: { doubt: 'only the workers of a pool can ask shop.by_size of task_routes' },
     },
   ])('follows from the settings $conf', (row) => {
-    expect(readDeclared(['plain'], row.conf)).toEqual({ plain: row.route });
+    expect(readDeclaredOptions(['plain'], row.conf)).toEqual({ plain: row.route });
   });
 
   test.each([
     { registered: undefined, conf: undefined },
     { registered: { error: 'this worker does not know registered' }, conf: { error: 'nor this' } },
   ])('may be nothing: $registered', (answers) => {
-    expect(readDeclared(answers.registered, answers.conf)).toEqual({});
+    expect(readDeclaredOptions(answers.registered, answers.conf)).toEqual({});
   });
 
   test('counts where the call itself says nothing', () => {
-    const declared = readDeclared(registered, conf);
+    const declared = readDeclaredOptions(registered, conf);
     const heavy = (options: object) => ({ task: 'heavy', options });
     const group = {
       task: 'celery.group',

@@ -4,7 +4,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { judgeMessage, runTask } from '#core/from-celery/judge-message.ts';
+import { classifyCanvasMessage, runTask } from '#core/from-celery/judge-message.ts';
 
 const nowMs = msOf('2030-01-01T12:00:00Z');
 const canvas = '{"task": "a", "args": [1]}';
@@ -14,7 +14,7 @@ function judged(given: Partial<TaskMessageDraft> = {}) {
   const draft = { id: 'id', task: runTask, argsText: `[${canvas}]` as JsonText, kwargsText: '{}' as JsonText };
   const message = decodeTaskMessage(encodeTaskMessage({ ...draft, queue: 'q', deliveryTag: 't', ...given }));
   if (!message.ok) throw new Error(message.error.message);
-  return judgeMessage(message.value, { nowMs });
+  return classifyCanvasMessage(message.value, { nowMs });
 }
 
 describe('a message in a queue for canvases', () => {

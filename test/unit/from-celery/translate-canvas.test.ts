@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
-import { translateCanvas, type Surroundings } from '#core/from-celery/translate-canvas.ts';
+import { translateCanvas, type TranslateOptions } from '#core/from-celery/translate-canvas.ts';
 
 /** Signatures as Celery serialises them; `canvases.py` proves the forms with real clients. */
 const sig = (task: string, args: readonly unknown[] = [], more: object = {}) => ({
@@ -21,12 +21,12 @@ const chord = (header: readonly object[], body: object | null, options = {}) =>
 const datetime = (text: string) => ({ __type__: 'datetime', __value__: text });
 const times = <T>(count: number, make: (at: number) => T): T[] => Array.from({ length: count }, (_, at) => make(at));
 
-function translated(canvas: unknown, surroundings?: Surroundings) {
+function translated(canvas: unknown, surroundings?: TranslateOptions) {
   const result = translateCanvas(JSON.stringify(canvas), { isForYaml: true, ...surroundings });
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }
-const specOf = (canvas: unknown, surroundings?: Surroundings) => translated(canvas, surroundings).spec;
+const specOf = (canvas: unknown, surroundings?: TranslateOptions) => translated(canvas, surroundings).spec;
 
 function refusal(text: string): string {
   const result = translateCanvas(text);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { uniqueOfLock, type TaskLock } from '#core/from-celery/unique-of-lock.ts';
+import { suggestUniqueForLock, type TaskLock } from '#core/from-celery/unique-of-lock.ts';
 
 const kinds = { '/': 'POSITIONAL_ONLY', ':': 'KEYWORD_ONLY', '*': 'VAR_POSITIONAL' } as Record<string, string>;
 
@@ -11,7 +11,7 @@ function ofLock(signature: string, keys: TaskLock['keys'], more: Partial<TaskLoc
     hasDefault: word.endsWith('='),
   }));
   const usual = { library: 'celery-once', hasOwnKey: false, endsBeforeRun: false, isReadable: true } as const;
-  return uniqueOfLock('t', { ...usual, keys, parameters, ...more });
+  return suggestUniqueForLock('t', { ...usual, keys, parameters, ...more });
 }
 
 test.each<[string, TaskLock['keys'], Partial<TaskLock>, object]>([

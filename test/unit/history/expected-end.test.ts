@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import {
-  comparableTo,
+  comparablePastTimes,
   expectedSeconds,
   parsePastTimes,
   pastTimesOf,
-  reachedBy,
+  lastMilestoneOf,
   type PastTimes,
-  type Reached,
+  type ReachedMilestone,
 } from '#core/history/expected-end.ts';
 import { milestonesOf, shapeOf } from '#core/history/run-shape.ts';
 import { stepDurations } from '#core/history/step-durations.ts';
@@ -23,7 +23,7 @@ function aRun(spec: object, became: Readonly<Record<string, readonly Became[]>>)
 describe('when a run will end', () => {
   const run = (seconds: number, load: number): PastTimes => ({ seconds, ends: { 1: load } });
 
-  const rows: readonly [string, readonly PastTimes[], { reached?: Reached; now: number; end: number | undefined }][] = [
+  const rows: readonly [string, readonly PastTimes[], { reached?: ReachedMilestone; now: number; end: number | undefined }][] = [
     ['nothing is known of earlier runs', [], { now: 5, end: undefined }],
     ['it has just begun: after the middle time', [run(60, 10), run(90, 10), run(70, 10)], { now: 0, end: 70 }],
     ['its first step took longer', [run(60, 10)], { reached: { step: 1, seconds: 40 }, now: 41, end: 90 }],
@@ -45,7 +45,7 @@ describe('when a run will end', () => {
     const past = pastTimesOf(ended.view, ended.times);
     expect(past).toEqual({ seconds: 52, ends: { 1: 10, 2: 50 } });
     const next = aRun(spec, { load: [at(20)], train: [{ state: 'Running', atTicks: 2_100 }] });
-    const reached = reachedBy(next.view, next.times);
+    const reached = lastMilestoneOf(next.view, next.times);
     expect(reached).toEqual({ step: 1, seconds: 20 });
     expect(expectedSeconds([past], reached, 30)).toBe(62);
   });
@@ -56,9 +56,9 @@ test('a run with hits of the cache tells only how long the steps after them take
   const spec = { chain: [{ map: { task: 'embed', range: 2, cache } }, { task: 'index' }] };
   const ended = aRun(spec, { embed: [{ ...at(0), cached: true }, at(1, 1)], index: [at(6)] });
   const past = [parsePastTimes(JSON.stringify(pastTimesOf(ended.view, ended.times))) ?? expect.fail()];
-  expect(expectedSeconds(comparableTo(aRun(spec, {}).view, past), undefined, 0)).toBeUndefined();
+  expect(expectedSeconds(comparablePastTimes(aRun(spec, {}).view, past), undefined, 0)).toBeUndefined();
   const { view, times } = aRun(spec, { embed: [at(500), at(600, 1)] });
-  expect(expectedSeconds(comparableTo(view, past), reachedBy(view, times), 600)).toBe(605);
+  expect(expectedSeconds(comparablePastTimes(view, past), lastMilestoneOf(view, times), 600)).toBe(605);
   expect(stepDurations(ended.view, ended.times).map(({ cached }) => cached)).toEqual([1, undefined]);
 });
 

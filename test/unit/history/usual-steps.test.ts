@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasStepsOf, mayBeAlike, usualTimeOf, type TimedRun } from '#core/history/usual-steps.ts';
+import { hasStepsOf, mayHaveSameSteps, typicalDurationOf, type TimedRun } from '#core/history/usual-steps.ts';
 
 const step = (at: number, more = {}) => ({ path: `spec.chain[${at}]`, task: 'a', seconds: 1, ...more });
 const plain: TimedRun = { state: 'Succeeded', total: 2, tasks: ['a'], queues: ['q'], steps: [step(0), step(1)] };
@@ -20,16 +20,16 @@ test.each<[string, boolean, Partial<TimedRun>, Partial<TimedRun>]>([
 ])('an earlier run with %s is compared: %s', (_, isCompared, own, others) => {
   const run = { ...plain, ...own };
   const other = { ...plain, ...others };
-  expect(mayBeAlike(run, other) && hasStepsOf(run, other)).toBe(isCompared);
+  expect(mayHaveSameSteps(run, other) && hasStepsOf(run, other)).toBe(isCompared);
 });
 
 test('one slow run does not change what is usual', () => {
   const runs = [900, 9, 10].map((seconds) => ({ ...plain, steps: [step(0, { seconds })] }));
-  expect(usualTimeOf(step(0), runs)).toEqual({ usual: 10, shortest: 9, longest: 900 });
-  expect(usualTimeOf(step(1), runs)).toBeUndefined();
+  expect(typicalDurationOf(step(0), runs)).toEqual({ usual: 10, shortest: 9, longest: 900 });
+  expect(typicalDurationOf(step(1), runs)).toBeUndefined();
 });
 
 test('hits of the cache do not change what is usual', () => {
   const runs = [{ seconds: 60 }, { seconds: 0, cached: 1 }].map((more) => ({ ...plain, steps: [step(0, more)] }));
-  expect(usualTimeOf(step(0), runs)).toEqual({ usual: 60, shortest: 60, longest: 60 });
+  expect(typicalDurationOf(step(0), runs)).toEqual({ usual: 60, shortest: 60, longest: 60 });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { logLink, logTemplateAt } from '#core/logs/log-link.ts';
+import { logLink, logUrlTemplateFor } from '#core/logs/log-link.ts';
 
 const pool = (name: string, url?: string) => ({
   metadata: { name, annotations: url === undefined ? {} : { 'arpeggio.dev/log-url': url } },
@@ -18,5 +18,5 @@ test.each([
   { why: 'all pools, if they agree', place: {}, pools: [pool('cpu', 'a'), pool('gpu', 'a')], url: 'a' },
   { why: 'no pool, if they differ', place: {}, pools: [pool('cpu', 'a'), pool('gpu')], url: undefined },
 ])('the template is that of $why', ({ place, pools, url }) => {
-  expect(logTemplateAt(pools, { namespace: 'ml', ...place })).toBe(url);
+  expect(logUrlTemplateFor(pools, { namespace: 'ml', ...place })).toBe(url);
 });

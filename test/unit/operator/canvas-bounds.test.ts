@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { CanvasBroker, SearchOrder } from '#io/brokers/canvas-broker.ts';
+import type { CanvasBroker, CanvasSearchOptions } from '#io/brokers/canvas-broker.ts';
 import type { AmqpDelivery, AmqpFeed } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { HeldCanvases } from '#io/brokers/rabbitmq/held-canvases.ts';
+import { PrefetchedCanvases } from '#io/brokers/rabbitmq/held-canvases.ts';
 import { judgeTakesCanvases } from '#operator/conditions/takes-canvases.ts';
-import { noLoad, capacityOf, type Load } from '#operator/controllers/canvas/canvas-room.ts';
-import { InnerCanvases } from '#operator/controllers/canvas/inner-canvases.ts';
+import { emptyRunCounts, capacityOf, type RunCounts } from '#operator/controllers/canvas/canvas-room.ts';
+import { ChildCanvasSearch } from '#operator/controllers/canvas/inner-canvases.ts';
 import { PermitLoans } from '#operator/controllers/canvas/lent-places.ts';
 import { canvasFacts } from '../../support/sent-canvas.ts';
 
@@ -14,7 +14,7 @@ const queueWith = (canvases: object): TaskQueue => ({
   spec: { ...canvasFacts.queue.spec, canvases },
 });
 
-test.each<{ why: string; canvases?: object; load?: Partial<Load>; owesRecords?: true; kind?: 'Inner'; room: object }>([
+test.each<{ why: string; canvases?: object; load?: Partial<RunCounts>; owesRecords?: true; kind?: 'Inner'; room: object }>([
   { why: 'owed runs get places first', owesRecords: true, room: { bound: undefined, places: 0 } },
   { why: 'a written bound counts all runs', canvases: { maxRunning: 2 }, load: { running: 2 }, room: { runs: 0 } },
   { why: 'a full engine leaves small runs', load: { live: 10_000 }, room: { bound: 'TooManyRuns', runs: Infinity } },
@@ -22,7 +22,7 @@ test.each<{ why: string; canvases?: object; load?: Partial<Load>; owesRecords?: 
   { why: 'but not without end', load: { live: 20_000 }, kind: 'Inner', room: { engineRuns: 0, places: 0 } },
   { why: 'a Workflow would wait for memory', load: { unadmitted: 1 }, room: { lacksMemory: true, places: 0 } },
 ])('the room of a queue: $why', ({ canvases = {}, load, owesRecords = false, kind = 'Any' as const, room }) => {
-  const loads = { objects: noLoad(), objectless: { ...noLoad(), ...load }, owesRecords };
+  const loads = { objects: emptyRunCounts(), objectless: { ...emptyRunCounts(), ...load }, owesRecords };
   expect(capacityOf(queueWith(canvases), loads, kind)).toMatchObject(room);
 });
 
@@ -32,7 +32,7 @@ test.each([
   { bound: 'OperatorFull', waiting: 0, reason: 'OperatorFull' },
   { bound: 'MaxRunning', waiting: undefined, reason: undefined },
 ] as const)('the bound $bound with $waiting messages shows as $reason', ({ bound, waiting, reason }) => {
-  const hold = { bound, isUnsearched: false, handedOut: 0 };
+  const hold = { bound, isSearchIncomplete: false, handedOut: 0 };
   expect(judgeTakesCanvases({ canvases: {} }, hold, waiting)?.reason).toBe(reason);
 });
 
@@ -40,9 +40,9 @@ test('a place comes back only when the last run that it was lent on to has ended
   const lent = new PermitLoans();
   lent.lend('outer', 'middle');
   lent.lend('middle', 'inner');
-  lent.collect((name) => name !== 'middle');
+  lent.releaseFinished((name) => name !== 'middle');
   expect(lent.isFree('outer')).toBe(false);
-  lent.collect((name) => name === 'outer');
+  lent.releaseFinished((name) => name === 'outer');
   expect(lent.isFree('outer')).toBe(true);
 });
 
@@ -51,23 +51,23 @@ test('the searches of all queues stay within their share of memory, and their qu
     ...{ config: { memoryBytes: 16_000 }, timers: { nowMs: () => 0 }, objectless: { isLoaded: () => true } },
     engines: { held: () => new Map() },
   };
-  const all = new Map<string, InnerCanvases>();
+  const all = new Map<string, ChildCanvasSearch>();
   for (const name of ['a', 'b', 'c']) {
     let count = 0;
     const message = { text: 'none' };
     const endless = {
       handedOut: () => ({ count, bytes: count * 10 }),
-      search: (_: string, { readsOn }: SearchOrder) => {
-        count += Number(readsOn);
-        return Promise.resolve({ isAnew: false, messages: readsOn ? [message] : [] });
+      search: (_: string, { fetchesMore }: CanvasSearchOptions) => {
+        count += Number(fetchesMore);
+        return Promise.resolve({ isAnew: false, messages: fetchesMore ? [message] : [] });
       },
     } as unknown as CanvasBroker;
-    const search = new InnerCanvases(canvasFacts.queue, endless, deps as never, all);
+    const search = new ChildCanvasSearch(canvasFacts.queue, endless, deps as never, all);
     all.set(name, search);
     for (let pass = 0; pass < 100; pass += 1) await search.next(canvasFacts.queue, 1);
   }
   expect([...all.values()].map(({ handedOut }) => handedOut.bytes)).toEqual([500, 250, 130]);
-  const hold = { bound: 'MaxRunning', isUnsearched: all.get('a')?.isUnsearched === true, handedOut: 50 } as const;
+  const hold = { bound: 'MaxRunning', isSearchIncomplete: all.get('a')?.isSearchIncomplete === true, handedOut: 50 } as const;
   expect(judgeTakesCanvases({ canvases: { maxRunning: 1 } }, hold, 50)?.message).toContain('may wait for ever');
 });
 
@@ -88,8 +88,8 @@ function quorumQueue() {
     release: () => (state.releases += 1),
     close: giveBack,
   } as unknown as AmqpFeed;
-  const held = new HeldCanvases({ feed: () => feed }, 'q', () => state.nowMs);
-  return { state, giveBack, held, search: () => held.search({ fromStart: false, readsOn: true }) };
+  const held = new PrefetchedCanvases({ feed: () => feed }, 'q', () => state.nowMs);
+  return { state, giveBack, held, search: () => held.search({ fromStart: false, fetchesMore: true }) };
 }
 
 test('a held canvas is shown once, and again when its channel has broken', async () => {
@@ -106,6 +106,6 @@ test('a canvas that is held back for a day returns too seldom to be dropped, and
   await search();
   expect(state.returns).toBe(1);
   for (; state.nowMs < 24 * 3_600_000; state.nowMs += 600_000) await search();
-  expect([state.returns, state.releases, (await search()).isWorn]).toEqual([4, 0, true]);
+  expect([state.returns, state.releases, (await search()).isNearDeliveryLimit]).toEqual([4, 0, true]);
   expect(await held.oldest(1)).toMatchObject([{ text: 'one' }]);
 });

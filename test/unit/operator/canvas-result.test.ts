@@ -30,7 +30,7 @@ function site() {
       ports: { get: () => ports },
       revoked: new Set(),
     } as unknown as CanvasResultDeps);
-    if (isRevoked) leader.doubt(key);
+    if (isRevoked) leader.markRevoked(key);
     await leader.reconcile(key);
     return statusOf(texts.get(id) ?? '');
   };

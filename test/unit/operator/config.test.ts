@@ -10,7 +10,7 @@ describe('the configuration', () => {
       namespace: 'arpeggio-system',
       podName: 'op-1',
       leaseName: 'arpeggio-operator',
-      dividesWork: true,
+      partitionsNamespaces: true,
       busyNamespaces: [],
       watchNamespaces: [],
       allowedHosts: ['*'],
@@ -30,7 +30,7 @@ describe('the configuration', () => {
   });
 
   test.each([
-    { name: 'ARPEGGIO_DIVIDE_WORK', value: 'false', want: { dividesWork: false } },
+    { name: 'ARPEGGIO_DIVIDE_WORK', value: 'false', want: { partitionsNamespaces: false } },
     { name: 'ARPEGGIO_RECORDS_MAX_AGE', value: '2m', want: { recordsMaxAgeMs: 120_000 } },
     { name: 'ARPEGGIO_BUSY_NAMESPACES', value: 'a,b', want: { busyNamespaces: ['a', 'b'] } },
     { name: 'ARPEGGIO_WATCH_NAMESPACES', value: 'a, b,', want: { watchNamespaces: ['a', 'b'] } },

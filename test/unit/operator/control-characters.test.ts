@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { beatEntriesOf } from '#core/resources/beat-status.ts';
 import { buildConditions } from '#operator/conditions/condition-list.ts';
 import type { ServedResource } from '#operator/data-api/contents/served-resource.ts';
-import { answerObjects } from '#operator/data-api/serving/answer-objects.ts';
+import { handleResourceRequest } from '#operator/data-api/serving/answer-objects.ts';
 import type { ApiRequest } from '#operator/data-api/serving/respond.ts';
 
 /** `kubectl describe` prints texts as they are. */
@@ -26,7 +26,7 @@ test.each(['get', 'list'] as const)('in the answer of the data API to %s, only d
   const answerOf = async (more: object): Promise<unknown> => {
     const request = { url: new URL('https://data-api'), accept: '' } as ApiRequest;
     const target = { verb, namespace: 'n', name: verb === 'get' ? 'a' : undefined };
-    const { body } = await answerObjects(request, target as never, { ...served, ...more } as unknown as ServedResource);
+    const { body } = await handleResourceRequest(request, target as never, { ...served, ...more } as unknown as ServedResource);
     return 'items' in body ? (body.items as unknown[])[0] : body;
   };
   expect(await answerOf({})).toEqual({

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { parseConnection } from '#core/connection/connection.ts';
 import { valueVolumePath } from '#core/connection/value-volume.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
-import { mountsIn, mountsOf, rareKeysIn, rareKeysOf } from '#operator/desired/connection-volume.ts';
-import { refusedAnnotation } from '#operator/desired/pod-annotations.ts';
+import { mountsIn, mountsOf, extraKeysIn, extraKeysOf } from '#operator/desired/connection-volume.ts';
+import { findForbiddenAnnotation } from '#operator/desired/pod-annotations.ts';
 import { buildDeployment } from '#operator/desired/deployment.ts';
-import { droppedFields } from '#operator/desired/dropped-fields.ts';
+import { findDroppedFields } from '#operator/desired/dropped-fields.ts';
 import type { Deployment } from '#operator/observed/observed-objects.ts';
 
 function aPool(spec: Partial<WorkerPoolSpec> = {}): WorkerPool {
@@ -115,11 +115,11 @@ describe('the Deployment of a pool', () => {
       ...{ values: 's3://bucket', valuesAccessKey: 'me', valuesSecretKey: 'secret' },
     };
     const parsed = parseConnection(data);
-    const connectionKeys = parsed.ok ? rareKeysOf(parsed.value) : [];
+    const connectionKeys = parsed.ok ? extraKeysOf(parsed.value) : [];
     expect(connectionKeys).toEqual(expect.arrayContaining(['masterName', 'values', 'valuesSecretKey']));
     const { metadata, spec } = buildDeployment(aPool(), { ...inputs, connectionKeys });
-    expect(rareKeysIn({ metadata, spec })).toEqual(connectionKeys);
-    expect(rareKeysIn(buildDeployment(aPool(), inputs) as unknown as Deployment)).toEqual([]);
+    expect(extraKeysIn({ metadata, spec })).toEqual(connectionKeys);
+    expect(extraKeysIn(buildDeployment(aPool(), inputs) as unknown as Deployment)).toEqual([]);
   });
 
   test('mounts the claim for large values, and keeps it while the connection is away', () => {
@@ -186,7 +186,7 @@ describe('annotations of pods', () => {
     { name: 'iam.amazonaws.com/role', says: /iam\.amazonaws\.com\/role: .*allowedPodAnnotations/ },
     { name: 'arpeggio.dev/connection-version', says: /the operator writes it itself/ },
   ])('$name: $says', ({ name, says }) => {
-    const refused = refusedAnnotation({ [name]: 'x' }, [...allowed, 'arpeggio.dev/*']);
+    const refused = findForbiddenAnnotation({ [name]: 'x' }, [...allowed, 'arpeggio.dev/*']);
     if (says === undefined) expect(refused).toBeUndefined();
     else expect(refused?.message).toMatch(says);
   });
@@ -300,6 +300,6 @@ test.each<[string, Partial<WorkerPoolSpec>]>([
 ])('what an API server without the feature %s drops is noticed', (gate, spec) => {
   const desired = buildDeployment(aPool(spec), inputs);
   const without = buildDeployment(aPool({ initContainers: [{ name: 'proxy', image: 'proxy' }] }), inputs);
-  expect(droppedFields(desired, without)?.message).toContain(`the feature gate ${gate},`);
-  expect([droppedFields(desired, desired), droppedFields(without, desired)]).toEqual([undefined, undefined]);
+  expect(findDroppedFields(desired, without)?.message).toContain(`the feature gate ${gate},`);
+  expect([findDroppedFields(desired, desired), findDroppedFields(without, desired)]).toEqual([undefined, undefined]);
 });

@@ -22,7 +22,7 @@ function dropWhile(code: KubeErrorCode, done: string[]): Promise<unknown> {
     list: () => Promise.resolve([taskQueue]),
     visit: (_all: unknown, _warnings: unknown, work: (...both: unknown[]) => unknown) => work(queue, taskQueue),
   };
-  const options = { door, workflows: { nameIn: (items: unknown) => items } } as unknown as ContentsOptions;
+  const options = { door, workflows: { withWorkflowNames: (items: unknown) => items } } as unknown as ContentsOptions;
   const selection = { namespace: 'shop', labels: [], fields: [], limit: 1, after: undefined };
   return new QueuedTasks(client, options).removeSelected(selection);
 }

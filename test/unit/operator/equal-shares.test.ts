@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { usualPriority, Backpressure } from '#operator/runs/window/window.ts';
+import { defaultPriority, Backpressure } from '#operator/runs/window/window.ts';
 
 const queue = 'shared';
 const [warmUp, counted] = [1_000, 1_000];
@@ -22,7 +22,7 @@ function shareOfFirstTeam(slots: number, taskMsOf: Readonly<Record<string, numbe
   const waiting: Sent[] = [];
   const running: (Sent & { readonly ms: number; readonly untilMs: number })[] = [];
   function take(run: string): void {
-    const count = window.grant(run, queue, usualPriority, 500);
+    const count = window.grant(run, queue, defaultPriority, 500);
     const ahead = window.grantAhead(run, queue, count);
     for (let at = 0; at < count; at += 1) waiting[at < ahead ? 'unshift' : 'push']({ run, isAhead: at < ahead });
   }
@@ -36,7 +36,7 @@ function shareOfFirstTeam(slots: number, taskMsOf: Readonly<Record<string, numbe
   }
   for (const run of Object.keys(taskMsOf)) {
     window.assign(run, run[0]!);
-    window.request(run, new Map([[queue, new Map([[usualPriority, 1e6]])]]));
+    window.request(run, new Map([[queue, new Map([[defaultPriority, 1e6]])]]));
     take(run);
   }
   const spentMs = { own: 0, all: 0 };

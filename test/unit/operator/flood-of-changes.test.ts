@@ -40,15 +40,15 @@ async function aCluster(waiting = 0) {
   const subscribe = (listener: (ref: object) => void) => onConnection.push(listener);
   const deps = {
     ...{ reflectors, depths: silent, stalled: silent, stuckPools: silent, nowMs: () => 0, config: {} },
-    ...{ silent, deletedNamespaces: new DeletedNamespaces(), brokerFacts: silent, valueStoreTroubles: silent },
+    ...{ silent, deletedNamespaces: new DeletedNamespaces(), brokerFacts: silent, valueStoreProblems: silent },
     ...{
       timers: processTimers,
-      askedPools: silent,
-      canvasHolds: silent,
+      probedPools: silent,
+      canvasQueueLimits: silent,
       objectless: noObjectlessRuns(reflectors.workflows),
     },
     redisMemoryVerdicts: silent,
-    runCosts: { shownOf: () => undefined },
+    runCosts: { statusCostOf: () => undefined },
     connections: { subscribe, get: () => ({ state: 'Opening' }), listReady: () => [] },
     engines: { engines: () => [], onOpen: () => undefined, reroute: () => 0, keepOnly: () => undefined },
     client: { call: () => Promise.resolve('{"metadata":{}}') },

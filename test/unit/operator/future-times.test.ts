@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { PodFacts } from '#operator/conditions/pool-pods.ts';
-import { FutureTimes } from '#operator/observed/future-times.ts';
+import { ClockSkewCorrector } from '#operator/observed/future-times.ts';
 
 const pod = (times: Partial<PodFacts>): PodFacts => ({
   name: 'a',
@@ -11,7 +11,7 @@ const pod = (times: Partial<PodFacts>): PodFacts => ({
 });
 
 test('a time that a faster clock gave counts from when it was first seen, and others stay as they are', () => {
-  const times = new FutureTimes();
+  const times = new ClockSkewCorrector();
   const ahead = [pod({ createdAtMs: 500, unscheduledSinceMs: 601_000 })];
   const seen = [pod({ createdAtMs: 500, unscheduledSinceMs: 1_000 })];
   expect(times.correct(ahead, 1_000)).toEqual(seen);

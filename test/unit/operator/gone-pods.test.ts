@@ -2,7 +2,7 @@ import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import { returnLostMessages } from '#operator/maintenance/return-lost-messages.ts';
+import { requeueLostMessages } from '#operator/maintenance/return-lost-messages.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 import { settle } from '../../support/hand-clock.ts';
 import { benchOf, refusal } from '../../support/job-bench.ts';
@@ -21,7 +21,7 @@ function watch() {
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { subscribe: (listener: typeof hear) => ((hear = listener), () => undefined), group: () => world.pods };
   const reflectors = { pods, taskQueues: { group: () => world.queues } };
-  const [bench, connection] = [benchOf({ returnLostMessages }, { reflectors }), { ref, broker }];
+  const [bench, connection] = [benchOf({ returnLostMessages: requeueLostMessages }, { reflectors }), { ref, broker }];
   bench.open(connection);
   const readFor = async (ms: number, taken: readonly ReturnType<typeof heldBy>[]): Promise<void> => {
     for (let passedMs = 0; passedMs < ms; passedMs += 250) {

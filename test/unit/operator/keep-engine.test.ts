@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { OpenConnection } from '#operator/connections/connection-state.ts';
 import { EngineRegistry, type EngineRegistryOptions } from '#operator/engines/engine-registry.ts';
-import { keepEngine } from '#operator/maintenance/keep-engine.ts';
+import { maintainEngine } from '#operator/maintenance/keep-engine.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 import { benchOf } from '../../support/job-bench.ts';
 
@@ -12,7 +12,7 @@ test('runs that could not be taken over are taken over later, although no Workfl
   const options = { timers: clock, log: { warn: () => undefined }, engineOn: () => ({ open, close: () => [] }) };
   const engines = new EngineRegistry(options as unknown as EngineRegistryOptions);
   engines.onOpen(() => (opened += 1));
-  benchOf({ keepEngine }, { engines }, clock).open(connection);
+  benchOf({ keepEngine: maintainEngine }, { engines }, clock).open(connection);
   engines.get(connection);
   for (const ms of [0, 300_000]) await clock.turn(ms);
   expect([tries, opened]).toEqual([3, 1]);

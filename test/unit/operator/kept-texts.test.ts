@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { RetainedBudget } from '#operator/runs/memory/held-room.ts';
-import { KeptTexts } from '#operator/runs/memory/kept-texts.ts';
+import { RetainedTexts } from '#operator/runs/memory/kept-texts.ts';
 
 const text = (length: number): JsonText => `"${'x'.repeat(length - 2)}"` as JsonText;
 
-function runIn(room: RetainedBudget, namespace = 'n', mayLeave: (at: number) => boolean = () => true): KeptTexts {
-  const texts = new KeptTexts({ room, namespace, mayLeave });
+function runIn(room: RetainedBudget, namespace = 'n', mayLeave: (at: number) => boolean = () => true): RetainedTexts {
+  const texts = new RetainedTexts({ room, namespace, mayEvict: mayLeave });
   texts.count(true);
   return texts;
 }
 
 /** Which slots' texts are held. */
-function heldOf(texts: KeptTexts): readonly number[] {
+function heldOf(texts: RetainedTexts): readonly number[] {
   return [...texts.all].flatMap(([at, each]) => (typeof each === 'string' ? [at] : []));
 }
 

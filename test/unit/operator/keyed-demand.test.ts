@@ -2,14 +2,14 @@ import { describe, expect, test, vi } from 'vitest';
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { rulesText } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { KeyQueuesDepth } from '#io/brokers/broker-depths.ts';
 import { findDemand, findQueueCapacities, type DemandSources } from '#operator/controllers/worker-pool/pool-demand.ts';
 import type { DepthReading } from '#operator/depths/depth-reading.ts';
 import { StalledQueues } from '#operator/depths/stalled-queues.ts';
 import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
 import { maintainKeyedQueues } from '#operator/maintenance/tend-lines.ts';
-import { namesakeGroup } from '#operator/observed/object-groups.ts';
+import { queueNameGroup } from '#operator/observed/object-groups.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 import { hasFirstVersionWorker, keyRulesVersionOf } from '#operator/observed/too-old-workers.ts';
 
@@ -29,7 +29,7 @@ function readingOf({ spec = mutex, lines, inFlight = 0 }: Seen): DepthReading {
     waiting: new Map([['q', (lines?.parked ?? 1_000) + (lines?.unsorted ?? 99_000)]]),
     held: new Map([['q', 1_000_000]]),
     lines: new Map(lines === undefined ? [] : [['q', { ...none, ...lines }]]),
-    rules: new Map([['q', { text: rulesText(trafficRulesOf(spec) ?? {}), nextInMs: 0 }]]),
+    rules: new Map([['q', { text: encodeTrafficRules(trafficRulesOf(spec) ?? {}), nextInMs: 0 }]]),
     taken: [{ podUid: 'p', incarnation: 1, queue: 'q', count: inFlight }],
     leases: [],
   };
@@ -130,7 +130,7 @@ test.each([
   { why: 'does not exist', state: { state: 'Failed', failure: { reason: 'ConnectionNotFound' } }, stay: false },
 ])('it is $stay that the rules of a TaskQueue on another connection stay, if that $why', ({ state, stay }) => {
   const namesake = { metadata: { namespace: 'other', name: 'q' }, spec: { connection: 'arpeggio' } };
-  const taskQueues = { group: (group: string) => (group === namesakeGroup('q') ? [namesake] : []) };
+  const taskQueues = { group: (group: string) => (group === queueNameGroup('q') ? [namesake] : []) };
   const reflectors = { taskQueues, workerPools: { group: () => [] } };
   const deps = { reflectors, connections: { get: () => state }, depths: {} } as unknown as JobDeps;
   const attempt = vi.fn();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { maxParkedMessages, type KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
-import { usualPriority, Backpressure } from '#operator/runs/window/window.ts';
+import { defaultPriority, Backpressure } from '#operator/runs/window/window.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
 /** Ten slots, so the usual window has 46 messages. */
@@ -8,8 +8,8 @@ function openWindow(lines: Partial<KeyedQueueLoad>) {
   const window = new Backpressure({ clock: new HandClock(), capacityOf: () => 10, onCapacity: () => undefined });
   window.setKeyedQueues(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 0, ...lines }]]));
   const take = (run: string, count: number): number => {
-    window.request(run, new Map([['q', new Map([[usualPriority, count]])]]));
-    return window.grant(run, 'q', usualPriority, Infinity);
+    window.request(run, new Map([['q', new Map([[defaultPriority, count]])]]));
+    return window.grant(run, 'q', defaultPriority, Infinity);
   };
   /** How many tasks the run has sent after many readings, each of which found so many that can begin. */
   const fill = (run: string, count: number, startable = 0): number => {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { PastTimes } from '#core/history/expected-end.ts';
-import { KnownTimes } from '#operator/history/known-times.ts';
+import { PastTimesCache } from '#operator/history/known-times.ts';
 
 const times = (seconds: number): readonly PastTimes[] => [{ seconds, ends: {} }];
 
 test('runs with the same steps share the latest times, and keep when their own steps ended', () => {
-  const known = new KnownTimes();
+  const known = new PastTimesCache();
   known.add('a', 'etl', times(1));
   known.of('a')?.ends.set(3, 7);
   known.add('b', 'etl', times(2));
@@ -16,7 +16,7 @@ test('runs with the same steps share the latest times, and keep when their own s
 });
 
 test('nothing stays of runs that have ended', () => {
-  const known = new KnownTimes();
+  const known = new PastTimesCache();
   for (const uid of ['a', 'b', 'a']) known.add(uid, 'etl', times(1));
   known.forget('a');
   known.forget('a');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DepthChange } from '#operator/depths/depths.ts';
-import { LastTasks } from '#operator/observed/last-tasks.ts';
+import { LastTaskTimes } from '#operator/observed/last-tasks.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 
 /** One reading of the only pod: the messages that it has claimed, and what its lease says. */
@@ -12,7 +12,7 @@ const pod = { metadata: { namespace: 'ml', name: 'a', labels: { 'arpeggio.dev/po
 function lastTaskIn(readings: readonly Reading[]): number | undefined {
   const listeners: ((change: DepthChange) => void)[] = [];
   let nowMs = 0;
-  const lastTasks = new LastTasks({
+  const lastTasks = new LastTaskTimes({
     depths: { subscribe: (listener) => (listeners.push(listener), () => undefined) },
     reflectors: { pods: { group: (key) => (key === 'uid:a' ? [pod] : []) } },
     nowMs: () => nowMs,

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
-import { LastingIdleness } from '#operator/controllers/worker-pool/lasting-idleness.ts';
+import { IdleDetector } from '#operator/controllers/worker-pool/lasting-idleness.ts';
 
 const withTasks = (inFlight: number) => ({ currentReplicas: 1, demand: { waiting: 0, held: 0, inFlight } });
 
 test('a moment without work does not make a pool idle, but ten seconds do', () => {
-  const idleness = new LastingIdleness();
+  const idleness = new IdleDetector();
   const looks = [1, 0, 1, 0, 0].map((tasks, at) => idleness.isWorking(withTasks(tasks), at * 6_000));
   expect([looks, idleness.recheckAtMs(24_000)]).toEqual([[true, true, true, true, true], 28_000]);
   expect([idleness.isWorking(withTasks(0), 28_000), idleness.recheckAtMs(28_000)]).toEqual([false, undefined]);
 });
 
 test('a pool works if its tasks are too short for any look, or if its queues cannot be read', () => {
-  const idleness = new LastingIdleness();
+  const idleness = new IdleDetector();
   idleness.isWorking(withTasks(0), 0);
   expect(idleness.isWorking({ ...withTasks(0), lastTaskAtMs: 55_000 }, 60_000)).toBe(true);
   expect(idleness.isWorking({ currentReplicas: 1 }, 600_000)).toBe(true);
 });
 
 test('pods that are too old for a queue get the new launcher, although they have tasks', () => {
-  expect(new LastingIdleness().isWorking({ ...withTasks(1), tooOldFor: 'q' }, 0)).toBe(false);
+  expect(new IdleDetector().isWorking({ ...withTasks(1), unsupportedQueue: 'q' }, 0)).toBe(false);
 });
 
 test('a pool without pods is idle at once', () => {
-  expect(new LastingIdleness().isWorking({ ...withTasks(1), currentReplicas: 0 }, 0)).toBe(false);
+  expect(new IdleDetector().isWorking({ ...withTasks(1), currentReplicas: 0 }, 0)).toBe(false);
 });

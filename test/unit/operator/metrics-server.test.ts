@@ -58,7 +58,7 @@ test('counts of deleted queues, pools and namespaces are told once more, and the
     metrics.workflowEnded(namespace, 'Succeeded', 1);
   }
   metrics.poolScaled({ namespace: 'team', name: 'gpu' }, 'up', 'Demand');
-  metrics.apiAnswered('GET', 200);
+  metrics.apiResponded('GET', 200);
   await scrape();
   for (const key of ['old/mail', 'team/mail']) taskQueues.delete(key);
   workerPools.clear();
@@ -106,7 +106,7 @@ test('a series is there at 0 before its first event, so that increase() sees tha
   const metrics = await openWith({ taskQueues: copyOf('team/a'), workerPools: copyOf('team/a'), workflows: copyOf() });
   const object = { namespace: 'team', name: 'a' };
   metrics.watchBegan('pods');
-  metrics.apiAnswered('GET', 200);
+  metrics.apiResponded('GET', 200);
   metrics.reconciled('beat', 'done', 1);
   const counts = async (): Promise<readonly string[]> =>
     (await scrape()).split('\n').filter((line) => /^arpeggio_\w+_(total|count)\{/.test(line));
@@ -120,7 +120,7 @@ test('a series is there at 0 before its first event, so that increase() sees tha
   metrics.workDone(object, { ended: 1, workedMs: 1_000 });
   metrics.poolScaled(object, 'up', 'Fixed');
   metrics.watchFailed('pods');
-  metrics.apiAnswered('GET', undefined);
+  metrics.apiResponded('GET', undefined);
   metrics.reconciled('beat', 'failed', 1);
   const grown = (await counts()).filter((line) => !before.includes(line));
   expect(grown).toHaveLength(14);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { mixedRuntimes } from '#operator/observed/mixed-runtimes.ts';
+import { findRuntimeConflict } from '#operator/observed/mixed-runtimes.ts';
 
 const poolOf = (name: string, runtime: string, second: number, queues = ['work']) =>
   ({
@@ -17,7 +17,7 @@ test.each([
   { why: 'not one on another queue', pool: poolOf('py', 'Celery', 2, ['other']), isRefused: false },
   { why: 'not one of the same runtime', pool: poolOf('ts-2', 'TypeScript', 2), isRefused: false },
 ])('Celery and TypeScript on one queue: refused is $why', ({ pool, isRefused }) => {
-  const problem = mixedRuntimes(pool, [typescript, pool]);
+  const problem = findRuntimeConflict(pool, [typescript, pool]);
   if (!isRefused) expect(problem).toBeUndefined();
   else expect(problem?.message).toMatch(/^TaskQueue work is served by WorkerPool ts of runtime TypeScript/);
 });

@@ -3,11 +3,11 @@ import { afterEach, expect, test } from 'vitest';
 import { promotedRunAnnotation } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { processTimers } from '#io/process-timers.ts';
-import { Allowance } from '#operator/objectless/allowance.ts';
+import { TokenBucket } from '#operator/objectless/allowance.ts';
 import { LiveCanvasRuns } from '#operator/objectless/live-shelf.ts';
 import type { CanvasRunOptions } from '#operator/objectless/objectless-options.ts';
 import { CanvasRunRegistry } from '#operator/objectless/objectless-runs.ts';
-import { newCanvasRunUid, tagOf } from '#operator/objectless/objectless-uid.ts';
+import { newCanvasRunUid, connectionTagOf } from '#operator/objectless/objectless-uid.ts';
 import { MemoryObjectlessStore } from '../../../tools/simulation/stores/memory-objectless-store.ts';
 import { noObjectlessData } from '../../../tools/simulation/stores/objectless-data.ts';
 
@@ -68,7 +68,7 @@ test('a Workflow that another leader has made for a run is no run of its own, un
   const [one, other] = [await operate(store), await operate(store, objects)];
   await add(one, 'a');
   const [uid] = await store.uids();
-  const gone = newCanvasRunUid(tagOf({ namespace: 'shop', name: 'main' }), Math.random);
+  const gone = newCanvasRunUid(connectionTagOf({ namespace: 'shop', name: 'main' }), Math.random);
   for (const [name, run] of Object.entries({ a: uid, b: gone })) {
     const annotations = { [promotedRunAnnotation]: `main/${run}` };
     objects.set(`shop/${name}`, { metadata: { namespace: 'shop', name, uid: `object ${name}`, annotations } });
@@ -95,7 +95,7 @@ test('runs that are abandoned while the connection is closed leave the store whe
   await add(await operate(store), 'a');
   const shelf = new LiveCanvasRuns({ nowMs: () => 0, newRevision: randomUUID, isLeading: () => true, onChange: () => 0 });
   shelf.store = store;
-  await shelf.agree();
+  await shelf.sync();
   opened.pop()?.close();
   shelf.store = undefined;
   await shelf.abandon();
@@ -117,15 +117,15 @@ test('sweeps leave the runs that are kept, and those whose store cannot be read'
       .map((run) => runs.patchStatus(run, { state: 'Succeeded', finishedAt: 'now' })),
   );
   await Promise.all(runs.list().map((run) => runs.settle(run)));
-  const uidIn = (namespace: string): string => newCanvasRunUid(tagOf({ namespace, name: 'main' }), () => 0.5);
+  const uidIn = (namespace: string): string => newCanvasRunUid(connectionTagOf({ namespace, name: 'main' }), () => 0.5);
   const ofObject = '00000000-0000-4000-8000-000000000000';
   const all = [ended, live, uidIn('shop'), uidIn('bank'), uidIn('gone'), ofObject];
-  expect(await runs.without(all, 'Any')).toEqual(new Set([uidIn('shop'), uidIn('gone'), ofObject]));
-  expect(await runs.without(all, 'Live')).toEqual(new Set([ended, uidIn('shop'), uidIn('gone'), ofObject]));
+  expect(await runs.selectUnknownUids(all, 'Any')).toEqual(new Set([uidIn('shop'), uidIn('gone'), ofObject]));
+  expect(await runs.selectUnknownUids(all, 'Live')).toEqual(new Set([ended, uidIn('shop'), uidIn('gone'), ofObject]));
 });
 
 test('a hundred Workflows are made at once, and then one a second', () => {
-  const allowance = new Allowance();
+  const allowance = new TokenBucket();
   const takenAt = (nowMs: number): number => Array.from({ length: 500 }).filter(() => allowance.take(nowMs)).length;
   expect([takenAt(0), takenAt(3_000), takenAt(3_600_000)]).toEqual([100, 3, 100]);
 });

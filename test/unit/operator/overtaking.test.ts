@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DueAttempt } from '#operator/runs/window/due-attempts.ts';
-import { InFlight } from '#operator/runs/window/in-flight.ts';
-import { usualPriority, Backpressure } from '#operator/runs/window/window.ts';
+import { RunPermits } from '#operator/runs/window/in-flight.ts';
+import { defaultPriority, Backpressure } from '#operator/runs/window/window.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 
 const queue = 'gpu';
@@ -16,7 +16,7 @@ function openWorld(slots: number, secondsOf = (_run: string): number => TASK_SEC
   const begun = new Set<string>();
   let now = 0;
   function take(run: string): void {
-    const count = window.grant(run, queue, usualPriority, 500);
+    const count = window.grant(run, queue, defaultPriority, 500);
     const ahead = window.grantAhead(run, queue, count);
     for (let at = 0; at < count; at += 1)
       waiting[at < ahead ? 'unshift' : 'push']({ run, since: now, isAhead: at < ahead });
@@ -26,7 +26,7 @@ function openWorld(slots: number, secondsOf = (_run: string): number => TASK_SEC
     begun,
     oldestWait: (): number => Math.max(0, ...waiting.map(({ since }) => now - since)),
     come(run: string, tasks: number): void {
-      window.request(run, new Map([[queue, new Map([[usualPriority, tasks]])]]));
+      window.request(run, new Map([[queue, new Map([[defaultPriority, tasks]])]]));
     },
     async passSecond(): Promise<void> {
       const ended = running.filter(({ until }) => until <= now);
@@ -78,13 +78,13 @@ test('the step of a chain goes ahead also where wide runs of long tasks overtake
 test('a task that went ahead keeps its place until it ends itself, not until another one of its run does', () => {
   const window = new Backpressure({ clock: new HandClock(), capacityOf: () => 2, onCapacity: () => undefined });
   window.setInFlight('wide', new Map([[queue, 15]]));
-  const run = new InFlight('small', window);
+  const run = new RunPermits('small', window);
   const goesFirst = (at: number): boolean => {
-    const attempts = [{ at, route: { queue }, priority: usualPriority } as DueAttempt];
-    const counts = new Map([[queue, new Map([[usualPriority, 1]])]]);
+    const attempts = [{ at, route: { queue }, priority: defaultPriority } as DueAttempt];
+    const counts = new Map([[queue, new Map([[defaultPriority, 1]])]]);
     return run.granted({ counts, attempts, stranded: [] }, 1)[0]!.goesFirst === true;
   };
-  const end = (at: number): void => run.landed({ landed: [at], unanswered: new Set() }, () => queue);
+  const end = (at: number): void => run.releaseEnded({ landed: [at], unanswered: new Set() }, () => queue);
   expect([goesFirst(0), goesFirst(1)]).toEqual([true, false]);
   end(1);
   expect(goesFirst(2)).toBe(false);

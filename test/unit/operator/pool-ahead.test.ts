@@ -5,11 +5,11 @@ import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import type { EndingWork, ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
 import type { PredictionOutcome } from '#core/scaling/ahead/guess.ts';
 import { noTelemetry } from '#core/telemetry/telemetry.ts';
-import { PodStarts } from '#operator/controllers/worker-pool/pod-starts.ts';
-import { PoolAhead } from '#operator/controllers/worker-pool/pool-ahead.ts';
+import { PodStartTimer } from '#operator/controllers/worker-pool/pod-starts.ts';
+import { StartAheadScaler } from '#operator/controllers/worker-pool/pool-ahead.ts';
 import { scalingSpecOf } from '#operator/controllers/worker-pool/pool-demand.ts';
 import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';
-import { ScalingMemory } from '#operator/controllers/worker-pool/scaling-memory.ts';
+import { PoolAutoscaler } from '#operator/controllers/worker-pool/scaling-memory.ts';
 
 /** What a pool sees in one second. */
 interface Second {
@@ -46,11 +46,11 @@ function live(seconds: number, at: (second: number) => Second, more: object = {}
   let recheckAtMs: number | undefined;
   const forecasts = { of: () => ({ expected: now.expected ?? [], ending: now.ending ?? [] }) };
   const heldPods = { note: () => undefined };
-  let scaling = new ScalingMemory();
-  let ahead = new PoolAhead({ forecasts, telemetry, heldPods }, scaling);
+  let scaling = new PoolAutoscaler();
+  let ahead = new StartAheadScaler({ forecasts, telemetry, heldPods }, scaling);
   for (let second = 0; second < seconds; second += 1) {
     now = at(second);
-    if (now.isNew === true) ahead = new PoolAhead({ forecasts, telemetry, heldPods }, (scaling = new ScalingMemory()));
+    if (now.isNew === true) ahead = new StartAheadScaler({ forecasts, telemetry, heldPods }, (scaling = new PoolAutoscaler()));
     const pool = { metadata: {}, spec: { concurrency: 1, autoscaling }, status: { ahead: shown } } as WorkerPool;
     const facts = { pool, spec: scalingSpecOf(pool), seen: seenIn(now, replicas), startMs: 60_000, taskMs: undefined };
     const verdict = ahead.decide({ ...facts, nowMs: second * 1_000 });
@@ -176,7 +176,7 @@ describe('the start of pods', () => {
     ['nor of one that crashed', [none, starting, { ...online, pods: [pod(true, 1)] }], []],
     ['nor while the broker cannot be read', [none, starting, { pods: [pod(true)] }, online], []],
   ])('%s', (_what, looks, measured) => {
-    const starts = new PodStarts();
+    const starts = new PodStartTimer();
     const shown = looks.map((seen, at) => starts.observe(before, seen as PoolObservation, at * 30_000));
     expect(shown.at(-1)).toEqual({ usual: '50s', latest: [...measured, '50s', '40s'] });
   });

@@ -23,7 +23,7 @@ function observe(pods: readonly Pod[], reading: DepthReading | undefined) {
     },
     connections: { get: () => ({ state: 'Opening' }) },
     depths: { get: () => reading },
-    askedPools: { has: () => false },
+    probedPools: { has: () => false },
     stuckPools: { get: () => undefined },
   } as unknown as ControllerDeps;
   const taskTimes = { meanOf: () => undefined };

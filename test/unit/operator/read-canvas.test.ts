@@ -3,9 +3,9 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { readCanvas, type CanvasFacts } from '#operator/controllers/canvas/read-canvas.ts';
+import { readCanvas, type CanvasParseContext } from '#operator/controllers/canvas/read-canvas.ts';
 
-const surroundings: CanvasFacts = {
+const surroundings: CanvasParseContext = {
   queue: {
     metadata: { name: 'workflows', namespace: 'a' },
     spec: { connection: 'arpeggio', canvases: {} },

@@ -4,9 +4,9 @@ import { setRedisGauges } from '#core/telemetry/redis-gauges.ts';
 import { findTroubles } from '#core/why/troubles.ts';
 import type { Verdict } from '#operator/conditions/condition-list.ts';
 import { judgeRedisMemory } from '#operator/conditions/redis-memory-available.ts';
-import { ConnectionBoard } from '#operator/connections/connection-board.ts';
+import { ConnectionFindings } from '#operator/connections/connection-board.ts';
 import { watchRedisMemory } from '#operator/maintenance/watch-redis-memory.ts';
-import { attentionOf } from '../../../dashboard/page/rows/attention.ts';
+import { attentionItemsOf } from '../../../dashboard/page/rows/attention.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';
 import { benchOf } from '../../support/job-bench.ts';
 import { condition, queue, ready } from '../../support/why-objects.ts';
@@ -89,7 +89,7 @@ describe('the message', () => {
 
 test('metrics get every reading of both servers, and the condition changes once a minute at most', async () => {
   const ref = { namespace: 'ml', name: 'arpeggio' };
-  const [redisMemory, redisMemoryVerdicts] = [new ConnectionBoard<never>(), new ConnectionBoard<Verdict>()];
+  const [redisMemory, redisMemoryVerdicts] = [new ConnectionFindings<never>(), new ConnectionFindings<Verdict>()];
   const client = (usedMiB: number) => ({ usedMiB, memory: () => Promise.resolve(null) });
   const [brokerClient, results] = [client(81), client(10)];
   const ports = { readMemory: ({ usedMiB }: typeof results) => Promise.resolve(readingOf(usedMiB)) };
@@ -135,8 +135,8 @@ describe('the queues of a connection', () => {
   test('give one warning for a nearly full Redis, also in the Overview of the dashboard', () => {
     const queues = queuesWith('RedisNearlyFull');
     expect(findTroubles({ queues })).toMatchObject([{ level: 'Warning', why: { sentence } }]);
-    const lists = { queues: queues.map(queueRow) } as unknown as Parameters<typeof attentionOf>[0];
-    expect(attentionOf(lists, 0)).toMatchObject([{ why: { sentence }, sufferers: [{ name: 'two' }] }]);
+    const lists = { queues: queues.map(queueRow) } as unknown as Parameters<typeof attentionItemsOf>[0];
+    expect(attentionItemsOf(lists, 0)).toMatchObject([{ why: { sentence }, sufferers: [{ name: 'two' }] }]);
   });
 
   test('give one finding for a full Redis, which says what takes the memory', () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { mayHelpToWait, RunHistory } from '#operator/history/run-history.ts';
+import { isWorthRetrying, RunHistory } from '#operator/history/run-history.ts';
 import { realPorts } from '#operator/term-ports.ts';
 import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
 
@@ -32,6 +32,6 @@ test('an ended run waits a moment for its record, but not for ever', async () =>
 });
 
 test.each(['isForbidden', 'isRefusal'])('a run ends at once if Redis refuses its record: %s', (why) => {
-  expect(mayHelpToWait(new BrokerUnavailable('the broker did not answer'), 0)).toBe(true);
-  expect(mayHelpToWait(new BrokerUnavailable('the broker refused', { [why]: true }), 0)).toBe(false);
+  expect(isWorthRetrying(new BrokerUnavailable('the broker did not answer'), 0)).toBe(true);
+  expect(isWorthRetrying(new BrokerUnavailable('the broker refused', { [why]: true }), 0)).toBe(false);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConnectionBoard } from '#operator/connections/connection-board.ts';
+import { ConnectionFindings } from '#operator/connections/connection-board.ts';
 import type { ConnectionWork, Job, JobScope } from '#operator/maintenance/job.ts';
 import { settle } from '../../support/hand-clock.ts';
 import { benchOf } from '../../support/job-bench.ts';
@@ -78,7 +78,7 @@ test('a job that falls over is named in the log and tried again, and the others 
 });
 
 test('what a job has found goes with its connection, and a late answer does not bring it back', () => {
-  const [board, scopes] = [new ConnectionBoard<string>(), [] as JobScope[]];
+  const [board, scopes] = [new ConnectionFindings<string>(), [] as JobScope[]];
   const bench = benchOf({ job: onEach((scope) => (scopes.push(scope), {})) });
   bench.open({ ref });
   scopes[0]?.note(board, 'old');

@@ -4,7 +4,7 @@ import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { withSlots } from '#core/workflow/state/slots.ts';
-import { RunMemory } from '#operator/runs/run/run-memory.ts';
+import { RunStateCache } from '#operator/runs/run/run-memory.ts';
 import { push, request, slot } from '../../support/run-requests.ts';
 
 const begunAtMs = 1;
@@ -38,8 +38,8 @@ const stored: StoredRun = {
   outbox: [],
 };
 
-function memoryOf(known: StoredRun): RunMemory {
-  return new RunMemory(plan, known, {
+function memoryOf(known: StoredRun): RunStateCache {
+  return new RunStateCache(plan, known, {
     run,
     payloadLimits: defaultPayloadLimits,
     clock: { nowMs: () => begunAtMs + 60_000, latestMs: () => begunAtMs + 60_000 },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { RunlessStatuses } from '#operator/controllers/workflow/runless-statuses.ts';
+import { UndrivenStatusWriter } from '#operator/controllers/workflow/runless-statuses.ts';
 
 const workflow = (uid: string) => ({ metadata: { namespace: 'a', name: 'w', uid }, spec: { task: 'a' } }) as Workflow;
 
@@ -14,11 +14,11 @@ test.each([
   const deps = {
     writer,
     admission: { release: () => undefined },
-    runCosts: { shownOf: () => undefined },
+    runCosts: { statusCostOf: () => undefined },
     config: {},
     nowMs: () => 0,
   };
-  const statuses = new RunlessStatuses(deps as never, {} as never);
+  const statuses = new UndrivenStatusWriter(deps as never, {} as never);
   await statuses.wait(workflow('old'), { reason: 'OperatorFull', message: 'no room', againMs: 1 });
   statuses.forgetPredecessor('a/w', now);
   statuses.forgetPredecessor('a/w', now);

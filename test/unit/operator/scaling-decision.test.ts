@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { PoolPass } from '#operator/controllers/worker-pool/pool-pass.ts';
+import type { PoolReconcileResult } from '#operator/controllers/worker-pool/pool-pass.ts';
 import { buildDecisions, type Decisions } from '#operator/controllers/worker-pool/scaling-decision.ts';
 
-function passOf(replicas: number, reason = 'Demand'): PoolPass {
+function passOf(replicas: number, reason = 'Demand'): PoolReconcileResult {
   const seen = { demand: { waiting: replicas }, currentReplicas: 0 };
-  return { replicas, verdict: { replicas, reason }, spec: { kind: 'Fixed', replicas }, seen } as unknown as PoolPass;
+  return { replicas, verdict: { replicas, reason }, spec: { kind: 'Fixed', replicas }, seen } as unknown as PoolReconcileResult;
 }
 
 function after(sizes: readonly number[]): Decisions | undefined {

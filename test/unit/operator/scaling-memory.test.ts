@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ScalingSpec } from '#core/scaling/decide.ts';
-import { ScalingMemory } from '#operator/controllers/worker-pool/scaling-memory.ts';
+import { PoolAutoscaler } from '#operator/controllers/worker-pool/scaling-memory.ts';
 
 const spec: ScalingSpec = {
   kind: 'Auto',
@@ -17,8 +17,8 @@ const seen = (currentReplicas: number, inFlight: number) => ({
 });
 
 /** A pool that has had one pod and no work since the time 0. */
-function idlePool(): ScalingMemory {
-  const memory = new ScalingMemory();
+function idlePool(): PoolAutoscaler {
+  const memory = new PoolAutoscaler();
   memory.recordApplied(memory.decide(spec, seen(1, 0), 0), 1);
   return memory;
 }
@@ -32,7 +32,7 @@ test('the delay runs from work that was seen in a pass whose write failed', () =
 });
 
 test('a first pass that failed is forgotten, for it may have seen too few pods', () => {
-  const memory = new ScalingMemory();
+  const memory = new PoolAutoscaler();
   memory.decide(spec, seen(0, 0), 0);
   expect(memory.decide(spec, seen(5, 0), 100).replicas).toBe(5);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import { redisTraits } from '#io/brokers/redis/redis-operator-broker.ts';
-import { gapsOf } from '#operator/data-api/waiting/search-gaps.ts';
+import { searchGapsOf } from '#operator/data-api/waiting/search-gaps.ts';
 
 test.each([
   { with: 'nothing unseen', status: { scheduled: 2, inFlight: 3 }, says: undefined },
@@ -15,5 +15,5 @@ test.each([
   const queue = { name: 'mail', connection: { broker: { traits: redisTraits } }, contents: { waiting } };
   const searched = { queue, taskQueue: { spec, status }, search: { names: new NameCounts() } };
   const choice = { isSearch: true, needsMarks: false, needsNames: true, within: () => undefined };
-  expect(await gapsOf(searched as never, choice)).toEqual(says === undefined ? [] : [expect.stringContaining(says)]);
+  expect(await searchGapsOf(searched as never, choice)).toEqual(says === undefined ? [] : [expect.stringContaining(says)]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeSettingsSafe, withoutOldSettings, withoutServedQueues } from '#operator/conditions/settings-safe.ts';
+import { judgeSettingsSafe, withoutStaleSettingsSafe, withoutServedQueues } from '#operator/conditions/settings-safe.ts';
 
 test.each([
   { why: 'nobody has told', concerns: undefined, want: undefined },
@@ -63,6 +63,6 @@ test('of the queues to which an app sends, only those without a TaskQueue are na
 
 test('a pool that becomes one of TypeScript loses the condition', () => {
   const conditions = [{ type: 'Ready' }, { type: 'SettingsSafe' }];
-  expect(withoutOldSettings(conditions, 'Celery')).toEqual(conditions);
-  expect(withoutOldSettings(conditions, 'TypeScript')).toEqual([{ type: 'Ready' }]);
+  expect(withoutStaleSettingsSafe(conditions, 'Celery')).toEqual(conditions);
+  expect(withoutStaleSettingsSafe(conditions, 'TypeScript')).toEqual([{ type: 'Ready' }]);
 });

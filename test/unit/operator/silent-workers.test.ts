@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { isNodeLost } from '#operator/observed/lost-node.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
-import { ConnectionBoard } from '#operator/connections/connection-board.ts';
-import { findSilentWorkers } from '#operator/maintenance/find-silent-workers.ts';
-import type { SilentWorker } from '#operator/observed/silent-worker.ts';
+import { ConnectionFindings } from '#operator/connections/connection-board.ts';
+import { findUnresponsiveWorkers } from '#operator/maintenance/find-silent-workers.ts';
+import type { UnresponsiveWorker } from '#operator/observed/silent-worker.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 import { benchOf, refusal } from '../../support/job-bench.ts';
 
@@ -48,15 +48,15 @@ function watch(namespace = 'ml') {
   const beganMs = clock.nowMs();
   const broker = {
     hasLease: () => Promise.resolve(false),
-    keepEnds: () => Promise.resolve(),
+    recordContainerEnds: () => Promise.resolve(),
     heldIds: () => Promise.resolve(['task-1']),
     takeBack: () => Promise.resolve(world.retiredAfterS.push((clock.nowMs() - beganMs) / 1_000)),
   };
   const group = () => [
     { ...pod, metadata: { ...pod.metadata, namespace }, status: world.isNodeLost ? { phase: 'Unknown' } : {} },
   ];
-  const [board, connection] = [new ConnectionBoard<readonly SilentWorker[]>(), { ref, broker }];
-  const bench = benchOf({ findSilentWorkers }, { reflectors: { pods: { group } }, silent: board }, clock);
+  const [board, connection] = [new ConnectionFindings<readonly UnresponsiveWorker[]>(), { ref, broker }];
+  const bench = benchOf({ findSilentWorkers: findUnresponsiveWorkers }, { reflectors: { pods: { group } }, silent: board }, clock);
   board.subscribe(() => (world.told += 1));
   const pass = async (seconds: number): Promise<void> => {
     for (let s = 0; s < seconds && world.retiredAfterS.length === 0; s += 1) {

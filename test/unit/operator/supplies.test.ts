@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import type { KeptText } from '#core/workflow/state/left-texts.ts';
+import type { RetainedText } from '#core/workflow/state/left-texts.ts';
 import { RetainedBudget } from '#operator/runs/memory/held-room.ts';
-import { KeptTexts } from '#operator/runs/memory/kept-texts.ts';
-import { Supplies, type SuppliesOptions } from '#operator/runs/run/supplies.ts';
+import { RetainedTexts } from '#operator/runs/memory/kept-texts.ts';
+import { TextFetcher, type TextFetcherOptions } from '#operator/runs/run/supplies.ts';
 import { WorkBudget } from '#operator/runs/memory/work-room.ts';
 
 test('a list of many large results is fetched in several answers, for a Redis may not answer without end', async () => {
   const length = limits.fetchedBytes / 4;
   const slots = Array.from({ length: 50 }, (_, slot) => slot);
-  const texts = new KeptTexts({ room: new RetainedBudget(), namespace: 'ml', mayLeave: () => true });
-  texts.replace(new Map<number, KeptText>(slots.map((slot) => [slot, length])));
+  const texts = new RetainedTexts({ room: new RetainedBudget(), namespace: 'ml', mayEvict: () => true });
+  texts.replace(new Map<number, RetainedText>(slots.map((slot) => [slot, length])));
   const asked: number[] = [];
   const store = {
     texts: (_key: unknown, _maps: unknown, some: readonly number[]) => {
@@ -21,7 +21,7 @@ test('a list of many large results is fetched in several answers, for a Redis ma
   };
   const memory = { texts, state: { maps: new Map() } };
   const options = { key: { uid: 'u', run48: '0' }, memory, store, room: new WorkBudget() };
-  const supplies = new Supplies(options as unknown as SuppliesOptions);
+  const supplies = new TextFetcher(options as unknown as TextFetcherOptions);
   expect(await supplies.fetch([{ slots, length: slots.length * length }])).toBe(true);
   expect(slots.every((slot) => texts.get(slot) === `"${slot}"`)).toBe(true);
   expect(Math.max(...asked)).toBe(4);

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
-import { CanvasLoads } from '#operator/controllers/canvas/canvas-loads.ts';
+import { CanvasRunCounts } from '#operator/controllers/canvas/canvas-loads.ts';
 import { capacityOf } from '#operator/controllers/canvas/canvas-room.ts';
 import { largeBytesOf } from '#operator/controllers/canvas/canvas-workflow.ts';
-import { readCanvas, type CanvasReading } from '#operator/controllers/canvas/read-canvas.ts';
-import { takeCanvases, type Intake } from '#operator/controllers/canvas/take-canvas.ts';
+import { readCanvas, type ParsedCanvas } from '#operator/controllers/canvas/read-canvas.ts';
+import { takeCanvases, type IntakeContext } from '#operator/controllers/canvas/take-canvas.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import { canvasFacts, group, runMessage, sig, workflowOf } from '../../support/sent-canvas.ts';
 import { noObjectlessRuns } from '../../support/no-objectless-runs.ts';
@@ -15,8 +15,8 @@ const { queue } = canvasFacts;
 const mib = 2 ** 20;
 
 /** Takes messages that read as given, and returns what became of them. */
-async function taking(readings: readonly CanvasReading[]) {
-  const [events, logged, left]: [object[], object[], CanvasReading[]] = [[], [], [...readings]];
+async function taking(readings: readonly ParsedCanvas[]) {
+  const [events, logged, left]: [object[], object[], ParsedCanvas[]] = [[], [], [...readings]];
   const deps = {
     events: { recordEvent: (event: object) => events.push(event) },
     log: { warn: (fields: object) => logged.push(fields) },
@@ -36,8 +36,8 @@ async function taking(readings: readonly CanvasReading[]) {
     },
     reader: { forget: () => undefined },
     taskOptions: { readWith: () => Promise.resolve({ reading: { reading: left.shift(), undeclared: [] } }) },
-  } as unknown as Intake;
-  const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), bury: () => Promise.resolve() };
+  } as unknown as IntakeContext;
+  const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), deadLetter: () => Promise.resolve() };
   const taken = await takeCanvases(
     queue,
     readings.map(() => message),
@@ -78,12 +78,12 @@ test('a canvas whose Workflow may have been made does not begin without it when 
     ...{ deps, made: new Set(), tried: new Set(), noted: new Set(), reader: { forget: () => undefined } },
     taskOptions: { readWith: () => Promise.resolve({ reading: { reading, undeclared: [] } }) },
   };
-  const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), bury: () => Promise.resolve() };
+  const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), deadLetter: () => Promise.resolve() };
   for (const places of [1, 0]) {
     const pass = takeCanvases(queue, [message], {
       ...intake,
       left: { places, isEngineFull: false },
-    } as unknown as Intake);
+    } as unknown as IntakeContext);
     await expect(pass).rejects.toThrow('no answer');
   }
   expect([created.length, added]).toEqual([2, []]);
@@ -97,7 +97,7 @@ test('a short message counts as large if its canvas is', () => {
 });
 
 test('only a few large canvases are taken at once', async () => {
-  const large: CanvasReading = { is: 'Workflow', id: 'sent', wanted: sized(30 * mib), notes: [], tasks: [] };
+  const large: ParsedCanvas = { is: 'Workflow', id: 'sent', wanted: sized(30 * mib), notes: [], tasks: [] };
   expect((await taking([large, large, large])).taken).toEqual(['Workflow', 'Workflow', 'Waits']);
 });
 
@@ -109,7 +109,7 @@ test.each([
   const workflows = {
     list: () => all,
     group: () => all,
-    listAfresh: () => Promise.resolve([]),
+    listUncached: () => Promise.resolve([]),
     expected: { list: () => [] },
   };
   const deps = {
@@ -117,5 +117,5 @@ test.each([
     objectless: noObjectlessRuns(),
     term: AbortSignal.abort(),
   } as unknown as ControllerDeps;
-  expect(capacityOf(queue, await new CanvasLoads(deps).of(queue), 'Any')).toMatchObject(room);
+  expect(capacityOf(queue, await new CanvasRunCounts(deps).of(queue), 'Any')).toMatchObject(room);
 });

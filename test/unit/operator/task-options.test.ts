@@ -1,20 +1,20 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { DeclaredAnswer } from '#io/brokers/declared-tasks.ts';
-import { patienceMs, TaskOptions, type Informed } from '#operator/controllers/canvas/task-options.ts';
+import type { DeclaredTasksReply } from '#io/brokers/declared-tasks.ts';
+import { workerReplyTimeoutMs, DeclaredTaskOptions, type ReadWithOptions } from '#operator/controllers/canvas/task-options.ts';
 
 /** What was read: the tasks that the workers had not named. */
-type Reading = Informed<{ readonly undeclared: readonly string[] }> | undefined;
+type Reading = ReadWithOptions<{ readonly undeclared: readonly string[] }> | undefined;
 
 let nowMs = 0;
-let answer: DeclaredAnswer;
+let answer: DeclaredTasksReply;
 let asked: number[];
-let options: TaskOptions;
+let options: DeclaredTaskOptions;
 
 beforeEach(() => {
   nowMs = 0;
   asked = [];
   answer = { options: { known: { queue: 'gpu' } }, silent: 1 };
-  options = new TaskOptions(() => nowMs);
+  options = new DeclaredTaskOptions(() => nowMs);
 });
 
 const read = (...tasks: readonly string[]): Promise<Reading> =>
@@ -37,9 +37,9 @@ describe('while a worker has not answered', () => {
 
   test('each task makes canvases wait only once, and then it is said who was silent', async () => {
     expect(await read('new')).toBeUndefined();
-    nowMs = patienceMs - 1;
+    nowMs = workerReplyTimeoutMs - 1;
     expect(await read('new')).toBeUndefined();
-    nowMs = patienceMs;
+    nowMs = workerReplyTimeoutMs;
     expect(await read('new')).toEqual({ reading: { undeclared: ['new'] }, silent: 1 });
     expect(await read('new', 'newer')).toBeUndefined();
   });

@@ -30,7 +30,7 @@ test('a queue whose largeValues have no store says so', () => {
 });
 
 test('a queue whose store for large values does not work can be used, and says why', () => {
-  const verdict = judgeTaskQueueReady({ ...facts, valueStoreTrouble: 'the store is full', priorityLists: [] });
+  const verdict = judgeTaskQueueReady({ ...facts, valueStoreProblem: 'the store is full', priorityLists: [] });
   expect(verdict).toMatchObject({ status: 'True', reason: 'ValueStoreUnavailable' });
   expect(verdict?.message).toMatch(/large results nowhere: the store is full$/);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { stopUnwantedTasks } from '#operator/maintenance/stop-unwanted-tasks.ts';
+import { stopTasksOfDeletedNamespaces } from '#operator/maintenance/stop-unwanted-tasks.ts';
 import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
 import { settle } from '../../support/hand-clock.ts';
 import { benchOf } from '../../support/job-bench.ts';
@@ -34,7 +34,7 @@ async function watch(
   const drivenOutside = () => Promise.resolve(new Set(['00000000000c']));
   const namespace = JSON.stringify({ metadata: { deletionTimestamp: namespaceDeletedAt } });
   const bench = benchOf(
-    { stopUnwantedTasks },
+    { stopUnwantedTasks: stopTasksOfDeletedNamespaces },
     {
       ...{ deletedNamespaces: unwanted, reflectors: { pods: { group: () => [pod] }, workflows } },
       ...{ client: { call: () => Promise.resolve(namespace) }, objectless: { list: () => [], drivenOutside } },
@@ -53,8 +53,8 @@ async function watch(
 test('in a namespace that goes, runs are cancelled at once, and what has not heard of it is told again', async () => {
   const { unwanted, revoked, told, takenBack } = await watch(deletedAt, deletedAt, [own, shared, sharedSmall, foreign]);
   expect([told, revoked, takenBack]).toEqual([['ml'], [[own], [own]], 0]);
-  expect(unwanted.isGoing(workflowOf('ml', '2026-01-01T00:00:30Z'))).toBe(true);
-  expect(unwanted.isGoing(workflowOf('other', '2026-01-01T00:00:00Z'))).toBe(false);
+  expect(unwanted.isTerminating(workflowOf('ml', '2026-01-01T00:00:30Z'))).toBe(true);
+  expect(unwanted.isTerminating(workflowOf('other', '2026-01-01T00:00:00Z'))).toBe(false);
 });
 
 test('what other clients sent, or namespaces that share the Redis, goes back to its queue', async () => {
@@ -64,7 +64,7 @@ test('what other clients sent, or namespaces that share the Redis, goes back to 
 
 test('a namespace that is made anew under the name is another one', async () => {
   const { unwanted } = await watch(deletedAt, deletedAt);
-  expect(unwanted.isGoing(workflowOf('ml', '2026-01-01T00:00:31Z'))).toBe(false);
+  expect(unwanted.isTerminating(workflowOf('ml', '2026-01-01T00:00:31Z'))).toBe(false);
 });
 
 test.each([
@@ -72,5 +72,5 @@ test.each([
   { why: 'pods that nobody deleted are nobody’s business', namespace: deletedAt, pod: undefined },
 ])('$why', async ({ namespace, pod }) => {
   const { unwanted, revoked, told } = await watch(namespace, pod);
-  expect([revoked, told, unwanted.isGoing(workflowOf('ml', '2026-01-01T00:00:00Z'))]).toEqual([[], [], false]);
+  expect([revoked, told, unwanted.isTerminating(workflowOf('ml', '2026-01-01T00:00:00Z'))]).toEqual([[], [], false]);
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { allowedAhead, allowedUnclaimed } from '#core/workflow/decide/share-window.ts';
-import { usualPriority, Backpressure } from '#operator/runs/window/window.ts';
+import { maxExpeditedMessages, allowedUnclaimed } from '#core/workflow/decide/share-window.ts';
+import { defaultPriority, Backpressure } from '#operator/runs/window/window.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 
 const queue = 'gpu';
@@ -30,8 +30,8 @@ function want(window: Backpressure, run: string, ...counts: readonly (readonly [
 }
 
 function wantAndTake(window: Backpressure, run: string, count: number, most = Infinity): number {
-  want(window, run, [usualPriority, count]);
-  return window.grant(run, queue, usualPriority, most);
+  want(window, run, [defaultPriority, count]);
+  return window.grant(run, queue, defaultPriority, most);
 }
 
 describe('the window', () => {
@@ -45,7 +45,7 @@ describe('the window', () => {
   test('a run alone gets all the room in one grant, and the rest is held', () => {
     expect(wantAndTake(window, 'a', 20_000)).toBe(46);
     expect(window.heldBack()).toEqual(new Map([[queue, 19_954]]));
-    expect(window.grant('a', queue, usualPriority, 500)).toBe(0);
+    expect(window.grant('a', queue, defaultPriority, 500)).toBe(0);
   });
 
   test('what has ended makes room, of which the waiting run is told once', async () => {
@@ -54,7 +54,7 @@ describe('the window', () => {
     window.recordEnded('a', queue, 4);
     await settle();
     expect(world.told).toEqual([['a']]);
-    expect(window.grant('a', queue, usualPriority, 500)).toBe(7);
+    expect(window.grant('a', queue, defaultPriority, 500)).toBe(7);
   });
 
   test('a run that takes its grants at once is not told of them', async () => {
@@ -90,27 +90,27 @@ describe('the window', () => {
 
   test('fast workers get as much as they took within the last 100 ms', async () => {
     window.setInFlight('a', new Map([[queue, 500]]));
-    want(window, 'a', [usualPriority, 20_000]);
+    want(window, 'a', [defaultPriority, 20_000]);
     window.recordEnded('a', queue, 400);
     await settle();
     // 100 are in flight, of which 10 fill the slots; 400 may wait.
-    expect(window.grant('a', queue, usualPriority, 1_000)).toBe(310);
+    expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(310);
     await world.clock.turn(150);
     window.recordEnded('a', queue, 10);
     await settle();
-    expect(window.grant('a', queue, usualPriority, 1_000)).toBe(0);
+    expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(0);
   });
 
   test('what was taken back or lost is room, and no sign of fast workers', async () => {
     window.setInFlight('a', new Map([[queue, 500]]));
-    want(window, 'a', [usualPriority, 20_000]);
+    want(window, 'a', [defaultPriority, 20_000]);
     window.recordRemoved('a', queue, 460);
     await settle();
     // 40 are in flight, of which 10 fill the slots; 36 may wait.
-    expect(window.grant('a', queue, usualPriority, 1_000)).toBe(6);
+    expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(6);
     window.recordRemoved('a', queue, 1_000);
     await settle();
-    expect(window.grant('a', queue, usualPriority, 1_000)).toBe(46);
+    expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(46);
   });
 
   test('new workers are noticed although nobody says so', async () => {
@@ -118,7 +118,7 @@ describe('the window', () => {
     world.slots = 20;
     await world.clock.turn(100);
     expect(world.told).toEqual([['a']]);
-    expect(window.grant('a', queue, usualPriority, 500)).toBe(30);
+    expect(window.grant('a', queue, defaultPriority, 500)).toBe(30);
   });
 
   test('workers that nobody knows are noticed by what is gone from the queue', async () => {
@@ -127,19 +127,19 @@ describe('the window', () => {
     window.recordWaiting(queue, 64);
     window.recordWaiting(queue, 4);
     await world.clock.turn(100);
-    expect(window.grant('a', queue, usualPriority, 500)).toBe(60);
+    expect(window.grant('a', queue, defaultPriority, 500)).toBe(60);
   });
 
   test('places for which a run does not come go to the others, until it asks again', async () => {
     wantAndTake(window, 'first', 46);
-    want(window, 'stuck', [usualPriority, 100]);
-    want(window, 'busy', [usualPriority, 100]);
+    want(window, 'stuck', [defaultPriority, 100]);
+    want(window, 'busy', [defaultPriority, 100]);
     window.recordEnded('first', queue, 20);
     await settle();
-    const granted = window.grant('busy', queue, usualPriority, 500);
+    const granted = window.grant('busy', queue, defaultPriority, 500);
     expect(granted).toBeLessThan(15);
     await world.clock.turn(400);
-    expect(granted + window.grant('busy', queue, usualPriority, 500)).toBeGreaterThanOrEqual(20);
+    expect(granted + window.grant('busy', queue, defaultPriority, 500)).toBeGreaterThanOrEqual(20);
     window.recordEnded('first', queue, 10);
     expect(wantAndTake(window, 'stuck', 54)).toBeGreaterThan(0);
   });
@@ -147,35 +147,35 @@ describe('the window', () => {
   test('a run is told of its places although the process stood still before it could be told', async () => {
     wantAndTake(window, 'first', 50);
     window.recordEnded('first', queue, 10);
-    want(window, 'second', [usualPriority, 1]);
+    want(window, 'second', [defaultPriority, 1]);
     await world.clock.pause(400);
     expect(world.told.flat()).toContain('first');
-    expect(window.grant('first', queue, usualPriority, 500)).toBe(4);
+    expect(window.grant('first', queue, defaultPriority, 500)).toBe(4);
   });
 
   test('what was granted and not published is room again', async () => {
     expect(wantAndTake(window, 'a', 46)).toBe(46);
-    want(window, 'b', [usualPriority, 100]);
-    window.giveBack('a', queue, 40);
+    want(window, 'b', [defaultPriority, 100]);
+    window.release('a', queue, 40);
     await settle();
-    expect(window.grant('b', queue, usualPriority, 500)).toBe(40);
+    expect(window.grant('b', queue, defaultPriority, 500)).toBe(40);
   });
 
   test('a run that is gone leaves its places and its wishes', async () => {
     wantAndTake(window, 'a', 1_000);
-    want(window, 'b', [usualPriority, 5]);
+    want(window, 'b', [defaultPriority, 5]);
     window.drop('a');
     await settle();
-    expect(window.grant('b', queue, usualPriority, 500)).toBe(5);
+    expect(window.grant('b', queue, defaultPriority, 500)).toBe(5);
     expect(window.heldBack()).toEqual(new Map());
     window.recordEnded('a', queue, 40);
-    window.giveBack('a', queue, 40);
+    window.release('a', queue, 40);
     expect(wantAndTake(window, 'b', 1_000)).toBe(41);
   });
 
   test('what is wanted no more is held no more', () => {
     wantAndTake(window, 'a', 1_000);
-    window.request('a', new Map([['cpu', new Map([[usualPriority, 90]])]]));
+    window.request('a', new Map([['cpu', new Map([[defaultPriority, 90]])]]));
     expect(window.heldBack()).toEqual(new Map([['cpu', 90]]));
     window.request('a', new Map());
     expect(window.heldBack()).toEqual(new Map());
@@ -192,11 +192,11 @@ describe('the window', () => {
     const { clock, told } = world;
     const runs = Array.from({ length: 100 }, (_, at) => `run-${at}`);
     const take = (run: string): number => {
-      const count = window.grant(run, queue, usualPriority, Infinity);
+      const count = window.grant(run, queue, defaultPriority, Infinity);
       window.grantAhead(run, queue, count);
       return count;
     };
-    for (const run of runs) want(window, run, [usualPriority, 1_000]);
+    for (const run of runs) want(window, run, [defaultPriority, 1_000]);
     let sent = runs.reduce((sum, run) => sum + take(run), 0);
     for (let seconds = 0; seconds < 20; seconds += 1) {
       await clock.turn(1_000);
@@ -204,7 +204,7 @@ describe('the window', () => {
       for (const run of told.splice(0).flat()) sent += take(run);
     }
     expect(sent).toBeLessThanOrEqual(
-      10 + allowedUnclaimed({ slots: 10, inFlight: 0, endedLately: 0 }) + allowedAhead(10),
+      10 + allowedUnclaimed({ slots: 10, inFlight: 0, recentlyEnded: 0 }) + maxExpeditedMessages(10),
     );
   });
 
@@ -232,10 +232,10 @@ async function work(runs: Readonly<Record<string, Kind>>): Promise<(run: string)
   let running: { readonly run: string; readonly isAhead: boolean; readonly untilMs: number }[] = [];
   const come = (run: string, { team = '', tasks }: Kind): void => {
     window.assign(run, team);
-    want(window, run, [usualPriority, tasks]);
+    want(window, run, [defaultPriority, tasks]);
   };
   const take = (run: string): void => {
-    const count = window.grant(run, queue, usualPriority, 500);
+    const count = window.grant(run, queue, defaultPriority, 500);
     const ahead = window.grantAhead(run, queue, count);
     for (let at = 0; at < count; at += 1) waiting[at < ahead ? 'unshift' : 'push']({ run, isAhead: at < ahead });
   };
@@ -313,7 +313,7 @@ class Model {
     const run = String(number);
     if (does === 'want') {
       this.#due.set(run, count);
-      want(window, run, [usualPriority, count]);
+      want(window, run, [defaultPriority, count]);
       this.#come(run);
     } else if (does === 'end') this.#end(run, count);
     else if (does === 'wait') await clock.turn(count);
@@ -327,7 +327,7 @@ class Model {
 
   check(): void {
     const free =
-      allowedUnclaimed({ slots: this.slots, inFlight: 0, endedLately: 0 }) + this.slots - sum(this.#inFlight);
+      allowedUnclaimed({ slots: this.slots, inFlight: 0, recentlyEnded: 0 }) + this.slots - sum(this.#inFlight);
     if (free > 0) expect(sum(this.#due)).toBe(0);
     expect(this.world.window.heldBack().get(queue) ?? 0).toBe(sum(this.#due));
   }
@@ -340,7 +340,7 @@ class Model {
   }
 
   #come(run: string): void {
-    const taken = this.world.window.grant(run, queue, usualPriority, Infinity);
+    const taken = this.world.window.grant(run, queue, defaultPriority, Infinity);
     if (taken === 0) return;
     this.world.window.grantAhead(run, queue, taken);
     add(this.#inFlight, run, taken);
@@ -353,8 +353,8 @@ class Model {
       // Of the eight that there are, each had its turn and each may have come anew, before it is theirs.
       expect(this.#passedOver.get(other)).toBeLessThanOrEqual(2 * 8 + 1);
     }
-    const allowed = allowedUnclaimed({ slots: this.slots, inFlight: 0, endedLately: this.#ended });
-    expect(sum(this.#inFlight) - this.slots).toBeLessThanOrEqual(allowed + 8 * allowedAhead(this.slots));
+    const allowed = allowedUnclaimed({ slots: this.slots, inFlight: 0, recentlyEnded: this.#ended });
+    expect(sum(this.#inFlight) - this.slots).toBeLessThanOrEqual(allowed + 8 * maxExpeditedMessages(this.slots));
   }
 }
 
@@ -382,7 +382,7 @@ test('ten thousand runs of one task are served in the order in which they came, 
     window.recordEnded(served[at]!, queue, 1);
     if (at % 10 < 9) continue;
     await settle(1);
-    for (const run of told.splice(0).flat()) if (window.grant(run, queue, usualPriority, 1) === 1) served.push(run);
+    for (const run of told.splice(0).flat()) if (window.grant(run, queue, defaultPriority, 1) === 1) served.push(run);
   }
   expect(served).toEqual(runs);
   // Of the processor, for the machine may have other things to do.

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { HeavyWork } from '#operator/runs/memory/heavy-work.ts';
+import { WorkReservation } from '#operator/runs/memory/heavy-work.ts';
 import { WorkBudget } from '#operator/runs/memory/work-room.ts';
 
 const mib = 1024 * 1024;
@@ -7,8 +7,8 @@ const mib = 1024 * 1024;
 /** Runs by name, over 64 MiB of which a namespace has half; `told` are those for which room was found later. */
 function runsIn(room: WorkBudget) {
   const told: string[] = [];
-  const run = (name: string, namespace: string): HeavyWork => {
-    const work = new HeavyWork(room, namespace);
+  const run = (name: string, namespace: string): WorkReservation => {
+    const work = new WorkReservation(room, namespace);
     work.onCapacity = () => told.push(name) > 0;
     return work;
   };
@@ -30,7 +30,7 @@ describe('what runs are at that is large', () => {
     const { told, run } = runsIn(room);
     const [first, second, other] = [run('first', 'n'), run('second', 'n'), run('other', 'm')];
     expect([first.covers(20 * mib), second.covers(20 * mib), other.covers(20 * mib)]).toEqual([true, false, true]);
-    first.settle();
+    first.releaseAfterPass();
     expect(told).toEqual(['second']);
     expect(second.covers(20 * mib)).toBe(true);
   });
@@ -42,10 +42,10 @@ describe('what runs are at that is large', () => {
     expect([small.covers(20 * mib), large.covers(100 * mib)]).toEqual([true, false]);
     // There would be room for it; but the large one would wait for ever.
     expect(late.covers(20 * mib)).toBe(false);
-    small.settle();
+    small.releaseAfterPass();
     expect(told).toEqual(['large']);
     expect(large.covers(100 * mib)).toBe(true);
-    large.settle();
+    large.releaseAfterPass();
     expect(told).toEqual(['large', 'late']);
   });
 
@@ -56,9 +56,9 @@ describe('what runs are at that is large', () => {
     busy.covers(30 * mib);
     first.covers(20 * mib);
     second.covers(20 * mib);
-    first.settle();
+    first.releaseAfterPass();
     first.covers(20 * mib);
-    busy.settle();
+    busy.releaseAfterPass();
     expect(told).toEqual(['first']);
   });
 
@@ -69,7 +69,7 @@ describe('what runs are at that is large', () => {
     gone.onCapacity = () => false;
     for (const each of [busy, gone, ended, next]) each.covers(30 * mib);
     ended.end();
-    busy.settle();
+    busy.releaseAfterPass();
     expect(told).toEqual(['next']);
     next.rest();
     expect(room.taken).toBe(0);
@@ -82,7 +82,7 @@ describe('what runs are at that is large', () => {
     gone.onCapacity = () => false;
     busy.covers(60 * mib);
     expect([gone.covers(10 * mib), next.covers(10 * mib)]).toEqual([false, false]);
-    busy.settle();
+    busy.releaseAfterPass();
     expect(told).toEqual(['next']);
     next.rest();
     expect(room.taken).toBe(0);
@@ -93,10 +93,10 @@ describe('what runs are at that is large', () => {
     const { told, run } = runsIn(room);
     const [busy, first, second] = [run('busy', 'n'), run('first', 'n'), run('second', 'n')];
     for (const each of [busy, first, second]) each.covers(20 * mib);
-    busy.settle();
-    first.settle();
+    busy.releaseAfterPass();
+    first.releaseAfterPass();
     expect([told, first.covers(20 * mib)]).toEqual([['first'], true]);
-    first.settle();
+    first.releaseAfterPass();
     expect(told).toEqual(['first', 'second']);
   });
 
@@ -106,7 +106,7 @@ describe('what runs are at that is large', () => {
     const runs = Array.from({ length: 2_000 }, (_, index) => run(String(index), 'n'));
     const before = process.threadCpuUsage();
     const first = runs.filter((each) => each.covers(2 * mib));
-    for (const each of first) each.settle();
+    for (const each of first) each.releaseAfterPass();
     for (const name of told) runs[Number(name)]?.rest();
     expect([first.length + told.length, room.taken]).toEqual([2_000, 0]);
     // Of the processor, not of the clock: other programs may use it as well.

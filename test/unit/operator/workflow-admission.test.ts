@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { asInner, buildWorkflow } from '#operator/controllers/canvas/canvas-workflow.ts';
+import { asChildCanvas, buildWorkflow } from '#operator/controllers/canvas/canvas-workflow.ts';
 import { WorkflowAdmission } from '#operator/controllers/workflow/workflow-admission.ts';
-import { plannedWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
+import { planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import { CountingCopy } from '../../support/object-copies.ts';
 import { canvasFacts } from '../../support/sent-canvas.ts';
 import { noObjectlessRuns } from '../../support/no-objectless-runs.ts';
@@ -11,7 +11,7 @@ const workflow = (name: string, status: object = {}, resourceVersion = '1') =>
   ({ metadata: { namespace: 'a', name, uid: name, resourceVersion }, spec: {}, status }) as Workflow;
 
 function outlineOf(spec: object) {
-  const planned = plannedWorkflow({ ...workflow('any'), spec });
+  const planned = planWorkflow({ ...workflow('any'), spec });
   if (!planned.ok || planned.value.outline === undefined) throw new Error('the spec has no run');
   return planned.value.outline;
 }
@@ -82,7 +82,7 @@ test('a canvas that a task has sent begins although other canvases have all the 
       { spec: {}, bytes: 0 },
       canvasFacts.queue,
     );
-    const { metadata } = isInner ? asInner(built) : built;
+    const { metadata } = isInner ? asChildCanvas(built) : built;
     const canvas = { ...built, metadata: { ...metadata, uid: id, resourceVersion: '1' } } as Workflow;
     workflows.put(canvas);
     return admission.waitOf(canvas, small, { has: () => false })?.reason;

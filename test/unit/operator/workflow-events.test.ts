@@ -184,7 +184,7 @@ describe('events of a Workflow', () => {
     const events = new WorkflowEvents({ recordEvent: (note) => notes.push(note) });
     const metadata = { name: 'train', namespace: 'ml' };
     const workflow = { metadata, spec: { cancel: true, retryFailed: 2 } } as unknown as Workflow;
-    for (const each of [workflow, workflow, { ...workflow }]) events.recordAskedInVain(each);
+    for (const each of [workflow, workflow, { ...workflow }]) events.recordRetryRefused(each);
     const told = {
       type: 'Warning',
       reason: 'RetryRefused',

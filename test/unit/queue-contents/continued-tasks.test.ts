@@ -10,7 +10,7 @@ test.each([
   const tasks = new WorkflowTasks({
     door: { list: () => Promise.resolve([]), mayShow: () => Promise.resolve(true) },
     runs: { open: () => Promise.resolve(opened) },
-    workflows: { in: () => Promise.resolve({ workflows: [], others: 0 }) },
+    workflows: { inNamespace: () => Promise.resolve({ workflows: [], others: 0 }) },
   });
   const fields = [{ key: 'workflow', operator: 'In', values: ['wide'] }] as const;
   const list = (after?: string) => tasks.list({ namespace: 'ml', labels: [], fields, limit: 500, after });

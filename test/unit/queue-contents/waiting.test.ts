@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseSelector } from '#core/queue-contents/selector.ts';
 import { expectedWaitSeconds } from '#core/queue-contents/waiting/expected-wait.ts';
 import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
-import { waitingChoiceOf } from '#core/queue-contents/waiting/waiting-choice.ts';
+import { waitingFilterOf } from '#core/queue-contents/waiting/waiting-choice.ts';
 import { namesText, waitText } from '#core/queue-contents/waiting/waiting-words.ts';
 import { recordFlowReading, ratesOf, takenRateOf, type QueueFlow } from '#core/traffic/queue-flow.ts';
 import { withBacklogWait } from '#core/why/backlog-wait.ts';
@@ -53,8 +53,8 @@ test('why says how long a backlog takes, unless it is held up', () => {
 
 test('the names ahead of a task are never more than its place allows', () => {
   const counts = new NameCounts('abcdefg'.split('').map((task, at) => ({ task, count: 1_000 * (at + 1) })));
-  expect(namesText(counts.fewOf(28_000), 28_000)).toBe('7,000 g, 6,000 f, 5,000 e, 4,000 d, 3,000 c, 3,000 others');
-  expect(namesText(counts.fewOf(13_500), 13_500)).toBe('7,000 g, 6,000 f, 500 e');
+  expect(namesText(counts.topNames(28_000), 28_000)).toBe('7,000 g, 6,000 f, 5,000 e, 4,000 d, 3,000 c, 3,000 others');
+  expect(namesText(counts.topNames(13_500), 13_500)).toBe('7,000 g, 6,000 f, 500 e');
 });
 
 test.each([
@@ -67,7 +67,7 @@ test.each([
   { labels: '', fields: 'id=a', does: 'is refused' },
 ])('the selection "$labels" "$fields" $does', ({ labels, fields, does }) => {
   const [ofLabels = [], ofFields = []] = [labels, fields].map(parseSelector).map((each) => (each.ok ? each.value : []));
-  const choice = waitingChoiceOf(ofLabels, ofFields);
+  const choice = waitingFilterOf(ofLabels, ofFields);
   const { within, isSearch } = choice.ok ? choice.value : { within: undefined, isSearch: false };
   const isFound = within?.({ namespace: 'shop', name: 'mail' })?.({ task: 'send', id: 'a,b', mark: '' });
   const [found, unread] = [isSearch ? 'finds' : 'lists', choice.ok ? 'reads nothing' : 'is refused'];

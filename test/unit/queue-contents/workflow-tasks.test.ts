@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { findTasks, type TaskSearch } from '#core/queue-contents/find-tasks.ts';
 import { parseSelector } from '#core/queue-contents/selector.ts';
 import { showWorkflowTask, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
-import { namedTaskOf } from '#core/queue-contents/workflow-task-name.ts';
+import { parseWorkflowTaskName } from '#core/queue-contents/workflow-task-name.ts';
 import { encodeFailure, engineFailure } from '#core/workflow/state/failure.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import { aRunView, type Became } from '../../support/run-view.ts';
@@ -50,7 +50,7 @@ describe('the tasks of a Workflow', () => {
       'nightly:chain-2.group-1',
       'nightly:finally-0',
     ]);
-    expect(namedTaskOf('at.night:chain-1.map.2')).toEqual({ workflow: 'at.night', place: 'chain-1.map.2' });
+    expect(parseWorkflowTaskName('at.night:chain-1.map.2')).toEqual({ workflow: 'at.night', place: 'chain-1.map.2' });
     expect(shown(aRun({ task: 'only' })).map(({ metadata }) => metadata.name)).toEqual(['nightly']);
   });
 

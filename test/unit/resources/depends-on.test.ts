@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
-import { tasksReadHere } from '#core/canvas/read-values.ts';
+import { tasksReadByOperator } from '#core/canvas/read-values.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
@@ -113,7 +113,7 @@ test('a result is kept only if a member takes it, and read only if a map splits 
   const maps = [['b'], ['b', 'c']].map((dependsOn) => ({ dependsOn, map: { task: 't' } }));
   const plan = planned({ chord: { header: [...header, ...maps], body: { task: 't', immutable: true } } });
   expect(plan.steps.slice(1, 5).map(({ valueWanted }) => valueWanted)).toEqual([false, true, true, false]);
-  expect([...tasksReadHere(plan)]).toEqual([2]);
+  expect([...tasksReadByOperator(plan)]).toEqual([2]);
 });
 
 test('a template may have dependsOn, but not as a parameter', () => {

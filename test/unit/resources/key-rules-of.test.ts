@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { perKeySchema } from '#core/resources/key-fields.ts';
 import { keyRulesOf, type KeyedSpec } from '#core/resources/key-rules-of.ts';
-import { keyRulesText } from '#core/traffic/key-rules.ts';
+import { encodeKeyRules } from '#core/traffic/key-rules.ts';
 
 const storedText = (spec: KeyedSpec) => {
   const rules = keyRulesOf(spec);
-  return rules && keyRulesText(rules);
+  return rules && encodeKeyRules(rules);
 };
 
 test('rules of 0.4.0 keep their stored text, also with the newer options turned off', () => {

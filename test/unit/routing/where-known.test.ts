@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type WorkerGroup, whereKnown } from '#core/routing/where-known.ts';
+import { type WorkerGroup, taskAvailabilityOf } from '#core/routing/where-known.ts';
 
 const crew = (pool: string, image: string, hasRefused = false): WorkerGroup => ({ pool, image, hasRefused });
 const long = 60_000;
@@ -34,4 +34,4 @@ test.each([
   },
   { why: 'no pool serves the queue', crews: [], forMs: long, want: 'Nowhere' },
   { why: 'and nothing is known of who refused', crews: [crew('a', '1')], forMs: long, want: 'Elsewhere' },
-])('a task that workers do not know: $why', ({ crews, forMs, want }) => expect(whereKnown(crews, forMs)).toBe(want));
+])('a task that workers do not know: $why', ({ crews, forMs, want }) => expect(taskAvailabilityOf(crews, forMs)).toBe(want));

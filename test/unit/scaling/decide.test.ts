@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { decide, type ScalingHistory, type ScalingSpec } from '#core/scaling/decide.ts';
+import { decideReplicas, type ScalingHistory, type ScalingSpec } from '#core/scaling/decide.ts';
 
 const spec = {
   kind: 'Auto',
@@ -73,17 +73,17 @@ describe('the number of pods', () => {
       want: { replicas: 4, reason: 'ScaleDownDelay', recheckAtMs: now + 60_000 },
     },
   ])('$why', ({ seen, want }) => {
-    expect(decide(spec, seen, undefined, now)).toMatchObject(want);
+    expect(decideReplicas(spec, seen, undefined, now)).toMatchObject(want);
   });
 
   test('keeps one pod after the last task until idleTimeout has passed', () => {
     const slow = { ...spec, idleTimeoutMs: 600_000 };
-    const busy = decide(slow, { demand: demand(25), replicas: 3, asked: 3 }, [], now);
-    const soon = decide(slow, { demand: demand(0), replicas: 3, asked: 3 }, busy.history, now + 1_000);
+    const busy = decideReplicas(slow, { demand: demand(25), replicas: 3, asked: 3 }, [], now);
+    const soon = decideReplicas(slow, { demand: demand(0), replicas: 3, asked: 3 }, busy.history, now + 1_000);
     expect([busy.replicas, soon.replicas, soon.reason]).toEqual([3, 3, 'ScaleDownDelay']);
-    const later = decide(slow, { demand: demand(0), replicas: 3, asked: 3 }, soon.history, now + 70_000);
+    const later = decideReplicas(slow, { demand: demand(0), replicas: 3, asked: 3 }, soon.history, now + 70_000);
     expect(later).toMatchObject({ replicas: 1, reason: 'IdleTimeout', recheckAtMs: now + 601_000 });
-    const atEnd = decide(slow, { demand: demand(0), replicas: 1, asked: 1 }, later.history, now + 602_000);
+    const atEnd = decideReplicas(slow, { demand: demand(0), replicas: 1, asked: 1 }, later.history, now + 602_000);
     expect(atEnd).toMatchObject({ replicas: 0, reason: 'NoDemand' });
   });
 
@@ -99,7 +99,7 @@ describe('the number of pods', () => {
       want: { replicas: 0, reason: 'NoDemand' },
     },
   ])('$why', ({ untilMs, want }) => {
-    expect(decide(spec, { demand: demand(0), replicas: 4 }, wantedUntil(4, untilMs), now)).toMatchObject(want);
+    expect(decideReplicas(spec, { demand: demand(0), replicas: 4 }, wantedUntil(4, untilMs), now)).toMatchObject(want);
   });
 
   test.each([
@@ -108,10 +108,10 @@ describe('the number of pods', () => {
     { why: 'goes down at once where somebody else lowered it', asked: 6, want: { replicas: 0 } },
   ])('$why', ({ asked, want }) => {
     const seen = { demand: demand(0), replicas: 4, asked };
-    const verdict = decide(spec, seen, [{ wanted: 0, untilMs: now - 1 }], now);
+    const verdict = decideReplicas(spec, seen, [{ wanted: 0, untilMs: now - 1 }], now);
     expect(verdict).toMatchObject(want);
     // Once: what was kept for the delay goes after it, though it is still more than was ever wanted.
-    const later = decide(
+    const later = decideReplicas(
       spec,
       { ...seen, asked: verdict.replicas, replicas: verdict.replicas },
       verdict.history,
@@ -123,17 +123,17 @@ describe('the number of pods', () => {
   test('outlasts its work by a second though the spec asks for no delay', () => {
     const hasty = { ...spec, scaleDownDelayMs: 0 };
     const idle = { demand: demand(0), replicas: 4 };
-    expect(decide(hasty, idle, wantedUntil(4, now - 999), now)).toMatchObject({ replicas: 4, recheckAtMs: now + 1 });
-    expect(decide(hasty, idle, wantedUntil(4, now - 1_000), now)).toMatchObject({ replicas: 0 });
+    expect(decideReplicas(hasty, idle, wantedUntil(4, now - 999), now)).toMatchObject({ replicas: 4, recheckAtMs: now + 1 });
+    expect(decideReplicas(hasty, idle, wantedUntil(4, now - 1_000), now)).toMatchObject({ replicas: 0 });
   });
 
   test('does not fall below the lower bound', () => {
-    const verdict = decide({ ...spec, minReplicas: 2 }, { demand: demand(0), replicas: 2 }, [], now);
+    const verdict = decideReplicas({ ...spec, minReplicas: 2 }, { demand: demand(0), replicas: 2 }, [], now);
     expect(verdict).toMatchObject({ replicas: 2, reason: 'MinReplicas', limit: 'TooFewReplicas' });
   });
 
   test('is what the spec says when it is fixed, known depth or not', () => {
-    expect(decide({ kind: 'Fixed', replicas: 3 }, { replicas: 1 }, undefined, now)).toMatchObject({
+    expect(decideReplicas({ kind: 'Fixed', replicas: 3 }, { replicas: 1 }, undefined, now)).toMatchObject({
       replicas: 3,
       reason: 'Fixed',
     });
@@ -151,7 +151,7 @@ describe('the number of pods', () => {
     let history: ScalingHistory | undefined;
     let replicas = 0;
     for (const { atMs, waiting, want } of calls) {
-      const verdict = decide(spec, { demand: demand(waiting), replicas }, history, atMs);
+      const verdict = decideReplicas(spec, { demand: demand(waiting), replicas }, history, atMs);
       ({ history, replicas } = verdict);
       expect([atMs, replicas]).toEqual([atMs, want]);
     }
@@ -167,7 +167,7 @@ describe('the number of pods', () => {
         for (const { afterMs, waiting } of moves) {
           atMs += afterMs;
           const seen = waiting === null ? { replicas } : { demand: demand(waiting), replicas };
-          ({ history, replicas } = decide(spec, seen, history, atMs));
+          ({ history, replicas } = decideReplicas(spec, seen, history, atMs));
           expect(replicas).toBeGreaterThanOrEqual(Math.min(10, Math.ceil((waiting ?? 0) / 10)));
           expect(replicas).toBeLessThanOrEqual(10);
           expect(history.length).toBeLessThanOrEqual(12);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutEarly, dueFractionOf } from '#core/scaling/early-work.ts';
+import { withoutEarlyMessages, dueFractionOf } from '#core/scaling/early-work.ts';
 
 const nowMs = Date.parse('2030-01-01T12:00:00Z');
 
@@ -20,6 +20,6 @@ test.each([
   { shares: { b: 0 }, left: [104, 1], why: 'a queue without a sample is work' },
 ])('of early messages $left count: $why', ({ shares, left }) => {
   const load = { waiting: 100, held: 0, inFlight: new Map([['pool', 4]]) };
-  const loads = withoutEarly(new Map(['a', 'b'].map((queue) => [queue, load])), new Map(Object.entries(shares)));
+  const loads = withoutEarlyMessages(new Map(['a', 'b'].map((queue) => [queue, load])), new Map(Object.entries(shares)));
   expect([...loads.values()].map(({ waiting, inFlight }) => waiting + (inFlight.get('pool') ?? 0))).toEqual(left);
 });

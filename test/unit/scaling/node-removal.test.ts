@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { continuedSpell, decideEvictionState } from '#core/scaling/node-removal.ts';
+import { continuedPeriod, decideEvictionState } from '#core/scaling/node-removal.ts';
 
 test.each([
   {
@@ -25,7 +25,7 @@ test.each([
 });
 
 test('a spell lasts until the pod is seen otherwise', () => {
-  const busy = continuedSpell(undefined, true, 5);
-  expect(continuedSpell(busy, true, 9)).toEqual({ isBusy: true, sinceMs: 5 });
-  expect(continuedSpell(busy, false, 9)).toEqual({ isBusy: false, sinceMs: 9 });
+  const busy = continuedPeriod(undefined, true, 5);
+  expect(continuedPeriod(busy, true, 9)).toEqual({ isBusy: true, sinceMs: 5 });
+  expect(continuedPeriod(busy, false, 9)).toEqual({ isBusy: false, sinceMs: 9 });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { planScaleIn, type LeavingPod, type ScaleInPlan, type ScaleInTarget } from '#core/scaling/scale-in.ts';
+import { planScaleIn, type ScaleInPod, type ScaleInPlan, type ScaleInTarget } from '#core/scaling/scale-in.ts';
 
 const idle = { template: 'new', isReady: true, held: 0, isResting: false, canRest: true, cost: 0 };
 const busy = { ...idle, held: 1 };
@@ -9,7 +9,7 @@ const starting = { ...idle, isReady: false };
 /** Of version 0.1.0. */
 const deaf = { ...busy, isResting: true, canRest: false };
 
-type Pods = Readonly<Record<string, Omit<LeavingPod, 'uid'>>>;
+type Pods = Readonly<Record<string, Omit<ScaleInPod, 'uid'>>>;
 
 function plan(pods: Pods, { replicas, wanted, most = 100 }: Omit<ScaleInTarget, 'most'> & { most?: number }) {
   const seen = Object.entries(pods).map(([uid, pod]) => ({ uid, ...pod }));

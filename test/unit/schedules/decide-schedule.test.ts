@@ -4,7 +4,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { decideSchedule, withStarted } from '#core/schedules/decide-schedule.ts';
 import type { ScheduleState } from '#core/schedules/schedule-decision.ts';
 import { surplusRuns } from '#core/schedules/ended-runs.ts';
-import { readSchedule } from '#core/schedules/read-schedule.ts';
+import { validateSchedule } from '#core/schedules/read-schedule.ts';
 import { awaitsItsSchedule, runMetadata } from '#core/schedules/scheduled-run.ts';
 import { scheduleStatus } from '#operator/controllers/cron-workflow/schedule-status.ts';
 import { dueAtOf } from '#operator/forecast/schedule-forecasts.ts';
@@ -36,7 +36,7 @@ class Played {
   #pass(nowMs: number): boolean {
     const { schedule, obstacle } = this;
     const runs = { present: this.workflows, deleted: [] };
-    const decision = decideSchedule({ schedule, reading: readSchedule(schedule.spec), runs, obstacle, nowMs });
+    const decision = decideSchedule({ schedule, reading: validateSchedule(schedule.spec), runs, obstacle, nowMs });
     let { status } = decision;
     if (decision.start !== undefined) {
       const made = { uid: `run-${this.started.length}`, creationTimestamp: new Date(nowMs).toISOString() };

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../../scripts/command.ts';
-import { isThisMachine, parseImageName } from '../../../scripts/images/image-name.ts';
+import { isLocalHost, parseImageName } from '../../../scripts/images/image-name.ts';
 import { lastStageOf } from '../../../scripts/images/last-stage.ts';
 
 const digest = `sha256:${'a'.repeat(64)}`;
@@ -27,7 +27,7 @@ test.each(['', 'https://a.example/b', 'a.example/Team/b', 'a.example//b', 'a.exa
 test('only the names of this machine go without TLS', () => {
   const own = ['localhost', 'registry.localhost:5000', '127.0.0.1:5000', '[::1]:5000'];
   const others = ['localhost.example', 'notlocalhost:5000', '127.0.0.1.example', 'registry.example'];
-  expect([...own, ...others].filter(isThisMachine)).toEqual(own);
+  expect([...own, ...others].filter(isLocalHost)).toEqual(own);
 });
 
 const dockerfile = readFileSync(join(ROOT, 'worker-image/Dockerfile'), 'utf8');

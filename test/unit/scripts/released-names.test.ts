@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { buildReleasedNamesPage, vanishedNames } from '../../../scripts/generated/released-names-page.ts';
+import { buildReleasedNamesPage, missingReleasedNames } from '../../../scripts/generated/released-names-page.ts';
 
 const flags = (...names: string[]) => new Map([['Flags', names]]);
 const page = buildReleasedNamesPage(flags('--old', '--kept'), '');
@@ -12,13 +12,13 @@ describe('the page of names that stay', () => {
   });
 
   test('tells each name that the product has lost, until its line is deleted', () => {
-    expect(vanishedNames(flags('--old', '--kept', '--new'), page)).toEqual([]);
-    expect(vanishedNames(flags('--kept'), page)).toEqual(['--old (Flags)']);
-    expect(vanishedNames(flags('--kept'), page.replace('\n--old', ''))).toEqual([]);
+    expect(missingReleasedNames(flags('--old', '--kept', '--new'), page)).toEqual([]);
+    expect(missingReleasedNames(flags('--kept'), page)).toEqual(['--old (Flags)']);
+    expect(missingReleasedNames(flags('--kept'), page.replace('\n--old', ''))).toEqual([]);
   });
 
   test('tells them as well where nothing of their kind is left', () => {
-    expect(vanishedNames(new Map(), page)).toEqual(['--kept (Flags)', '--old (Flags)']);
+    expect(missingReleasedNames(new Map(), page)).toEqual(['--kept (Flags)', '--old (Flags)']);
   });
 
   test('tells a field of an element once, and misses it wherever it was told', () => {
@@ -26,6 +26,6 @@ describe('the page of names that stay', () => {
     const all = fields('spec.task', 'spec.chain[]', 'spec.chain[].task', 'spec.chain[].name');
     const told = buildReleasedNamesPage(all, '');
     expect(told).toContain('\nspec.chain[]\nspec.chain[].name\nspec.task\n');
-    expect(vanishedNames(fields('spec.task', 'spec.chain[]', 'spec.chain[].task'), told)).toHaveLength(1);
+    expect(missingReleasedNames(fields('spec.task', 'spec.chain[]', 'spec.chain[].task'), told)).toHaveLength(1);
   });
 });

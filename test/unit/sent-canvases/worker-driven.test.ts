@@ -5,12 +5,12 @@ import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessage, TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
-import { raisedBy, settle } from '#core/execution/settle.ts';
+import { celeryError, settle } from '#core/execution/settle.ts';
 import { stepEndOf } from '#core/execution/settle-step.ts';
-import { judgeRecord } from '#core/sent-canvases/audit-verdict.ts';
+import { auditRecord } from '#core/sent-canvases/audit-verdict.ts';
 import { chooseDriver, type DrivenRoute } from '#core/sent-canvases/choose-driver.ts';
 import { nativeRunOf } from '#core/sent-canvases/native-messages.ts';
-import { recordedState } from '#core/sent-canvases/recorded-state.ts';
+import { stateFromRecord } from '#core/sent-canvases/recorded-state.ts';
 import { encodedIdOf, type RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepOutcome } from '#core/sent-canvases/step-claim.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
@@ -94,7 +94,7 @@ function received(draft: TaskMessageDraft | undefined): TaskMessage {
 }
 
 const succeeded = { kind: 'Succeeded', resultText: '7' as JsonText } as const;
-const failed = { kind: 'Failed', ...raisedBy('NotRegistered', 'x') } as const;
+const failed = { kind: 'Failed', ...celeryError('NotRegistered', 'x') } as const;
 
 function end(message: TaskMessage, outcome: EndOutcome, verdict: ClaimVerdict) {
   const step = stepEndOf(message, outcome, settle(message, outcome, context), context);
@@ -211,7 +211,7 @@ describe('at a takeover', () => {
     },
   ])('$is', ({ canvas, claims, seen = [], nowMs = 20, states }) => {
     const { record, plan } = recordOf(canvas, claims, asCelery);
-    const { slots } = recordedState({ record, plan, seen, nowMs }).stored;
+    const { slots } = stateFromRecord({ record, plan, seen, nowMs }).stored;
     expect(plan.steps.flatMap(({ kind, index }) => (kind === 'Task' ? slotStateAt(slots, index) : [])).join(' ')).toBe(
       states,
     );
@@ -226,20 +226,20 @@ test.each<{ claims: Record<number, StepOutcome>; revoked?: string; verdict: stri
   { claims: { 1: 'Stopped' }, verdict: 'Continuing' },
 ])('the audit says $verdict', ({ claims, revoked, verdict }) => {
   const { record } = recordOf(chain([a, withOptions('b', { task_id: 'given' })]), claims);
-  expect(judgeRecord(record, { isRevoked: (id) => id === revoked, hasQueue: () => true })).toBe(verdict);
+  expect(auditRecord(record, { isRevoked: (id) => id === revoked, hasQueue: () => true })).toBe(verdict);
 });
 
 test('the engine decides how a run ends whose last step has ended in two ways', () => {
   const { record } = recordOf(a, { 0: 'Succeeded' });
   const judge = (more: Partial<RunRecord>) =>
-    judgeRecord({ ...record, ...more }, { isRevoked: () => false, hasQueue: () => true });
+    auditRecord({ ...record, ...more }, { isRevoked: () => false, hasQueue: () => true });
   const owner = 'Operator';
   expect([judge({}), judge({ owner }), judge({ owner, isCancelled: true })]).toEqual(['Finish', 'Ending', 'Finish']);
 });
 
 test('after a takeover `expires` counts from the end of a countdown', () => {
   const { record, plan } = recordOf(withOptions('a', { countdown: 3_600, expires: 3_660 }), {});
-  const { slots } = recordedState({ record, plan, seen: [], nowMs: 20 }).stored;
+  const { slots } = stateFromRecord({ record, plan, seen: [], nowMs: 20 }).stored;
   expect(readSlot(slots, 0)).toMatchObject({ state: 'Published', atTicks: ticksSince(0, 3_600_000) });
 });
 

@@ -1,13 +1,13 @@
 import { afterEach, expect, test } from 'vitest';
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
-import { errorOfAnswer, KubeError } from '#io/kube/kube-error.ts';
+import { errorOfResponse, KubeError } from '#io/kube/kube-error.ts';
 import { readLease, patchLease } from '#io/kube/lease-object.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
-import { divideWork } from '#operator/shares/divide-work.ts';
+import { runPartitioned } from '#operator/shares/divide-work.ts';
 import { partitionTimes } from '#operator/shares/hold-share.ts';
-import { LocalPartition, type Copy } from '#operator/shares/own-share.ts';
+import { LocalPartition, type WatchCache } from '#operator/shares/own-share.ts';
 import { FakeApiServer } from '../../../tools/simulation/servers/fake-api-server.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 
@@ -23,11 +23,11 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
   const clock = new HandClock();
   const timers = { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), chance: () => 0.5 };
   const api = new FakeApiServer({ nowText: () => '2026-01-01T00:00:00Z', newUid: () => 'uid' });
-  const listeners: Parameters<Copy['subscribeToAll']>[0][] = [];
+  const listeners: Parameters<WatchCache['subscribeToAll']>[0][] = [];
   const objectIn = (namespace: string) => ({ metadata: { namespace, name: 'queue' } });
-  const copy: Copy = {
+  const copy: WatchCache = {
     limitListeners: () => undefined,
-    retell: () => undefined,
+    replay: () => undefined,
     subscribeToAll: (listener) => {
       listeners.push(listener);
       for (const namespace of namespaces) listener({ key: `${namespace}/queue`, object: objectIn(namespace) });
@@ -39,7 +39,7 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
       if (isCut()) return Promise.reject(new KubeError('Unreachable', 'cut off'));
       seen.calls += 1;
       const { status, body } = api.handle(request);
-      return status < 300 ? Promise.resolve(body) : Promise.reject(errorOfAnswer('call', status, body, undefined));
+      return status < 300 ? Promise.resolve(body) : Promise.reject(errorOfResponse('call', status, body, undefined));
     };
     return { call } as unknown as KubeClient;
   };
@@ -53,7 +53,7 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
     const lease = { client: clientOf(() => state.isCut), name, pod, unique: String(stops.push(stopping)) };
     const config = { sharedConnections: [], busyNamespaces };
     const options = { lease, share, config, log: silent, timers, lead, connected: () => seen.connected };
-    const running = divideWork(options, stopping.signal);
+    const running = runPartitioned(options, stopping.signal);
     await settle();
     const stop = (): Promise<void> => (stopping.abort(), running);
     return { state, stop, has: () => [...share.namespaces].toSorted().join(' ') };
@@ -65,7 +65,7 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
   return { clock, timers, seen, start, tell, place: { client: clientOf(() => false), name } };
 }
 
-const spreadMs = partitionTimes.spreadAfterMs + 3_000;
+const spreadMs = partitionTimes.rebalanceAfterMs + 3_000;
 
 test('a new namespace has its operator at once, and ends no term', async () => {
   const { start, tell } = openCluster(['a']);

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { joinedGroups, placed, spread, withoutOperators, type Demand } from '#core/shares/divide.ts';
+import { mergeNamespaceGroups, assignNamespaces, rebalancePartitions, withoutOperators, type NamespaceDemand } from '#core/shares/divide.ts';
 import { parsePartitions, encodePartitions } from '#core/shares/shares-text.ts';
-import { handedOver, type Partitions } from '#core/shares/shares.ts';
+import { completeMoves, type Partitions } from '#core/shares/shares.ts';
 
 const sharesOf = (text: string): Partitions => parsePartitions(text.replaceAll('; ', '\n'));
 const textOf = (shares: Partitions): string => encodePartitions(shares).trimEnd().replaceAll('\n', '; ');
 
-function demandOf({ used = 'a b c d e f', groups = [] as string[][], busy = [] as string[] }): Demand {
-  return { inUse: new Set(used.split(' ')), groupOf: joinedGroups(groups), busy };
+function demandOf({ used = 'a b c d e f', groups = [] as string[][], busy = [] as string[] }): NamespaceDemand {
+  return { inUse: new Set(used.split(' ')), groupOf: mergeNamespaceGroups(groups), busy };
 }
 
 describe('a namespace that has no operator', () => {
@@ -21,7 +21,7 @@ describe('a namespace that has no operator', () => {
     { why: 'may be called like a member of objects', from: 'X:', used: 'constructor', want: 'X: constructor' },
   ])('$why', ({ from, want, ...rest }) => {
     const demand = demandOf(rest);
-    expect(textOf(placed(sharesOf(from), demand.inUse, demand))).toBe(want);
+    expect(textOf(assignNamespaces(sharesOf(from), demand.inUse, demand))).toBe(want);
   });
 });
 
@@ -32,10 +32,10 @@ test('groups that are joined by a namespace come together, once their operators 
     ['d', 'b'],
   ];
   const demand = demandOf({ used: 'a b c d', groups });
-  const asked = placed(sharesOf('X: a b; Y: c d'), demand.inUse, demand);
+  const asked = assignNamespaces(sharesOf('X: a b; Y: c d'), demand.inUse, demand);
   expect(textOf(asked)).toBe('X: a b; Y: c>X d>X');
-  expect(placed(asked, demand.inUse, demand)).toBe(asked);
-  expect(textOf(handedOver(asked, ['c', 'd']))).toBe('X: a b c d; Y:');
+  expect(assignNamespaces(asked, demand.inUse, demand)).toBe(asked);
+  expect(textOf(completeMoves(asked, ['c', 'd']))).toBe('X: a b c d; Y:');
 });
 
 describe('when an operator is gone', () => {
@@ -62,9 +62,9 @@ describe('spreading', () => {
     { why: 'parts busy ones', from: 'X: a b; Y: c; Z: d', busy: ['a', 'b'], want: 'X: a>Z b; Y: c; Z: d>Y' },
   ])('$why', ({ from, want, ...rest }) => {
     const demand = demandOf(rest);
-    const even = spread(sharesOf(from), demand);
+    const even = rebalancePartitions(sharesOf(from), demand);
     expect(textOf(even)).toBe(want);
-    expect(spread(even, demand)).toBe(even);
+    expect(rebalancePartitions(even, demand)).toBe(even);
   });
 });
 

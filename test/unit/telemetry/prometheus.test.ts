@@ -148,8 +148,8 @@ describe('the metrics', () => {
     prometheus.poolScaled(queue, 'up', 'Demand');
     prometheus.predictionEnded(queue, { isUsed: true, pods: 1, savedMs: 60_000, wastedMs: 5_000 });
     prometheus.reconciled('workflow', 'done', 0.01);
-    prometheus.apiAnswered('GET', 200);
-    prometheus.apiAnswered('GET', undefined);
+    prometheus.apiResponded('GET', 200);
+    prometheus.apiResponded('GET', undefined);
     prometheus.watchFailed('workflows');
     prometheus.watchLagged('workflows', 0.1);
     prometheus.taskRan(queue, 1, 2);

@@ -11,7 +11,7 @@ import {
   traceIdOf,
   traceRatioOf,
 } from '#core/telemetry/trace.ts';
-import { callerTrace } from '../../../sdk/caller-trace.ts';
+import { traceHeadersForCall } from '../../../sdk/caller-trace.ts';
 import { traceContextFor } from '#worker/tasks/trace-context.ts';
 
 const traceId = '0af7651916cd43dd8448eb211c80319c';
@@ -97,12 +97,12 @@ describe('the code of a task', () => {
     propagation.setGlobalPropagator(new CompositePropagator({ propagators }));
     const within = traceContextFor(import.meta.dirname);
     const headers = { traceparent, tracestate: 'shop=1', baggage: 'tenant=a' };
-    expect(within({ headers }, callerTrace)).toEqual(headers);
-    expect(within({ headers: { baggage: 'tenant=a' } }, callerTrace)).toEqual({ baggage: 'tenant=a' });
-    expect(within({ headers: { traceparent, baggage: 7 } }, callerTrace)).toEqual({ traceparent });
+    expect(within({ headers }, traceHeadersForCall)).toEqual(headers);
+    expect(within({ headers: { baggage: 'tenant=a' } }, traceHeadersForCall)).toEqual({ baggage: 'tenant=a' });
+    expect(within({ headers: { traceparent, baggage: 7 } }, traceHeadersForCall)).toEqual({ traceparent });
     const other = { traceparent: traceparent.replace('0af', '1af') };
-    expect(within({ headers }, () => callerTrace(other))).toEqual(other);
-    expect(callerTrace()).toEqual({});
+    expect(within({ headers }, () => traceHeadersForCall(other))).toEqual(other);
+    expect(traceHeadersForCall()).toEqual({});
   });
 });
 

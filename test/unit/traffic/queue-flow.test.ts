@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { recordFlowReading, ratesOf, rateText, waitsSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
+import { recordFlowReading, ratesOf, formatRate, oldestWaitingSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
 
 const readEveryMs = 250;
 
@@ -24,7 +24,7 @@ describe('how long the oldest task waits', () => {
       waiting: Math.floor(at / 2) - Math.floor(at / 4),
       taken: Math.floor(at / 4),
     }));
-    const waitMs = 3600_000 - (waitsSince(flow) ?? 0);
+    const waitMs = 3600_000 - (oldestWaitingSince(flow) ?? 0);
     expect(waitMs).toBeLessThanOrEqual(1800_000);
     expect(waitMs).toBeGreaterThan(1760_000);
   });
@@ -44,7 +44,7 @@ describe('how long the oldest task waits', () => {
             taken += 1;
           }
           flow = recordFlowReading(flow, { atMs, waiting: cameAtMs.length, taken });
-          const since = waitsSince(flow);
+          const since = oldestWaitingSince(flow);
           if (since !== undefined) expect(since).toBeGreaterThanOrEqual(Math.min(...cameAtMs));
         });
       }),
@@ -52,13 +52,13 @@ describe('how long the oldest task waits', () => {
   });
 
   test('is unknown when none waits', () => {
-    expect(waitsSince(seen(40, (at) => ({ waiting: 0, taken: at })))).toBeUndefined();
+    expect(oldestWaitingSince(seen(40, (at) => ({ waiting: 0, taken: at })))).toBeUndefined();
   });
 
   test('begins anew for what comes after the queue was purged', () => {
     const flow = seen(400, (at) => ({ waiting: at < 100 ? 50 : at < 300 ? 0 : 5, taken: 0 }));
-    expect(waitsSince(flow)).toBeGreaterThanOrEqual(300 * readEveryMs);
-    expect(waitsSince(flow)).toBeLessThanOrEqual(306 * readEveryMs);
+    expect(oldestWaitingSince(flow)).toBeGreaterThanOrEqual(300 * readEveryMs);
+    expect(oldestWaitingSince(flow)).toBeLessThanOrEqual(306 * readEveryMs);
   });
 });
 
@@ -93,5 +93,5 @@ describe('rates', () => {
     [1.5, '90/m'],
     [12.34, '12/s'],
     [3440, '3400/s'],
-  ])('%d a second is shown as %s', (perSecond, text) => expect(rateText(perSecond)).toBe(text));
+  ])('%d a second is shown as %s', (perSecond, text) => expect(formatRate(perSecond)).toBe(text));
 });

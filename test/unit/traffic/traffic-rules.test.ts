@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
-import { nextAfter, parseRules, rulesText, startsWithin } from '#core/traffic/traffic-rules.ts';
+import { nextStartAfter, parseTrafficRules, encodeTrafficRules, startsWithin } from '#core/traffic/traffic-rules.ts';
 
 const fresh = { inFlight: 0, nextAtMs: 0 };
 
@@ -28,7 +28,7 @@ test('a fast rate holds over time, whatever the steps in which tasks are taken',
   let [nextAtMs, taken] = [0, 0];
   for (let nowMs = 10_000; nowMs < 11_000; nowMs += 7) {
     const count = startsWithin({ everyMs }, { inFlight: 0, nextAtMs }, nowMs);
-    nextAtMs = nextAfter(everyMs, { nextAtMs }, nowMs, count);
+    nextAtMs = nextStartAfter(everyMs, { nextAtMs }, nowMs, count);
     taken += count;
   }
   expect(taken).toBeGreaterThan(4_000);
@@ -40,10 +40,10 @@ test('the fields of a TaskQueue become rules, and rules become text', () => {
   expect(trafficRulesOf({ paused: false, rateLimit: '0' })).toBeUndefined();
   const rules = trafficRulesOf({ paused: true, maxInFlight: 7, rateLimit: '5/m' });
   expect(rules).toEqual({ isPaused: true, maxInFlight: 7, everyMs: 12_000 });
-  expect(rulesText(rules!)).toBe('1 7 12000000');
-  expect(parseRules('1 7 12000000')).toEqual(rules);
-  expect(rulesText({})).toBe('0 0 0');
+  expect(encodeTrafficRules(rules!)).toBe('1 7 12000000');
+  expect(parseTrafficRules('1 7 12000000')).toEqual(rules);
+  expect(encodeTrafficRules({})).toBe('0 0 0');
   // Workers of earlier versions read the first three numbers.
-  expect(rulesText({ weight: 3 })).toBe('0 0 0 3');
-  expect(parseRules('0 0 0 3')).toMatchObject({ weight: 3 });
+  expect(encodeTrafficRules({ weight: 3 })).toBe('0 0 0 3');
+  expect(parseTrafficRules('0 0 0 3')).toMatchObject({ weight: 3 });
 });

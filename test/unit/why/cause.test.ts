@@ -5,7 +5,7 @@ import { whyPool } from '#core/why/why-pool.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
 import type { CauseName } from '#core/why/why.ts';
-import { poolStanding, queueStanding } from '../../../dashboard/page/rows/causes.ts';
+import { poolHealth, queueHealth } from '../../../dashboard/page/rows/causes.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';
 import { atItsLimit, condition, pool, queue, ready, workflow } from '../../support/why-objects.ts';
@@ -108,8 +108,8 @@ describe.each(situations)('a task waits, and $is', ({ status, spec, pools, cause
 
   test('the queue, the pool and the dashboard agree', () => {
     const rows = { queues: around.queues.map(queueRow), pools: around.pools.map(poolRow) };
-    const standing = queueStanding(queueRow(own), rows);
-    const states = [standing.state, ...pools.slice(0, 1).map((each) => poolStanding(poolRow(each), rows).state)];
+    const standing = queueHealth(queueRow(own), rows);
+    const states = [standing.state, ...pools.slice(0, 1).map((each) => poolHealth(poolRow(each), rows).state)];
     expect(states).toEqual(shown);
     expect(standing.why).toEqual(whyQueue(own, around));
     if (status?.conditions?.[0]?.reason !== 'RouteConflict') expect(standing.why?.cause).toBe(cause);
@@ -120,7 +120,7 @@ describe.each(situations)('a task waits, and $is', ({ status, spec, pools, cause
 
 test('a queue whose only pool is broken needs a person before any task waits', () => {
   const rows = { queues: [queueRow(queue('gpu', { waiting: 0 }))], pools: [poolRow(broken)] };
-  expect(queueStanding(rows.queues[0]!, rows)).toMatchObject({ state: 'InTrouble', why: { cause: 'PoolBroken' } });
+  expect(queueHealth(rows.queues[0]!, rows)).toMatchObject({ state: 'InTrouble', why: { cause: 'PoolBroken' } });
 });
 
 test('to judge all queues and pools, the dashboard looks at each only a few times', () => {
@@ -136,8 +136,8 @@ test('to judge all queues and pools, the dashboard looks at each only a few time
     const names = Array.from({ length: count }, (_, at) => `q${at}`);
     const queues = names.map((name) => watched(queueRow(queue(name, { waiting: 1 }))));
     const pools = names.map((name) => watched(poolRow(pool(name, full.status, { queues: [name] }))));
-    for (const row of queues) queueStanding(row, { queues, pools });
-    for (const row of pools) poolStanding(row, { queues, pools });
+    for (const row of queues) queueHealth(row, { queues, pools });
+    for (const row of pools) poolHealth(row, { queues, pools });
     return looks;
   };
   expect(looksAmong(40)).toBe(4 * looksAmong(10));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { showWhy } from '#cli/kubectl/runs/why-command.ts';
 import { busiestKeys } from '#core/queue-contents/waiting/busiest-keys.ts';
-import { parkedOf, shownKey, type ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
+import { showParked, shownKey, type ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-task.ts';
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
@@ -82,7 +82,7 @@ describe('the cause in a queue', () => {
 
 const parkedTask = (facts: Partial<ParkedFacts>): QueuedTaskFields => ({
   ...{ queue: 'gpu', task: 'index', taskId: 'x', position: 7, bytes: 1 },
-  parked: parkedOf({ reason: 'Turn', key: '=acme', ...facts }, '10/m'),
+  parked: showParked({ reason: 'Turn', key: '=acme', ...facts }, '10/m'),
 });
 const ofMutex = { reason: 'MaxInFlight', ahead: 1_200, running: 1, maxInFlight: 1 } as const;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lastWords } from '#core/why/last-words.ts';
+import { crashMessageOf } from '#core/why/last-words.ts';
 
 const frames = '  File "/app/click/core.py", line 9, in main\n    rv = self.invoke(ctx)\n         ^^^^^^^^^^^^^^^^\n';
 
@@ -22,5 +22,5 @@ test.each([
   },
   { why: 'the sentence of the launcher', output: 'WorkerStalled: it hangs', want: 'WorkerStalled: it hangs' },
 ])('the last words of a container: $why', ({ output, want }) => {
-  expect(lastWords(output)).toBe(want);
+  expect(crashMessageOf(output)).toBe(want);
 });

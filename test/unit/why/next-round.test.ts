@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { nextRound } from '#core/why/next-round.ts';
+import { retryPatchOf } from '#core/why/next-round.ts';
 
 const startedAt = '2026-12-24T01:00:00Z';
 const after = (minutes: number): number => Date.parse(startedAt) + minutes * 60_000;
@@ -8,14 +8,14 @@ const run = (spec: object, status: object = { startedAt }) =>
   ({ spec: { task: 'a', ...spec }, status }) as unknown as Workflow;
 
 test('another round needs a higher number, and no cancel', () => {
-  expect(nextRound(run({}), after(999))).toEqual({ retryFailed: 1 });
-  expect(nextRound(run({ retryFailed: 2, cancel: true }), after(1))).toEqual({ retryFailed: 3, cancel: false });
-  expect(nextRound(run({ retryItems: true }), after(1))).toEqual({ retryFailed: 1, retryItems: false });
-  expect(nextRound(run({}), after(1), true)).toEqual({ retryFailed: 1, retryItems: true });
+  expect(retryPatchOf(run({}), after(999))).toEqual({ retryFailed: 1 });
+  expect(retryPatchOf(run({ retryFailed: 2, cancel: true }), after(1))).toEqual({ retryFailed: 3, cancel: false });
+  expect(retryPatchOf(run({ retryItems: true }), after(1))).toEqual({ retryFailed: 1, retryItems: false });
+  expect(retryPatchOf(run({}), after(1), true)).toEqual({ retryFailed: 1, retryItems: true });
 });
 
 test('a deadline that has passed would end the round at once, so it goes', () => {
-  expect(nextRound(run({ deadline: '2h' }), after(119))).toEqual({ retryFailed: 1 });
-  expect(nextRound(run({ deadline: '2h' }), after(120))).toEqual({ retryFailed: 1, deadline: null });
-  expect(nextRound(run({ deadline: '2h' }, {}), after(999))).toEqual({ retryFailed: 1 });
+  expect(retryPatchOf(run({ deadline: '2h' }), after(119))).toEqual({ retryFailed: 1 });
+  expect(retryPatchOf(run({ deadline: '2h' }), after(120))).toEqual({ retryFailed: 1, deadline: null });
+  expect(retryPatchOf(run({ deadline: '2h' }, {}), after(999))).toEqual({ retryFailed: 1 });
 });

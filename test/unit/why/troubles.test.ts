@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { inTypedContext } from '#cli/kubectl/typed-context.ts';
+import { withClusterFlags } from '#cli/kubectl/typed-context.ts';
 import { resourceKinds } from '#core/resources/api-group.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import { setTroubleGauges } from '#core/telemetry/trouble-gauges.ts';
-import { runSeenOf } from '#core/why/run-troubles.ts';
-import { partsOf, wholeSentence } from '#core/why/together.ts';
-import { findTroubles, type NamespaceSeen } from '#core/why/troubles.ts';
+import { observedRunOf } from '#core/why/run-troubles.ts';
+import { flattenWhy, formatWhyOnOneLine } from '#core/why/together.ts';
+import { findTroubles, type ObservedNamespace } from '#core/why/troubles.ts';
 import { whyPool } from '#core/why/why-pool.ts';
 import { whySchedule } from '#core/why/why-schedule.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
@@ -43,13 +43,13 @@ describe('everything that can be broken is judged', () => {
 
   test.each(all.filter((each) => !isHarmless(each)))('$kind $type $reason', ({ kind, reason, seen, why }) => {
     expect(why.command ?? why.others?.[0]?.command).toMatch(/ -n ml\b| -A\b/);
-    if (!reworded.has(reason)) expect(wholeSentence(why)).toContain(said);
+    if (!reworded.has(reason)) expect(formatWhyOnOneLine(why)).toContain(said);
     // A run that has ended needs nobody to go on. The dashboard adds those of the last day.
     const hasEnded =
       kind === 'Workflow' && /^(Failed|Cancelled|DeadlineExceeded|Invalid|SpecChanged|DataLost|Restored)$/.test(reason);
     const found = findTroubles(seen);
     expect(found.map((each) => each.kind)).toEqual(hasEnded ? [] : [kind]);
-    for (const each of found) expect(wholeSentence(why)).toContain(each.why.sentence);
+    for (const each of found) expect(formatWhyOnOneLine(why)).toContain(each.why.sentence);
   });
 
   test('and nothing else is', () => {
@@ -87,7 +87,7 @@ describe('why names every blocker, each with its command', () => {
   test('of a run: in each of its queues, the pause and each broken pool', () => {
     const queues = [queue('one', { waiting: 1 }, { paused: true }), queue('two', { waiting: 1 })];
     const pools = [broken('a', ['one', 'two'], noNode), broken('b', ['two'], refused)];
-    expect(partsOf(whyWorkflow(waitingIn('one', 'two'), { queues, pools })).map(({ command }) => command)).toEqual([
+    expect(flattenWhy(whyWorkflow(waitingIn('one', 'two'), { queues, pools })).map(({ command }) => command)).toEqual([
       'kubectl arpeggio resume queue/one -n ml',
       'kubectl describe pods -n ml -l arpeggio.dev/pool=a',
       'kubectl describe resourcequota few -n ml',
@@ -99,7 +99,7 @@ describe('why names every blocker, each with its command', () => {
     const entries = ['a', 'b'].map((name) => ({ name, task: 't', schedule: '', sent: 0, missed: 0, error: 'OSError' }));
     const why = whyPool(pool('gpu', { conditions, beat: { entryCount: 2, entries } }, { paused: true }));
     expect(
-      partsOf(why)
+      flattenWhy(why)
         .map(({ cause }) => cause)
         .join(' '),
     ).toBe('PoolPaused PoolBroken PoolBroken BeatNotSending BeatEntryFails BeatEntryFails');
@@ -125,7 +125,7 @@ describe('why names every blocker, each with its command', () => {
 
   test('of a schedule: what its run waits for', () => {
     const around = { queues: [queue('one', { waiting: 1 }, { paused: true })], pools: [] };
-    expect(whySchedule(stuck, { ...around, runs: [runSeenOf(waitingIn('one'), around)] })).toEqual({
+    expect(whySchedule(stuck, { ...around, runs: [observedRunOf(waitingIn('one'), around)] })).toEqual({
       cause: 'ScheduleStuck',
       sentence: 'CronWorkflow sync is stuck: nightly has not ended: nap waits: TaskQueue one is paused',
       command: 'kubectl arpeggio resume queue/one -n ml',
@@ -135,7 +135,7 @@ describe('why names every blocker, each with its command', () => {
   test('of a schedule whose runs may overlap: what the oldest waits for', () => {
     const around = { queues: [queue('one', { waiting: 1 }, { paused: true })], pools: [] };
     const piling = schedule('s', 'Scheduled', '', { active: [{ workflow: 'nightly' }] });
-    const { others } = whySchedule(piling, { ...around, runs: [runSeenOf(waitingIn('one'), around)] });
+    const { others } = whySchedule(piling, { ...around, runs: [observedRunOf(waitingIn('one'), around)] });
     expect(others?.[0]?.sentence).toBe('its run nightly is held up: nap waits: TaskQueue one is paused');
   });
 
@@ -148,12 +148,12 @@ describe('why names every blocker, each with its command', () => {
 });
 
 describe('one cause is one finding', () => {
-  const linesOf = (seen: NamespaceSeen): readonly string[] =>
+  const linesOf = (seen: ObservedNamespace): readonly string[] =>
     findTroubles(seen).map((found) => [found, ...found.sufferers].map(({ kind, name }) => `${kind}/${name}`).join(' '));
 
   test('a broken pool, with the queue, the run and the schedule behind it', () => {
     const around = { queues: [queue('one', { waiting: 1 })], pools: [broken('a', ['one'], noNode)] };
-    expect(linesOf({ ...around, schedules: [stuck], runs: [runSeenOf(waitingIn('one'), around)] })).toEqual([
+    expect(linesOf({ ...around, schedules: [stuck], runs: [observedRunOf(waitingIn('one'), around)] })).toEqual([
       'WorkerPool/a TaskQueue/one CronWorkflow/sync Workflow/nightly',
     ]);
   });
@@ -165,7 +165,7 @@ describe('one cause is one finding', () => {
       queues: [queue('one', { conditions }), queue('two', { conditions })],
       pools: [broken('a', ['one'], condition('Ready', 'False', 'ConnectionNotReady', message))],
     };
-    const runs = [runSeenOf(workflow('ConnectionNotReady', message, { state: 'ConnectionNotReady' }), around)];
+    const runs = [observedRunOf(workflow('ConnectionNotReady', message, { state: 'ConnectionNotReady' }), around)];
     expect(linesOf({ ...around, runs })).toEqual(['TaskQueue/one WorkerPool/a TaskQueue/two Workflow/nightly']);
   });
 
@@ -179,7 +179,7 @@ describe('one cause is one finding', () => {
 test('a command goes where the call went, without a secret', () => {
   const options = { namespace: 'ml', token: 'secret', server: 'https://me:secret@k8s', asGroup: ['a', 'b c'] };
   const why = { sentence: '', command: 'kubectl get tq', others: [{ sentence: '', command: 'helm install a b' }] };
-  expect(partsOf(inTypedContext({ options, cluster: { context: 'prod' } }, why)).map(({ command }) => command)).toEqual(
+  expect(flattenWhy(withClusterFlags({ options, cluster: { context: 'prod' } }, why)).map(({ command }) => command)).toEqual(
     [
       "kubectl get tq --context=prod --server=https://k8s --as-group=a --as-group='b c'",
       "helm install a b --kube-context=prod --kube-apiserver=https://k8s --kube-as-group=a --kube-as-group='b c'",

@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
-import { backoffSeconds, isRetriedByItself } from '#worker/tasks/auto-retry.ts';
+import { backoffSeconds, shouldAutoRetry } from '#worker/tasks/auto-retry.ts';
 
 class Busy extends Error {}
 class VeryBusy extends Busy {}
@@ -19,12 +19,12 @@ describe('autoretryFor', () => {
     ['a class of JavaScript from another realm', runInNewContext('new TypeError("no")') as unknown, [TypeError], true],
     ['nothing', new Busy(), [], false],
   ])('takes %s', (_what, error, autoretryFor, isRetried) => {
-    expect(isRetriedByItself(error, { autoretryFor })).toBe(isRetried);
+    expect(shouldAutoRetry(error, { autoretryFor })).toBe(isRetried);
   });
 
   test('gives way to dontAutoretryFor', () => {
     const options = { autoretryFor: [Error], dontAutoretryFor: [Busy] };
-    expect([new VeryBusy(), new Error()].map((error) => isRetriedByItself(error, options))).toEqual([false, true]);
+    expect([new VeryBusy(), new Error()].map((error) => shouldAutoRetry(error, options))).toEqual([false, true]);
   });
 });
 

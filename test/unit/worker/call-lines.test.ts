@@ -5,30 +5,30 @@ import type { TaskCall } from '#worker/tasks/call.ts';
 
 function linesOf(lines: QuickCallBatcher, tasks: string): readonly string[] {
   const calls = tasks.split('').map((task) => ({ call: { request: { task } } as TaskCall }));
-  return lines.of(calls).map((line) => line.map(({ call }) => call.request.task).join(''));
+  return lines.split(calls).map((line) => line.map(({ call }) => call.request.task).join(''));
 }
 
 test('only calls that are known to be quick share a line, and only for about a millisecond', () => {
   const lines = new QuickCallBatcher();
-  lines.took('q', 0.3);
-  lines.took('s', 20);
+  lines.recordDuration('q', 0.3);
+  lines.recordDuration('s', 20);
   expect(linesOf(lines, 'qsquuqqq')).toEqual(['qqq', 's', 'u', 'u', 'qq']);
 });
 
 test('one slow call among quick ones does not give each call a thread', () => {
   const lines = new QuickCallBatcher();
-  for (let n = 0; n < 20; n += 1) lines.took('q', 0.01);
-  lines.heldUp('q');
-  lines.took('q', 500);
+  for (let n = 0; n < 20; n += 1) lines.recordDuration('q', 0.01);
+  lines.recordStall('q');
+  lines.recordDuration('q', 500);
   expect(linesOf(lines, 'qqqq')).toEqual(['qqqq']);
 });
 
 test('a task that keeps holding up lines runs alone until it is quick again', () => {
   const lines = new QuickCallBatcher();
-  for (let n = 0; n < 20; n += 1) lines.took('q', 0.01);
-  for (let n = 0; n < 3; n += 1) lines.heldUp('q');
+  for (let n = 0; n < 20; n += 1) lines.recordDuration('q', 0.01);
+  for (let n = 0; n < 3; n += 1) lines.recordStall('q');
   expect(linesOf(lines, 'qq')).toEqual(['q', 'q']);
-  for (let n = 0; n < 20; n += 1) lines.took('q', 0.01);
+  for (let n = 0; n < 20; n += 1) lines.recordDuration('q', 0.01);
   expect(linesOf(lines, 'qq')).toEqual(['qq']);
 });
 

@@ -6,7 +6,7 @@ import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { systemClock } from '#io/system-clock.ts';
-import { Delayed, delayedBounds } from '#worker/runtime/delayed.ts';
+import { DelayBuffer, delayedLimits } from '#worker/runtime/delayed.ts';
 import { InlineRunner } from '#worker/runtime/inline-runner.ts';
 import { TaskWorker } from '#worker/runtime/worker.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
@@ -15,7 +15,7 @@ import { HandClock } from '../../support/hand-clock.ts';
 function held(bounds: { most: number; maxTextLength: number }) {
   const clock = new HandClock();
   const startMs = clock.nowMs();
-  const delayed = new Delayed(bounds, {
+  const delayed = new DelayBuffer(bounds, {
     nowMs: () => clock.nowMs(),
     after: (delayMs, call) => clock.after(delayMs, call),
   });
@@ -212,6 +212,6 @@ describe('messages that wait for their eta', () => {
     worker.start();
     await expect.poll(() => claimed.length).toBeGreaterThanOrEqual(24);
     await worker.drain(1_000);
-    expect(Math.max(...claimed)).toBeLessThanOrEqual(delayedBounds.maxTextLength);
+    expect(Math.max(...claimed)).toBeLessThanOrEqual(delayedLimits.maxTextLength);
   });
 });

@@ -2,15 +2,15 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { keptResult, referenceText, valuesAboveHeader, withMarkedValues } from '#core/celery/large-value.ts';
+import { toRunStateText, referenceText, valuesAboveHeader, withMarkedValues } from '#core/celery/large-value.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
 import { ValueStoreFailure, type ValueLocation, type ValueStore } from '#io/values/value-store.ts';
 import { InlineRunner } from '#worker/runtime/inline-runner.ts';
 import { LargeValues } from '#worker/runtime/large-values.ts';
-import { callOf } from '#worker/runtime/running.ts';
-import { TaskRuns } from '#worker/runtime/task-runs.ts';
+import { taskCallOf } from '#worker/runtime/running.ts';
+import { TaskExecutor } from '#worker/runtime/task-runs.ts';
 import type { CallHost, CallOutcome } from '#worker/tasks/call.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
 import { runCall } from '#worker/tasks/run-call.ts';
@@ -46,17 +46,17 @@ function messageOf(run: string, argument: JsonText = '1' as JsonText): TaskMessa
 function run(given: LargeValues, message: TaskMessage): Promise<CallOutcome> {
   const registry = registryOf([{ name: 'tasks', exports: { add: (...args: unknown[]) => args } }]);
   const host: Partial<CallHost> = {
-    askForValues: (question) => given.answer(message, question),
+    requestValues: (question) => given.fetchFor(message, question),
     signal: () => new AbortController().signal,
   };
-  return runCall(registry, callOf(message, 'worker'), host as CallHost);
+  return runCall(registry, taskCallOf(message, 'worker'), host as CallHost);
 }
 
 /** Stores a large result of this run, and returns it as the run keeps it. */
 async function keptOf(values: ValueStore, run: string): Promise<JsonText> {
   const stored = await worker(values).given.store(messageOf(run), { kind: 'Succeeded', resultText: large });
   if (stored.kind !== 'Succeeded') throw new Error('it was not stored');
-  return keptResult(stored.resultText, stored.isReference === true);
+  return toRunStateText(stored.resultText, stored.isReference === true);
 }
 
 describe('a large argument', () => {
@@ -91,7 +91,7 @@ describe('a large argument', () => {
     const values = new MemoryValueStore();
     const ofOther = messageOf('run', await keptOf(values, 'other'));
     expect(JSON.stringify(await run(worker(values).given, ofOther))).toMatch(/has its values in memory:.*run/);
-    const elsewhere = keptResult(referenceText({ url: `s3://elsewhere/run/${'0'.repeat(64)}`, bytes: 5 }), true);
+    const elsewhere = toRunStateText(referenceText({ url: `s3://elsewhere/run/${'0'.repeat(64)}`, bytes: 5 }), true);
     expect(await run(worker(values).given, messageOf('run', elsewhere))).toMatchObject({ kind: 'Failed' });
     const own = messageOf('run', await keptOf(values, 'run'));
     expect(JSON.stringify(await run(worker(undefined).given, own))).toMatch(/has no key values/);
@@ -152,7 +152,7 @@ describe('a task that has to read its values', () => {
     });
     const inline = new InlineRunner(registryOf([{ name: 'tasks', exports: { add: () => events.push('called') } }]));
     const after = (delayMs: number) => (events.push(`timer ${delayMs}`), () => undefined);
-    const runs = new TaskRuns(
+    const runs = new TaskExecutor(
       {
         ...{ results: new MemoryResultStore(), threads: inline, inline, tasks: new Map(), log: silent },
         ...{ values: hasStore ? values : undefined, after, nowMs: () => 0, newId: () => 'new' },

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { LateStarts } from '#worker/runtime/late-starts.ts';
+import { DeferredStartReports } from '#worker/runtime/late-starts.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
 function watched() {
   const clock = new HandClock();
   const timers: number[] = [];
-  const starts = new LateStarts({
+  const starts = new DeferredStartReports({
     nowMs: () => clock.nowMs(),
     after: (delayMs, call) => {
       timers.push(delayMs);

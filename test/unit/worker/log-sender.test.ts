@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { logLimits, type KeptLog, type LogState } from '#core/logs/kept-log.ts';
+import { logLimits, type StoredLog, type LogState } from '#core/logs/kept-log.ts';
 import { LogSender } from '#worker/logs/log-sender.ts';
 
-function logOf(id: string, state: LogState, text: string): KeptLog {
+function logOf(id: string, state: LogState, text: string): StoredLog {
   return { id, state, text, task: 't', retries: 0, beganAtMs: 1, savedAtMs: 2, pod: 'p', pool: 'p', isCut: false };
 }
 
 test('the logs of tasks that run or succeed do not push out that of a failure', async () => {
-  const written: KeptLog[] = [];
+  const written: StoredLog[] = [];
   const sender = new LogSender({
     write: (logs) => Promise.resolve(written.push(...logs) > 0),
     ...{ after: () => () => undefined, log: { warn: () => undefined }, onDone: () => undefined },

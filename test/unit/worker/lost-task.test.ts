@@ -22,7 +22,7 @@ async function withStubbornTask() {
       consumer: new MemoryConsumer({ broker, results, podUid: 'pod', queues: ['q'] }),
       ...{ results, threads: inline, inline, tasks: infos, newId: () => 'n' },
       chords: {} as ConstructorParameters<typeof TaskWorker>[0]['chords'],
-      lease: { took: nothing, released: nothing },
+      lease: { claimed: nothing, released: nothing },
       log: { debug: nothing, info: nothing, warn: nothing, error: nothing },
       nowMs: systemClock.nowMs,
       after: (ms, call) => systemClock.after(ms / 1_000, call),

@@ -11,9 +11,9 @@ import { settle } from '#core/execution/settle.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import type { PrimaryEnd } from '#io/brokers/key-lines/key-lines.ts';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
-import { Delayed, delayedBounds } from '../../../worker-image/runtime/delayed.ts';
+import { DelayBuffer, delayedLimits } from '../../../worker-image/runtime/delayed.ts';
 import { LargeValues } from '../../../worker-image/runtime/large-values.ts';
-import { receive } from '../../../worker-image/runtime/receive.ts';
+import { triageMessage } from '../../../worker-image/runtime/receive.ts';
 import { reportPrimaryEnd } from '../../../worker-image/runtime/report-survivor.ts';
 import type { WorkerPorts } from '../../../worker-image/runtime/worker-ports.ts';
 import { HandClock } from '../../support/hand-clock.ts';
@@ -33,7 +33,7 @@ function received(id: string, headers: Readonly<Record<string, unknown>>) {
   const named = new Map(Object.entries(headers).map(([name, value]) => [name, json(value)]));
   const draft = { id, task: 'work', argsText: json([]), kwargsText: json({}), queue: 'q', deliveryTag: id };
   const text = encodeTaskMessage({ ...draft, headers: named });
-  const made = receive({ text }, { tasks: new Map(), isRevoked: () => false, nowMs: 0 });
+  const made = triageMessage({ text }, { tasks: new Map(), isRevoked: () => false, nowMs: 0 });
   if (made.todo !== 'End') throw new Error(made.todo);
   return made;
 }
@@ -145,7 +145,7 @@ describe('a merged call', () => {
 });
 
 test('keys take turns while they wait for the rate limit of their task', () => {
-  const delayed = new Delayed(delayedBounds, new HandClock());
+  const delayed = new DelayBuffer(delayedLimits, new HandClock());
   const hold = (ids: string): void => {
     for (const id of ids.split(' ')) {
       const delivery = { tag: id, queue: 'q', text: '', line: id.slice(0, 1) };

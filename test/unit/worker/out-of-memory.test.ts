@@ -7,7 +7,7 @@ import { maxDeathsHeader } from '#core/celery/task-message.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { systemClock } from '#io/system-clock.ts';
-import { TaskRuns } from '#worker/runtime/task-runs.ts';
+import { TaskExecutor } from '#worker/runtime/task-runs.ts';
 
 const nothing = (): void => undefined;
 
@@ -19,7 +19,7 @@ async function run(outcome: Outcome, headers: ReadonlyMap<string, JsonText>): Pr
   const message = decodeTaskMessage(text);
   if (!message.ok) throw new Error(message.error.message);
   const runner = { run: () => Promise.resolve(outcome), close: () => Promise.resolve() };
-  const runs = new TaskRuns(
+  const runs = new TaskExecutor(
     {
       ...{ results: new MemoryResultStore(), threads: runner, inline: runner, tasks: new Map() },
       log: { debug: nothing, info: nothing, warn: nothing, error: nothing },

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { encodeException } from '#core/celery/exception.ts';
-import { raisedBy } from '#worker/tasks/raised-by.ts';
+import { toRaisedError } from '#worker/tasks/raised-by.ts';
 
 class Timeout extends Error {}
 class ReadTimeout extends Timeout {
@@ -43,12 +43,12 @@ describe('what a task throws is told as Celery tells exceptions', () => {
     },
     { why: 'a cause that is its own', thrown: circle, type: 'Error', message: 'a (caused by b)' },
   ])('$why', ({ thrown, type, message }) => {
-    const { exception } = raisedBy(thrown, 'tasks');
+    const { exception } = toRaisedError(thrown, 'tasks');
     expect([exception.type, JSON.parse(exception.messageText)]).toEqual([type, [message]]);
   });
 
   test('with the classes that its own is derived from beside it', () => {
-    const stored = JSON.parse(encodeException(raisedBy(new ReadTimeout('late'), 'tasks').exception)) as unknown;
+    const stored = JSON.parse(encodeException(toRaisedError(new ReadTimeout('late'), 'tasks').exception)) as unknown;
     expect(stored).toEqual({
       exc_type: 'ReadTimeout',
       exc_message: ['late'],
@@ -58,11 +58,11 @@ describe('what a task throws is told as Celery tells exceptions', () => {
   });
 
   test('with the stacks of all causes, the first one first, as in Python', () => {
-    const { traceback } = raisedBy(new Error('not stored', { cause: full }), 'tasks');
+    const { traceback } = toRaisedError(new Error('not stored', { cause: full }), 'tasks');
     expect(traceback).toMatch(
       /^RangeError: the disk is full\n +at .*\n\nThe above exception was the direct cause of the following exception:\n\nError: not stored\n +at /s,
     );
-    const many = raisedBy(new AggregateError(Array.from({ length: 1_000 }, (_, n) => `e${n}`)), 'tasks').traceback;
+    const many = toRaisedError(new AggregateError(Array.from({ length: 1_000 }, (_, n) => `e${n}`)), 'tasks').traceback;
     expect(many).toContain('1000 exceptions, the above among them, were the cause of the following exception:');
     expect(many?.length).toBeLessThan(10_000);
   });

@@ -44,7 +44,7 @@ class Pool {
       {
         ...{ results, inline, threads: inline, chords: {} as never, ...clock },
         consumer: new MemoryConsumer({ broker: this.broker, results, queues: ['q'], podUid }),
-        lease: { took: nothing, released: nothing },
+        lease: { claimed: nothing, released: nothing },
         tasks: new Map([...registry].map(([name, { info }]) => [name, { ...info, inline: true }])),
         log: { debug: nothing, info: nothing, warn: nothing, error: nothing },
         newId: () => `n${(this.#ids += 1)}`,

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { markLost, markRequeued } from '#core/celery/redelivery.ts';
-import { markUnknown } from '#core/celery/unknown-since.ts';
+import { markUnknownTask } from '#core/celery/unknown-since.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { receive } from '#worker/runtime/receive.ts';
+import { triageMessage } from '#worker/runtime/receive.ts';
 
 const now = Date.UTC(2026, 0, 1);
 const tasks = new Map([['known', { name: 'known', inline: false, arity: 0, trackStarted: undefined }]]);
@@ -118,18 +118,18 @@ describe('what a worker does with a message that it has taken', () => {
       want: { todo: 'End', outcome: { kind: 'Succeeded', resultText: '[1.0, 2]' } },
     },
     { why: 'what is no message is put aside', text: 'x', want: { todo: 'Bury', error: { code: 'NotJson' } } },
-  ])('$why', ({ text, want }) => expect(receive({ text }, around)).toMatchObject(want));
+  ])('$why', ({ text, want }) => expect(triageMessage({ text }, around)).toMatchObject(want));
 });
 
 test('a message that was taken back after all is not run', () => {
-  expect(receive({ text: text(), isWithdrawn: true }, around)).toMatchObject({
+  expect(triageMessage({ text: text(), isWithdrawn: true }, around)).toMatchObject({
     todo: 'End',
     outcome: { kind: 'Revoked', reason: 'revoked' },
   });
 });
 
 describe('what a worker does with a task that it does not know', () => {
-  const passedOn = (forMs: number): string => markUnknown(text({ task: 'new' }), now - forMs);
+  const passedOn = (forMs: number): string => markUnknownTask(text({ task: 'new' }), now - forMs);
   const map = text({ task: 'celery.map', kwargsText: '{"task": {"task": "new"}, "it": [1]}' as JsonText });
   test.each([
     {
@@ -156,13 +156,13 @@ describe('what a worker does with a task that it does not know', () => {
       want: { todo: 'End', outcome: { kind: 'NotRegistered' } },
     },
   ] as const)('$why', ({ text, place, want }) =>
-    expect(receive({ text }, { ...around, placeOf: () => place })).toMatchObject(want),
+    expect(triageMessage({ text }, { ...around, placeOf: () => place })).toMatchObject(want),
   );
 
   test('what was passed on is as it was, no redelivery, and keeps the time of the first', () => {
     const once = passedOn(5_000);
-    expect(markUnknown(once, now)).toBe(once);
-    const received = receive({ text: once.replace('"new"', '"known"') }, around);
+    expect(markUnknownTask(once, now)).toBe(once);
+    const received = triageMessage({ text: once.replace('"new"', '"known"') }, around);
     expect(received).toMatchObject({ todo: 'Run', message: { redelivered: false, priority: 0 } });
   });
 });

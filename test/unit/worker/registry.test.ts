@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { hiddenFunctions } from '#worker/tasks/hidden-functions.ts';
+import { methodWarningsOf } from '#worker/tasks/hidden-functions.ts';
 import { DuplicateTask, registryOf, type Registry } from '#worker/tasks/registry.ts';
 import { task } from '#worker/tasks/task.ts';
 
@@ -106,7 +106,7 @@ describe('a module that exports one thing as a whole', () => {
         return x / 2;
       }
     }
-    const said = (exports: object): readonly string[] => hiddenFunctions({ name: 'tasks', exports });
+    const said = (exports: object): readonly string[] => methodWarningsOf({ name: 'tasks', exports });
     expect(said({ default: Tasks, 'module.exports': Tasks })).toEqual([
       'module tasks exports no task: add is a method of the class Tasks; export it as a function of its own: export const add = (...args) => Tasks.add(...args)',
     ]);

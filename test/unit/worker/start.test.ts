@@ -16,7 +16,7 @@ class LateConsumer extends MemoryConsumer {
   /** What was claimed is on its way until this resolves. */
   arrival: Promise<unknown> = Promise.resolve();
 
-  override async obey(): Promise<void> {
+  override async serveRemoteControl(): Promise<void> {
     await this.heard.promise;
   }
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { raisedBy } from '#worker/tasks/raised-by.ts';
-import { isFinal, stopError } from '#worker/tasks/stop-error.ts';
+import { toRaisedError } from '#worker/tasks/raised-by.ts';
+import { isHardStop, stopError } from '#worker/tasks/stop-error.ts';
 
 test('a soft time limit that a task throws on is told by its name, without frames of the worker', () => {
   const reason = stopError('SoftTimeLimitExceeded');
-  expect(isFinal(reason)).toBe(false);
-  expect(raisedBy(reason, 'tasks')).toEqual({
+  expect(isHardStop(reason)).toBe(false);
+  expect(toRaisedError(reason, 'tasks')).toEqual({
     exception: {
       type: 'SoftTimeLimitExceeded',
       messageText: '["the soft time limit is over"]',

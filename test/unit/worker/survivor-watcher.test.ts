@@ -4,7 +4,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { uniqueHeader } from '#core/celery/merged-call.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { stateCopiesOf } from '#core/execution/state-copies.ts';
-import { PrimaryWatcher, type WatcherPorts } from '../../../worker-image/runtime/survivor-watcher.ts';
+import { PrimaryWatcher, type PrimaryWatcherPorts } from '../../../worker-image/runtime/survivor-watcher.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
 const message = { id: 'one', headers: new Map([[uniqueHeader, '"abc q"' as JsonText]]) } as unknown as TaskMessage;
@@ -16,7 +16,7 @@ test.each([
   const [clock, pollSurvivor] = [new HandClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
   let nowMs = 0;
   const ports = { survivors: { pollSurvivor }, nowMs: () => nowMs, after: clock.after.bind(clock) };
-  const watcher = new PrimaryWatcher(ports as unknown as WatcherPorts);
+  const watcher = new PrimaryWatcher(ports as unknown as PrimaryWatcherPorts);
   watcher.began(message);
   nowMs = 900;
   await clock.turn(900);

@@ -42,7 +42,7 @@ class Pods {
 
   start(podUid: string): void {
     const consumer = new MortalConsumer({ broker: this.broker, results: this.results, queues: ['q'], podUid });
-    void this.broker.restoreGone(podUid);
+    void this.broker.requeueFromDeadWorkers(podUid);
     const note = (id: string): void => void this.starts.set(id, [...(this.starts.get(id) ?? []), podUid]);
     const exports = {
       good: async (id: string, ms: number) => {

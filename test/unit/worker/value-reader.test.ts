@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { sliceText } from '#core/celery/large-value.ts';
 import { encodeValue } from '#worker/tasks/encode-value.ts';
-import { decodeStored, TensorWriter, textOfStored } from '#worker/tasks/tensors.ts';
+import { decodeStoredValue, TensorWriter, storedValueAsJson } from '#worker/tasks/tensors.ts';
 import { ValueReader } from '#worker/tasks/value-reader.ts';
 
 const MIB = 1024 ** 2;
@@ -79,7 +79,7 @@ describe('a binary result', () => {
   });
 
   test('comes back as what it was', () => {
-    expect(decodeStored(contentOf(value))).toStrictEqual(value);
+    expect(decodeStoredValue(contentOf(value))).toStrictEqual(value);
   });
 
   test('makes no list of the bytes of a Buffer, which would take many times its memory', () => {
@@ -93,6 +93,6 @@ describe('a binary result', () => {
   });
 
   test('is shown as the JSON that it would have been', () => {
-    expect(textOfStored(contentOf(value))).toBe(encodeValue(value));
+    expect(storedValueAsJson(contentOf(value))).toBe(encodeValue(value));
   });
 });

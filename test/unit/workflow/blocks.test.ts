@@ -6,12 +6,12 @@ import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
-import { Blocks } from '#core/workflow/evaluate/blocks.ts';
-import { decideHere } from '#core/workflow/decide/decide.ts';
+import { EvaluationCache } from '#core/workflow/evaluate/blocks.ts';
+import { decideInPlace } from '#core/workflow/decide/decide.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';
-import { judgeOf } from '#core/workflow/decide/judge-conditions.ts';
+import { conditionEvaluatorOf } from '#core/workflow/decide/judge-conditions.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import { overdueAttempts } from '#core/workflow/status/overdue.ts';
@@ -108,13 +108,13 @@ function planned(spec: object): Plan {
 /** A run that is driven with blocks of a few members, and looked at without them after each step. */
 class Twice {
   readonly #plan: Plan;
-  readonly #blocks: Blocks;
+  readonly #blocks: EvaluationCache;
   #state: RunState = initialState(0);
   #nowTicks = 1_000;
 
   constructor(plan: Plan, members: number) {
     this.#plan = plan;
-    this.#blocks = new Blocks(members);
+    this.#blocks = new EvaluationCache(members);
   }
 
   next({ which, how, ticks }: Happening): void {
@@ -122,7 +122,7 @@ class Twice {
     if (how === 'Cancelled' && which % 10 === 0) this.#state = { ...this.#state, cancelled: 'Cancelled' };
     const seen = this.#observed(which, how);
     const context = { nowTicks: this.#nowTicks, run48: 'aaaaaaaaaaaa', run, payloadLimits: defaultPayloadLimits };
-    const decision = decideHere(this.#plan, this.#state, seen, { ...context, blocks: this.#blocks });
+    const decision = decideInPlace(this.#plan, this.#state, seen, { ...context, blocks: this.#blocks });
     this.#state = decision.state;
     // With more to decide, what was to change is done since.
     if (!decision.hasMore) this.#isAsWithout(decision.evaluation);
@@ -159,7 +159,7 @@ class Twice {
   #isAsWithout(evaluation: Evaluation): void {
     const plan = this.#plan;
     const state = this.#state;
-    const judge = judgeOf(plan, state, run);
+    const judge = conditionEvaluatorOf(plan, state, run);
     const whole = evaluate(plan, { ...state, admitted: new Set(state.admitted) }, { nowTicks: this.#nowTicks, judge });
     expect(said(evaluation)).toEqual(said(whole));
     const view = { plan, state, evaluation, payloadLimits: defaultPayloadLimits };

@@ -3,7 +3,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { Clearable } from '#core/celery/stand-ins.ts';
 import { decide } from '#core/workflow/decide/decide.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { endedChainsText } from '#core/workflow/status/ended-chains.ts';
+import { describeEndedChains } from '#core/workflow/status/ended-chains.ts';
 import { valueOf } from '#core/workflow/values/value.ts';
 import { aRunView } from '../../support/run-view.ts';
 
@@ -32,7 +32,7 @@ test('a member of a map ends only its own chain', () => {
   const spec = { map: { range: 3, each: { chain: [{ task: 'stop' }, { task: 'a' }] } } };
   const after = afterStop(aRunView(spec, { stop: [{ state: 'Published', member: 1 }] }), ['chain'], 1);
   expect(after.evaluation.states.filter((state) => state === 'PassedOver')).toHaveLength(1);
-  expect(endedChainsText(after)).toBe('task stop (spec.map.each.chain[0], member 1) ended its chain');
+  expect(describeEndedChains(after)).toBe('task stop (spec.map.each.chain[0], member 1) ended its chain');
 });
 
 test.for([
@@ -52,5 +52,5 @@ test('a task that runs again for its lost result does not stop what has begun', 
 test('no task is named for a step whose condition was false', () => {
   const view = aRunView({ chain: [{ task: 'stop' }, { task: 'a', when: 'false' }] }, sent);
   const after = afterStop(view, []);
-  expect([after.evaluation.states[2], endedChainsText(after)]).toEqual(['PassedOver', undefined]);
+  expect([after.evaluation.states[2], describeEndedChains(after)]).toEqual(['PassedOver', undefined]);
 });

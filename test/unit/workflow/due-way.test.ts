@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
-import { alikeOf } from '#core/canvas/alike.ts';
+import { routingRepresentativesOf } from '#core/canvas/alike.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { stepAt } from '#core/canvas/plan.ts';
-import { dueWay, stepOfWay } from '#core/workflow/evaluate/due-way.ts';
+import { routingClassOf, stepOfRoutingClass } from '#core/workflow/evaluate/due-way.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';
 import { withSlots } from '#core/workflow/state/slots.ts';
 
 const escalated = { task: 'a', retry: { escalateTo: 'large' } };
 const plan = planOf(normalise({ group: [escalated, { task: 'a', retry: {} }, escalated] }));
-const alike = alikeOf(plan);
+const alike = routingRepresentativesOf(plan);
 
 /** The way of the due task of a step whose attempt is the given. */
 function wayOf(index: number, attempt: number, lost: number): number {
   const slot = { state: 'Scheduled', carried: false, atTicks: 0, attempt, lost } as const;
-  return dueWay(alike, stepAt(plan, index), withSlots(new Uint8Array(0), [[index, slot]]), index);
+  return routingClassOf(alike, stepAt(plan, index), withSlots(new Uint8Array(0), [[index, slot]]), index);
 }
 
 test.each([
@@ -31,7 +31,7 @@ test.each([
   { why: 'nor one that has no other queue', index: 2, attempt: 1, lost: 0, is: { step: 2, escalated: false } },
   { why: 'one of 300 is told apart', index: 1, attempt: 300, lost: 3, is: { step: 1, escalated: true } },
 ])('$why', ({ index, attempt, lost, is }) => {
-  expect(stepOfWay(alike, wayOf(index, attempt, lost))).toEqual(is);
+  expect(stepOfRoutingClass(alike, wayOf(index, attempt, lost))).toEqual(is);
 });
 
 const members = [
@@ -52,7 +52,7 @@ test.each([
   const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), changes), maps };
   const { due, dueCounts } = evaluate(ofCase, state, { nowTicks: 1, judge: () => 'Holds' });
   expect(due).toEqual(members.map((_, at) => base + at));
-  expect([...dueCounts].map(([way, count]) => ({ count, ...stepOfWay(alikeOf(ofCase), way) }))).toEqual([
+  expect([...dueCounts].map(([way, count]) => ({ count, ...stepOfRoutingClass(routingRepresentativesOf(ofCase), way) }))).toEqual([
     { step: 1, escalated: false, count: 3 },
     { step: 1, escalated: true, count: 2 },
   ]);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { StepFailure } from '#core/resources/workflow-status.ts';
-import { failureText } from '#core/workflow/status/failure-text.ts';
+import { describeStepFailure } from '#core/workflow/status/failure-text.ts';
 
 const at = { step: 1, path: 'spec.chain[0]', task: 'load' };
 
@@ -52,6 +52,6 @@ describe('what a condition says of a failed step', () => {
       says: 'spec.chain[0]: task load failed with TimeLimitExceeded: ran longer than its timeLimit of 3 s',
     },
   ])('$why', ({ failure, says }) => {
-    expect(failureText(failure)).toBe(says);
+    expect(describeStepFailure(failure)).toBe(says);
   });
 });

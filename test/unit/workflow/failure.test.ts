@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
-import { decodeFailure, encodeFailure, engineFailure, isOfEngine, readError } from '#core/workflow/state/failure.ts';
+import { decodeFailure, encodeFailure, engineFailure, isEngineFailure, readError } from '#core/workflow/state/failure.ts';
 
 const long = 'x'.repeat(20_000);
 const ofWorker = {
@@ -16,7 +16,7 @@ describe('a failure as a run keeps it', () => {
   });
 
   test('an exception that was cut is still the worker’s, not the engine’s', () => {
-    expect(isOfEngine(decodeFailure(encodeFailure(ofWorker)))).toBe(false);
-    expect(isOfEngine(decodeFailure(encodeFailure(engineFailure('NotAList', long))))).toBe(true);
+    expect(isEngineFailure(decodeFailure(encodeFailure(ofWorker)))).toBe(false);
+    expect(isEngineFailure(decodeFailure(encodeFailure(engineFailure('NotAList', long))))).toBe(true);
   });
 });

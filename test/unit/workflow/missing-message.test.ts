@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fateOfMissing, type UnheldMessage, type Fate } from '#core/workflow/decide/missing-message.ts';
+import { classifyMissingMessage, type UnheldMessage, type MissingMessageVerdict } from '#core/workflow/decide/missing-message.ts';
 
 interface Row {
   readonly why: string;
@@ -12,7 +12,7 @@ interface Row {
   readonly unheardUntil?: number;
   /** Since when they are the same. */
   readonly sameSince?: number;
-  readonly fate: Fate;
+  readonly fate: MissingMessageVerdict;
 }
 
 const heldByA = { holder: { nodename: 'a', atMs: 100 } };
@@ -71,7 +71,7 @@ describe('a message that is nowhere any more', () => {
   test.each(rows)('$fate when $why', ({ absent, started = {}, left = {}, unheardUntil, sameSince = 99, fate }) => {
     const [startedAtMs, leftAtMs] = [new Map(Object.entries(started)), new Map(Object.entries(left))];
     const seen = { holder: undefined, notStartedAtMs: 0, wasLost: false, ...absent };
-    expect(fateOfMissing(seen, { startedAtMs, leftAtMs, unheardUntilMs: unheardUntil, sameSinceMs: sameSince })).toBe(
+    expect(classifyMissingMessage(seen, { startedAtMs, leftAtMs, unheardUntilMs: unheardUntil, sameSinceMs: sameSince })).toBe(
       fate,
     );
   });

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { RunAdmission } from '#core/workflow/admission/run-admission.ts';
-import { weightOf } from '#core/workflow/admission/workflow-weight.ts';
+import { estimateWorkflowMemory } from '#core/workflow/admission/workflow-weight.ts';
 
 /** The first letter of a run is its line. */
-function admission(allBytes: number, floorsBytes = 0) {
-  const runs = new RunAdmission(() => ({ allBytes, floorBytes: 10, floorsBytes }));
+function admission(allBytes: number, maxGuaranteedBytes = 0) {
+  const runs = new RunAdmission(() => ({ allBytes, guaranteedBytesPerQueue: 10, maxGuaranteedBytes }));
   const ask = (keys: string, bytes = 10) => {
-    for (const key of keys.split(' ')) runs.ask(key, { line: key.charAt(0), bytes });
+    for (const key of keys.split(' ')) runs.enqueue(key, { line: key.charAt(0), bytes });
     return runs.admit().join(' ');
   };
   const end = (key: string) => {
@@ -66,12 +66,12 @@ test.each([
   ['a map', { map: { task: 'a', range: 100_000 } }, 100_000, 4_138_000],
   ['a long argument', { task: 'a', args: [times(3_000, (id) => ({ id, u: `s3://b/${id}` }))] }, 1, 324_000],
 ])('the weight of %s is near what was measured', (_, spec, total, measured) => {
-  const { copyBytes, runBytes } = weightOf({ spec, status: { total } } as Workflow);
+  const { copyBytes, runBytes } = estimateWorkflowMemory({ spec, status: { total } } as Workflow);
   expect(copyBytes + runBytes).toBeGreaterThan(measured * 0.9);
   expect(copyBytes + runBytes).toBeLessThan(measured * 1.5);
 });
 
 test('arguments of any depth can be weighed', () => {
   const args: unknown = JSON.parse('['.repeat(100_000) + ']'.repeat(100_000));
-  expect(weightOf({ spec: { args } } as Workflow).copyBytes).toBeGreaterThan(1_000_000);
+  expect(estimateWorkflowMemory({ spec: { args } } as Workflow).copyBytes).toBeGreaterThan(1_000_000);
 });

@@ -8,7 +8,7 @@ import {
   type BackpressureFacts,
 } from '#core/workflow/decide/share-window.ts';
 
-const idle: BackpressureFacts = { slots: 10, inFlight: 0, endedLately: 0 };
+const idle: BackpressureFacts = { slots: 10, inFlight: 0, recentlyEnded: 0 };
 
 describe('room in a queue', () => {
   const cases: readonly (readonly [string, Partial<BackpressureFacts>, number])[] = [
@@ -19,7 +19,7 @@ describe('room in a queue', () => {
     ['slots that went away leave no room, and less than none is none', { slots: 1, inFlight: 46 }, 0],
     ['while no worker is known sixty-four may wait', { slots: undefined }, 64],
     ['the same of a pool without pods', { slots: 0 }, 64],
-    ['who ended a hundred within 100 ms finds a hundred', { inFlight: 10, endedLately: 100 }, 100],
+    ['who ended a hundred within 100 ms finds a hundred', { inFlight: 10, recentlyEnded: 100 }, 100],
     ['the broker tells of workers that nobody knows', { slots: undefined, inFlight: 64, mostWaiting: 0 }, 64],
     ['messages of others in the broker take no room from ours', { inFlight: 10, mostWaiting: 9_000 }, 36],
   ];
@@ -31,7 +31,7 @@ describe('room in a queue', () => {
     const facts = fc.record({
       slots: fc.option(fc.nat(1_000), { nil: undefined }),
       inFlight: fc.nat(5_000),
-      endedLately: fc.nat(3_000),
+      recentlyEnded: fc.nat(3_000),
       mostWaiting: fc.option(fc.nat(5_000), { nil: undefined }),
     });
     fc.assert(

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import { briefFailure, engineFailure, type Failure } from '#core/workflow/state/failure.ts';
-import { shownError, shownErrorText } from '#core/workflow/state/shown-error.ts';
+import { displayError, displayErrorText } from '#core/workflow/state/shown-error.ts';
 
 function raised(module: string, type: string, ...args: readonly unknown[]): Failure {
   return { exc: stringifyJson({ exc_type: type, exc_message: args, exc_module: module }), traceback: nullText };
@@ -42,24 +42,24 @@ describe('what status shows of an exception', () => {
       message: '3',
     },
   ])('$why', ({ failure, type, message }) => {
-    expect(shownError(failure)).toEqual({ type, message });
-    expect(shownErrorText(failure)).toBe(`${type}: ${message}`);
+    expect(displayError(failure)).toEqual({ type, message });
+    expect(displayErrorText(failure)).toBe(`${type}: ${message}`);
   });
 
   test("of an error whose message is not to be shown, the operator's own words without what they quote", () => {
     const quoting = engineFailure('ConditionFailed', 'spec: retry.when: no int', '; the task failed with E: secret');
     const both = 'spec: retry.when: no int; the task failed with E: secret';
-    expect([shownError(quoting).message, shownErrorText(quoting)]).toEqual([both, `ConditionFailed: ${both}`]);
+    expect([displayError(quoting).message, displayErrorText(quoting)]).toEqual([both, `ConditionFailed: ${both}`]);
     const discreet = { areDiscreet: true };
-    expect(shownError(quoting, discreet)).toEqual({ type: 'ConditionFailed', message: 'spec: retry.when: no int' });
-    expect(shownErrorText(quoting, discreet)).toBe('ConditionFailed: spec: retry.when: no int');
-    expect(shownError(briefFailure(quoting), discreet).message).not.toContain('secret');
-    expect(shownErrorText(raised('m', 'E', 'secret'), discreet)).toBe('E');
+    expect(displayError(quoting, discreet)).toEqual({ type: 'ConditionFailed', message: 'spec: retry.when: no int' });
+    expect(displayErrorText(quoting, discreet)).toBe('ConditionFailed: spec: retry.when: no int');
+    expect(displayError(briefFailure(quoting), discreet).message).not.toContain('secret');
+    expect(displayErrorText(raised('m', 'E', 'secret'), discreet)).toBe('E');
   });
 
   test('no more of a long one than there is room for', () => {
-    const { type, message } = shownError(raised('m', 'T'.repeat(300), 'x'.repeat(300)));
+    const { type, message } = displayError(raised('m', 'T'.repeat(300), 'x'.repeat(300)));
     expect([type.length, message.length]).toEqual([255, 256]);
-    expect(shownErrorText(raised('m', 'E', 'x'.repeat(300)))).toHaveLength(256);
+    expect(displayErrorText(raised('m', 'E', 'x'.repeat(300)))).toHaveLength(256);
   });
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseJson } from '#core/base/json-text.ts';
 import { isLongerThan, utf8Length } from '#core/base/utf8-length.ts';
-import { frozenText } from '#core/workflow/publish/digest.ts';
+import { frozenSpecText } from '#core/workflow/publish/digest.ts';
 import {
   encodeSlot,
   hasEnded,
@@ -89,7 +89,7 @@ describe('the digest of a spec', () => {
     { why: 'hangs on the text of numbers', a: '{"args":[1.0]}', b: '{"args":[1]}', same: false },
     { why: 'hangs on every value', a: '{"task":"t"}', b: '{"task":"t","immutable":false}', same: false },
   ])('$why', ({ a, b, same }) => {
-    expect(frozenText(parseJson(a) as object) === frozenText(parseJson(b) as object)).toBe(same);
+    expect(frozenSpecText(parseJson(a) as object) === frozenSpecText(parseJson(b) as object)).toBe(same);
   });
 });
 

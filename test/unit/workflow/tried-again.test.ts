@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import { celeryException, encodeException } from '#core/celery/exception.ts';
-import { poisonText } from '#core/celery/poison.ts';
+import { describePoison } from '#core/celery/poison.ts';
 import { engineFailure, type Failure } from '#core/workflow/state/failure.ts';
-import { escalatesAfterDeath, isTriedAgain } from '#core/workflow/decide/tried-again.ts';
+import { escalatesAfterDeath, shouldRetry } from '#core/workflow/decide/tried-again.ts';
 
 function raised(type: string, module = 'builtins', bases: readonly string[] = [], message = 'no'): Failure {
   const messageText = JSON.stringify([message]) as JsonText;
@@ -40,7 +40,7 @@ describe('retry.for names a class and all that are derived from it', () => {
     { names: ['ResultTooLarge'], failure: engineFailure('ResultTooLarge', 'no'), expected: true },
     { names: ['constructor'], failure: raised('toString', 'constructor'), expected: false },
   ])('$names: $failure.exc', ({ names, failure, expected }) => {
-    expect(isTriedAgain({ for: names }, failure, first)).toEqual({ ok: true, value: expected });
+    expect(shouldRetry({ for: names }, failure, first)).toEqual({ ok: true, value: expected });
   });
 });
 
@@ -48,20 +48,20 @@ test.each(['ValueNotStored', 'ValueUnavailable'] as const)(
   '%s is tried again: the store may be back by then',
   (type) => {
     const failure = { exc: encodeException(celeryException(type, 'the store is away')), traceback: nullText };
-    expect(isTriedAgain({}, failure, first)).toEqual({ ok: true, value: true });
-    expect(isTriedAgain({ for: ['Timeout'] }, failure, first)).toEqual({ ok: true, value: false });
+    expect(shouldRetry({}, failure, first)).toEqual({ ok: true, value: true });
+    expect(shouldRetry({ for: ['Timeout'] }, failure, first)).toEqual({ ok: true, value: false });
   },
 );
 
 test('a task that killed its worker is tried again only by workers that it has not tried yet', () => {
   const failure = {
-    exc: encodeException(celeryException('PoisonMessage', poisonText({ deaths: 1, isTriedElsewhere: true }))),
+    exc: encodeException(celeryException('PoisonMessage', describePoison({ deaths: 1, isTriedElsewhere: true }))),
     traceback: nullText,
   };
   const retry = { maxRetries: 1, backoffMs: 0, maxBackoffMs: 0, jitter: false, onLost: 'Retry' } as const;
   const escalating = { ...retry, escalateTo: 'large' };
   const second = { attempt: 1, retries: 1 };
-  const isAgain = (policy: RetryPolicy, tries: typeof first): unknown => isTriedAgain(policy, failure, tries);
+  const isAgain = (policy: RetryPolicy, tries: typeof first): unknown => shouldRetry(policy, failure, tries);
   expect([isAgain(retry, first), isAgain(escalating, first), isAgain(escalating, second)]).toEqual([
     { ok: true, value: false },
     { ok: true, value: true },
@@ -85,15 +85,15 @@ describe('retry.when says of an error and its attempt whether there is another',
     { when: 'attempt < 2', attempt: 2, expected: false },
     { when: 'error.type in ["A", "B"]', attempt: 0, expected: false },
   ])('$when after attempt $attempt', ({ when, attempt, expected }) => {
-    expect(isTriedAgain({ when }, failure, { attempt, retries: attempt })).toEqual({ ok: true, value: expected });
-    expect(isTriedAgain({ when, for: ['OSError'] }, failure, { attempt, retries: attempt })).toEqual({
+    expect(shouldRetry({ when }, failure, { attempt, retries: attempt })).toEqual({ ok: true, value: expected });
+    expect(shouldRetry({ when, for: ['OSError'] }, failure, { attempt, retries: attempt })).toEqual({
       ok: true,
       value: false,
     });
   });
 
   test('or why it cannot say', () => {
-    expect(isTriedAgain({ when: 'int(error.message) > 500' }, failure, first)).toMatchObject({
+    expect(shouldRetry({ when: 'int(error.message) > 500' }, failure, first)).toMatchObject({
       ok: false,
       error: expect.stringContaining('the condition cannot be evaluated') as string,
     });

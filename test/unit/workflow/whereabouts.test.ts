@@ -5,16 +5,16 @@ import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import { decodeFailure, encodeFailure, engineFailure } from '#core/workflow/state/failure.ts';
 import { observeResult } from '#core/workflow/decide/observe-meta.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
-import { shownWorker, withWhereabouts, type Workers } from '#core/workflow/status/whereabouts.ts';
+import { workerFieldsOf, withTaskLocations, type WorkersBySlot } from '#core/workflow/status/whereabouts.ts';
 import { aRunView, type Became } from '../../support/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
 const failure = { ...engineFailure('NoResult', 'none'), worker: 'gpu@gpu-5d8f-x2x8k' };
 
-function shown(spec: object, became: Record<string, readonly Became[]>, workers: Workers = new Map(), before = {}) {
+function shown(spec: object, became: Record<string, readonly Became[]>, workers: WorkersBySlot = new Map(), before = {}) {
   const view = aRunView(spec, became);
   const source = { view, workers, queueOf: (slot: number) => `queue-of-${slot}` };
-  return withWhereabouts(summarise(identity, view, new Map()), source, before);
+  return withTaskLocations(summarise(identity, view, new Map()), source, before);
 }
 
 describe('where a task is', () => {
@@ -26,7 +26,7 @@ describe('where a task is', () => {
     { why: 'what steers a terminal is left out', name: 'celery@\x1b[31mhost\n1', is: { worker: 'celery@host 1' } },
     { why: 'of a longer one than status holds the beginning', name: 'x'.repeat(999), is: { worker: 'x'.repeat(320) } },
   ])('$why', ({ name, is }) => {
-    expect(shownWorker(name)).toEqual(is);
+    expect(workerFieldsOf(name)).toEqual(is);
   });
 
   test('its queue while it waits or runs, its worker once that said so, and no queue when all is well', () => {

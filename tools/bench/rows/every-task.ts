@@ -1,6 +1,6 @@
-import { stepsSince } from '#core/attempts/show/show-summary.ts';
+import { bucketsSince } from '#core/attempts/show/show-summary.ts';
 import { attemptRings, searchRing } from '#io/attempts/find-attempts.ts';
-import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
 import { fillTasks } from '../fill-tasks.ts';
 import { isBaseline } from '../baseline.ts';
 import type { Row } from '../row.ts';
@@ -46,10 +46,10 @@ export const everyTaskRow: Row = {
     const before = process.cpuUsage();
     await fillTasks({ ...place, namespace: 'bench', count });
     const { user, system } = process.cpuUsage(before);
-    const kept = new KeptAttempts(place);
+    const kept = new AttemptStatsStore(place);
     const all = { sinceMs: 0, untilMs: Infinity, most: 1, isWanted: () => false };
     const search = await msOf(attemptRings.map((ring) => searchRing(kept, ring, all)));
-    const counts = await msOf(stepsSince(Date.now() - 48 * 3_600_000, Date.now()).map((step) => kept.tallies(step)));
+    const counts = await msOf(bucketsSince(Date.now() - 48 * 3_600_000, Date.now()).map((step) => kept.tallies(step)));
     const keys = await client.keys(`${PREFIX}*`);
     const sizes = await Promise.all(keys.map((key) => client.memory('USAGE', key, 'SAMPLES', 0)));
     await client.del(keys);

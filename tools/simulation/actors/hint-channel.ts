@@ -1,5 +1,5 @@
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { Hearing, ResultListener } from '#io/results/result-store.ts';
+import type { ResultSubscription, ResultListener } from '#io/results/result-store.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { Faults } from '../kernel/faults.ts';
 import type { Timeline } from '../kernel/timeline.ts';
@@ -45,7 +45,7 @@ export class HintChannel {
     for (const subscriber of this.#subscribers) this.#reconnect(subscriber);
   }
 
-  #subscribe(client: Actor, listener: ResultListener, hearsAll: boolean): Hearing {
+  #subscribe(client: Actor, listener: ResultListener, hearsAll: boolean): ResultSubscription {
     const subscriber = { client, listener, hearsAll, incarnation: this.#redis.incarnation, isConnected: false };
     this.#subscribers.add(subscriber);
     this.#connect(subscriber, this.#latencyMs);

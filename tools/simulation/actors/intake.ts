@@ -1,6 +1,6 @@
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import type { AskWhereKnown } from '#io/brokers/task-places.ts';
+import type { QueryTaskLocation } from '#io/brokers/task-places.ts';
 import { UnknownTasks } from '#worker/runtime/unknown-tasks.ts';
 import { isNewTask } from '../pools/new-tasks.ts';
 import { takeUp, type TakenUp } from './worker-judgement.ts';
@@ -9,7 +9,7 @@ export interface IntakeOptions {
   readonly isCelery: boolean;
   /** It does not know the tasks that came with a later image. */
   readonly isOld: boolean;
-  readonly ask: AskWhereKnown;
+  readonly ask: QueryTaskLocation;
   readonly passOn: (delivery: Delivery, text: string) => Promise<void>;
   readonly rest: (ms: number) => Promise<void>;
   /** Returns a function that cancels it. */

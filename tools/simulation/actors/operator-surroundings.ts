@@ -1,5 +1,5 @@
 import type { Log } from '#core/base/log.ts';
-import type { Census } from '#io/brokers/census.ts';
+import type { TaskHolders } from '#io/brokers/census.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { KubeEventInput } from '#io/kube/event-recorder.ts';
 import type { Lease } from '#io/kube/lease.ts';
@@ -43,7 +43,7 @@ export interface OperatorSurroundings {
   /** Asks workers to stop what they run. */
   readonly revoke: (ids: ReadonlySet<string>) => void;
   /** Workers are asked what they hold. */
-  readonly ask: (ids: ReadonlySet<string>) => Census;
+  readonly ask: (ids: ReadonlySet<string>) => TaskHolders;
   /** Told what the engine is asked for; answers what it makes of that. */
   readonly asked: (settings: RunSettings) => RunSettings;
   /** The ports that the engine gets; planted bugs stand between. */

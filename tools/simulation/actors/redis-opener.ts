@@ -21,7 +21,7 @@ export interface RedisOpenerOptions {
 const everyRedis: Partial<OperatorBroker> = {
   traits: redisTraits,
   findFailure: () => Promise.resolve(undefined),
-  dropsLeft: () => Promise.resolve([]),
+  unfinishedDrops: () => Promise.resolve([]),
   close: () => Promise.resolve(),
 };
 

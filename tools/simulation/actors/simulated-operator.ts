@@ -9,7 +9,7 @@ import { controllerSetups } from '#operator/controllers/controller-setups.ts';
 import { runTerm, type TermFacts } from '#operator/leadership-term.ts';
 import { workflowGroups } from '#operator/observed/object-groups.ts';
 import { type Reflectors, openReflectors } from '#operator/observed/reflectors.ts';
-import type { Copy } from '#operator/shares/own-share.ts';
+import type { WatchCache } from '#operator/shares/own-share.ts';
 import { allNamespaces, type Partition } from '#operator/shares/share.ts';
 import { Actor } from '../kernel/actor.ts';
 import { linkedKubeClient } from '../servers/linked-kube-client.ts';
@@ -119,7 +119,7 @@ export class SimulatedOperator {
     const { reflectors, synced } = this.#copies!;
     const parts: GateParts = {
       ...{ client: this.#client, log, timers: this.#timers, planted, pod: this.actor.name, nowMs: this.#nowMs },
-      copies: Object.values(reflectors) as readonly Copy[],
+      copies: Object.values(reflectors) as readonly WatchCache[],
       connected: () => this.term?.connections.namespaces() ?? new Set(),
       lead: async (term, isCertain, share) => {
         this.#isCertain = isCertain;

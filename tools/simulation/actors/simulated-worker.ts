@@ -4,10 +4,10 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { isCleared } from '#core/celery/suspicion.ts';
+import { isSuspicionCleared } from '#core/celery/suspicion.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
-import { tagHead } from '#io/brokers/delivery-tag.ts';
+import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { messageId, messagePriority } from '#io/brokers/message-text.ts';
 import { Actor } from '../kernel/actor.ts';
 import { Link } from '../kernel/link.ts';
@@ -169,7 +169,7 @@ export class SimulatedWorker {
       const { podUid } = this.settings;
       return this.#around.broker.change(({ broker }) => {
         this.#n = broker.begin(podUid);
-        return broker.restoreGone(podUid);
+        return broker.requeueFromDeadWorkers(podUid);
       });
     });
     const pausedMs = this.settings.pausedUntilMs - this.#around.timeline.nowMs;
@@ -202,11 +202,11 @@ export class SimulatedWorker {
     const left = [...this.#inHand.values()].filter(({ tag }) => !this.#running.has(tag));
     const isClean = this.#running.size === 0;
     this.workingTags.clear();
-    const handBack = (): void => {
-      for (const each of left) this.#around.broker.change(({ broker }) => broker.handBack(each));
+    const requeue = (): void => {
+      for (const each of left) this.#around.broker.change(({ broker }) => broker.requeue(each));
       if (!isClean) this.#around.broker.change(({ broker }) => void broker.retire(this.settings.podUid, 'Stopped'));
     };
-    if (left.length > 0 || !isClean) await this.#untilDone('hand back', handBack);
+    if (left.length > 0 || !isClean) await this.#untilDone('hand back', requeue);
     this.kill();
   }
 
@@ -250,10 +250,10 @@ export class SimulatedWorker {
     const { broker: redis } = this.#around;
     if (this.#connectedTo === redis.incarnation) return;
     this.#connectedTo = redis.incarnation;
-    redis.change(({ broker }) => void broker.restoreGone(this.settings.podUid));
-    const held = redis.data.broker.heldUnder(tagHead(`${this.settings.podUid}.${this.#n}`));
+    redis.change(({ broker }) => void broker.requeueFromDeadWorkers(this.settings.podUid));
+    const held = redis.data.broker.heldWithTagPrefix(workerTagPrefix(`${this.settings.podUid}.${this.#n}`));
     for (const each of held.filter(({ tag }) => !this.#inHand.has(tag)))
-      redis.change(({ broker }) => broker.handBack(each));
+      redis.change(({ broker }) => broker.requeue(each));
   }
 
   #inOrder(deliveries: readonly Delivery[]): readonly Delivery[] {
@@ -301,7 +301,7 @@ export class SimulatedWorker {
     if (again.length > 0) await this.#untilDone('publish again', () => this.#publish(again));
     if (this.#diesHere('WorkerDiesBeforeAck')) return this.#never();
     this.#ended.add(delivery.tag);
-    await this.#untilDone('acknowledge', () => this.#release(delivery, isCleared(again)));
+    await this.#untilDone('acknowledge', () => this.#release(delivery, isSuspicionCleared(again)));
   }
 
   async #report(id: string, { header, outcome }: Report): Promise<void> {

@@ -1,10 +1,10 @@
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { goesToStore, joinHeader, joinOf } from '#core/celery/join-header.ts';
+import { shouldUseValueStore, joinHeader, joinOf } from '#core/celery/join-header.ts';
 import { referenceArgumentsHeader, markKey, referenceText } from '#core/celery/large-value.ts';
-import { resolvedText } from '#core/celery/list-parts.ts';
+import { resolveReferences } from '#core/celery/list-parts.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import { goneResults } from '#core/connection/value-store-refusals.ts';
+import { missingResultsMessage } from '#core/connection/value-store-refusals.ts';
 import type { Performed } from './run-message.ts';
 import type { WorkerSurroundings } from './worker-surroundings.ts';
 
@@ -33,7 +33,7 @@ async function given({ results, values }: Around, message: TaskMessage): Promise
     return texts;
   };
   const whole = (text: JsonText): Promise<JsonText> =>
-    resolvedText(text.replaceAll(`{"${markKey}":"${mark}",`, '{\t') as JsonText, { kept, stored: values.stored });
+    resolveReferences(text.replaceAll(`{"${markKey}":"${mark}",`, '{\t') as JsonText, { kept, stored: values.stored });
   try {
     return { ...message, argsText: await whole(message.argsText), kwargsText: await whole(message.kwargsText) };
   } catch (error) {
@@ -43,7 +43,7 @@ async function given({ results, values }: Around, message: TaskMessage): Promise
 }
 
 function gone(id: string): Performed {
-  const text = JSON.stringify({ exc_type: 'ValueUnavailable', exc_message: [goneResults], exc_module: 'arpeggio' });
+  const text = JSON.stringify({ exc_type: 'ValueUnavailable', exc_message: [missingResultsMessage], exc_module: 'arpeggio' });
   return { id, status: 'FAILURE', text };
 }
 
@@ -52,7 +52,7 @@ async function stored({ results, values }: Around, message: TaskMessage, perform
   const join = status === 'SUCCESS' ? joinOf(message.headers.get(joinHeader)) : undefined;
   if (join === undefined) return performed;
   const count = (): Promise<number> => results.data.joins.count(runOf(message), join.key, keyOf(message), text.length);
-  if (!(await goesToStore(join, text.length, count))) return performed;
+  if (!(await shouldUseValueStore(join, text.length, count))) return performed;
   const items = join.isList ? elements(text)?.length : undefined;
   const reference = referenceText({ url: values.put(text as JsonText), bytes: text.length, items });
   return { ...performed, text: reference, isReference: true };

@@ -1,6 +1,6 @@
 import { fail, ok } from '#core/base/result.ts';
 import type { WorkerEnd } from '#io/brokers/broker.ts';
-import type { Census } from '#io/brokers/census.ts';
+import type { TaskHolders } from '#io/brokers/census.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { elements } from '#core/base/json-span.ts';
 import { starmapTask } from '#core/celery/map-call.ts';
@@ -140,7 +140,7 @@ export class WorkerFleet {
   }
 
   /** Each living worker answers what it holds, and how long it has lived. */
-  ask(ids: ReadonlySet<string>): Census {
+  ask(ids: ReadonlySet<string>): TaskHolders {
     const held = this.#workers.flatMap((worker) => worker.heldIds.map((id) => [id, worker.actor.name] as const));
     const uptimes = this.#workers.map((worker) => [worker.actor.name, worker.uptimeMs] as const);
     const workers = uptimes.length === 0 ? fail('no worker hears remote control') : ok(new Map(uptimes));

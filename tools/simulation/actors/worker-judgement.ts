@@ -5,11 +5,11 @@ import { decodeString } from '#core/celery/signature.ts';
 import { encodeMergedOutcome } from '#core/execution/merged-outcome.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
-import { markUnknown } from '#core/celery/unknown-since.ts';
+import { markUnknownTask } from '#core/celery/unknown-since.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { settle, raisedBy } from '#core/execution/settle.ts';
+import { settle, celeryError } from '#core/execution/settle.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
-import { receive, type Received, type Surroundings } from '#worker/runtime/receive.ts';
+import { triageMessage, type TriageDecision, type TriageContext } from '#worker/runtime/receive.ts';
 import type { BodyEnd, Performed } from './run-message.ts';
 
 /** A message as a worker takes it up. */
@@ -30,7 +30,7 @@ export type Judged =
   /** Others may know its task: it goes to the back of its queue, as this text. */
   | { readonly passedOn: string };
 
-export interface WorkerMind extends Pick<Surroundings, 'placeOf'> {
+export interface WorkerMind extends Pick<TriageContext, 'placeOf'> {
   /** It is an unmodified one, which counts no deaths and passes nothing on. */
   readonly isCelery: boolean;
   readonly nowMs: number;
@@ -45,14 +45,14 @@ export function takeUp(delivery: Delivery, { isCelery, nowMs, knows, placeOf }: 
     return { message: decoded.value };
   }
   const tasks = { has: knows, get: () => undefined };
-  const received = receive(delivery, { tasks, isRevoked: () => false, nowMs, ...defined({ placeOf }) });
+  const received = triageMessage(delivery, { tasks, isRevoked: () => false, nowMs, ...defined({ placeOf }) });
   if (received.todo === 'Bury') throw new Error(`a message that no worker can read: ${received.error.message}`);
   if (received.todo === 'Wait' && received.message.eta === null) return { waitMs: received.delayMs };
-  if (received.todo === 'PassOn') return { passedOn: markUnknown(delivery.text, nowMs) };
+  if (received.todo === 'PassOn') return { passedOn: markUnknownTask(delivery.text, nowMs) };
   return begun(received, nowMs);
 }
 
-function begun(received: Exclude<Received, { todo: 'Bury' }>, nowMs: number): TakenUp {
+function begun(received: Exclude<TriageDecision, { todo: 'Bury' }>, nowMs: number): TakenUp {
   const { message } = received;
   if (received.todo !== 'End') return { message };
   if (received.mergedInto !== undefined) return { message, given: endOf(received, nowMs), isMerged: true };
@@ -62,7 +62,7 @@ function begun(received: Exclude<Received, { todo: 'Bury' }>, nowMs: number): Ta
   return ended === undefined ? { message } : { message, given: { end: 'Fails', text: ended.resultText }, isRefused };
 }
 
-function endOf({ message, outcome }: Received & { todo: 'End' }, nowMs: number): BodyEnd {
+function endOf({ message, outcome }: TriageDecision & { todo: 'End' }, nowMs: number): BodyEnd {
   if (outcome.kind === 'Succeeded') return { end: 'Succeeds', text: outcome.resultText };
   if (outcome.kind !== 'Failed') throw new Error(`no simulated survivor ends as ${outcome.kind}`);
   return { end: 'Fails', text: settle(message, outcome, contextAt(nowMs)).ended?.resultText ?? '' };
@@ -85,7 +85,7 @@ export function reportOf({ id, headers }: TaskMessage, { status, text }: Perform
 /** The message with which a task asks to be called again at once. */
 export function calledAgain(message: TaskMessage, nowMs: number): readonly Publication[] {
   const outcome = { kind: 'Retried', afterSeconds: 0, maxRetries: null, isBare: false } as const;
-  const { publish } = settle(message, { ...outcome, ...raisedBy('Reject') }, contextAt(nowMs));
+  const { publish } = settle(message, { ...outcome, ...celeryError('Reject') }, contextAt(nowMs));
   return publish.map((draft) => ({
     queue: draft.queue,
     priority: draft.priority ?? 0,

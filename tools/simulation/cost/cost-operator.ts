@@ -2,7 +2,7 @@ import type { Log } from '#core/base/log.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { AttemptAggregator } from '#operator/attempts/attempt-folder.ts';
-import { ObservedAttempts } from '#operator/attempts/observed-attempts.ts';
+import { AttemptClusterFacts } from '#operator/attempts/observed-attempts.ts';
 import type { OpenConnection } from '#operator/connections/connection-state.ts';
 import { openCosts } from '#operator/cost/open-costs.ts';
 import type { DepthChange } from '#operator/depths/depths.ts';
@@ -89,7 +89,7 @@ export class CostOperator {
     const connection = { ref, results, settings: { resultKeyPrefix: '' } } as OpenConnection;
     const folder = new AttemptAggregator(connection, {
       ...{ ...deps, ...costs, term, sharedConnections: [], history: { maxRuns: 100, maxAgeMs: 3_600_000 } },
-      observed: new ObservedAttempts(deps.reflectors, depths, nowMs),
+      observed: new AttemptClusterFacts(deps.reflectors, depths, nowMs),
       nowMs,
       newToken: () => `${this.actor.name} at ${timeline.nowMs}`,
     });

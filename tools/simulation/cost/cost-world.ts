@@ -1,6 +1,6 @@
 import { isoOf } from '#core/base/iso-date.ts';
 import { dayOf } from '#core/cost/cost-limits.ts';
-import { KeptCosts } from '#io/cost/kept-costs.ts';
+import { CostStore } from '#io/cost/kept-costs.ts';
 import { Actor } from '../kernel/actor.ts';
 import { Chance } from '../kernel/chance.ts';
 import { Faults, type FaultKind } from '../kernel/faults.ts';
@@ -48,7 +48,7 @@ export class CostWorld implements CostSurroundings {
   readonly #self = new Actor('fate');
   readonly #objects: CostObjects;
   readonly #pods: readonly CostPod[];
-  readonly #kept = new KeptCosts({ client: this.redis.client(), prefix: '', namespaceUid: namespace });
+  readonly #kept = new CostStore({ client: this.redis.client(), prefix: '', namespaceUid: namespace });
   /** The runs that have not ended, each with the time from which it begins no more tasks. */
   readonly #open = new Map<string, number>();
   readonly #errors: unknown[] = [];

@@ -1,6 +1,6 @@
 import { encodeTaskId } from '#core/base/task-id.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { AttemptRecord, type AttemptEventWrite } from '#io/attempts/attempt-record.ts';
+import { AttemptEventWriter, type AttemptEventWrite } from '#io/attempts/attempt-record.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { AttemptEventReporter } from '#worker/runtime/attempt-notes.ts';
@@ -117,7 +117,7 @@ export class NotingWorker {
     const perform = (): Promise<void> => {
       if (copy.batch !== undefined)
         for (const each of begun) each.reportedAtMs = Math.min(each.reportedAtMs, this.#nowMs);
-      return new AttemptRecord(redis.client(), '').write(copy);
+      return new AttemptEventWriter(redis.client(), '').write(copy);
     };
     const { pod } = this.#options;
     pod.openWrites += 1;

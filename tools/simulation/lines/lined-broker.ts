@@ -1,7 +1,7 @@
 import { queueKeys } from '#core/celery/queue-key.ts';
 import type { KeyQueuesDepth } from '#io/brokers/broker-depths.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import { tagHead } from '#io/brokers/delivery-tag.ts';
+import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { claimMessages, type ClaimRequest } from '#io/brokers/memory/memory-claim.ts';
 import { MemoryLines } from './memory-lines.ts';
@@ -86,7 +86,7 @@ export class LinedBroker extends MemoryBroker {
     const mayRun = (text: string): boolean => deliveries.length < atOnceWith(text);
     let room = Math.min(most, this.traffic.mayStart(queue) ? atOnceWith(lines.turns.nextEntry?.text) : Infinity);
     while (deliveries.length < room) {
-      const tag = `${tagHead(incarnation)}${queue}:${firstTag + deliveries.length}`;
+      const tag = `${workerTagPrefix(incarnation)}${queue}:${firstTag + deliveries.length}`;
       const taken = lines.take({ worker: incarnation, tag, mayStart: this.traffic.mayStart(queue), mayRun });
       if (taken === undefined) break;
       if (taken.isMerged) this.#mergedTags.add(tag);
@@ -100,6 +100,6 @@ export class LinedBroker extends MemoryBroker {
   }
 
   override countHeld(queue: string): number {
-    return this.heldUnder('').filter((each) => each.queue === queue && !this.#mergedTags.has(each.tag)).length;
+    return this.heldWithTagPrefix('').filter((each) => each.queue === queue && !this.#mergedTags.has(each.tag)).length;
   }
 }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
-import { unbegunHeader, yieldedHeader } from '#core/celery/redelivery.ts';
+import { unstartedHeader, yieldedHeader } from '#core/celery/redelivery.ts';
 import { deathsHeader } from '#core/celery/task-message.ts';
 import type { KeyPath, KeyRules, UniqueRule } from '#core/traffic/key-rules.ts';
 
@@ -61,7 +61,7 @@ export function wayBack(
   const isYielded = headers[yieldedHeader] === before.tag;
   const isRequeued = headers['redelivered'] === true && (isYielded || !(deathsHeader in headers));
   if (isRequeued || (isYielded && key === noKey)) return { isFirst: false };
-  return { score: before.score, isFirst: !isYielded, isUnbegun: isYielded || headers[unbegunHeader] === before.tag };
+  return { score: before.score, isFirst: !isYielded, isUnbegun: isYielded || headers[unstartedHeader] === before.tag };
 }
 
 function keyOf(value: unknown): string {

@@ -57,8 +57,8 @@ export class BoundsJudge {
     const { head, slots, maps } = workflow.stored!;
     const endMs = Math.min(workflow.cancelAskedAtMs, head.begunAtMs - epochMs + (workflow.deadlineMs ?? Infinity));
     const afterMs = nowMs - Math.max(endMs, this.#drivenSinceMs);
-    const isGoingOn = head.cancelled === '' && stageOf(workflow, workflow.stored!) === 'Running';
-    if (afterMs > heardMs && isGoingOn) return `was to end ${afterMs.toFixed(0)} ms ago, and goes on`;
+    const isActive = head.cancelled === '' && stageOf(workflow, workflow.stored!) === 'Running';
+    if (afterMs > heardMs && isActive) return `was to end ${afterMs.toFixed(0)} ms ago, and goes on`;
     let late: string | undefined;
     forEachTaskSlot(workflow.plan, maps, ({ index, path, role }, _member, at) => {
       const slot = readSlot(slots, at);

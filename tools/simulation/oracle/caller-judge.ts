@@ -28,7 +28,7 @@ export class CallerJudge {
   get isOver(): boolean {
     const { broker } = this.#world.broker.data;
     const isAnswered = [...this.#waiting.values()].every(({ isLost }) => isLost);
-    return isAnswered && broker.count(usualQueue) === 0 && broker.heldUnder('').length === 0;
+    return isAnswered && broker.count(usualQueue) === 0 && broker.heldWithTagPrefix('').length === 0;
   }
 
   sent(id: string, mayBeRevoked: boolean): void {
@@ -71,7 +71,7 @@ export class CallerJudge {
   #noteLost(): void {
     const { broker } = this.#world.broker.data;
     const ids = new Set(
-      [...broker.textsOf(usualQueue), ...broker.heldUnder('').map(({ text }) => text)].map(messageId),
+      [...broker.textsOf(usualQueue), ...broker.heldWithTagPrefix('').map(({ text }) => text)].map(messageId),
     );
     for (const [id, caller] of this.#waiting) caller.isLost ||= !ids.has(id);
   }

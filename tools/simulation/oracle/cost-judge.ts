@@ -1,4 +1,4 @@
-import { costParts, emptyPoolUse, type PoolUse } from '#core/cost/charges.ts';
+import { costParts, emptyPoolUsage, type PoolUsage } from '#core/cost/charges.ts';
 import type { RunCost } from '#core/cost/run-cost.ts';
 import type { StatusCost } from '#core/resources/cost.ts';
 import type { Findings } from './findings.ts';
@@ -14,7 +14,7 @@ export interface BookedRun {
 export interface JudgedCosts {
   readonly pods: readonly RealPod[];
   /** By the name of the pool. The tasks of pods that no operator saw are under the empty name. */
-  readonly pools: ReadonlyMap<string, PoolUse>;
+  readonly pools: ReadonlyMap<string, PoolUsage>;
   readonly runs: readonly BookedRun[];
 }
 
@@ -26,7 +26,7 @@ const roundingMs = 100;
 /** P38: holds what is booked at the end to what the pods and their tasks really did. */
 export function judgeCosts(costs: JudgedCosts, findings: Findings): void {
   const { pods, pools, runs } = costs;
-  for (const pod of pods) judgePod(pod, pools.get(pod.pool) ?? emptyPoolUse(), findings);
+  for (const pod of pods) judgePod(pod, pools.get(pod.pool) ?? emptyPoolUsage(), findings);
   const all = [...pools.values()];
   const running = sumOf(all, ({ slots }) => slots.runs + slots.plainTasks);
   judgeRunning(costs, { name: 'all tasks', bookedMs: running, isOwn: () => true }, findings);
@@ -48,7 +48,7 @@ export function judgeCosts(costs: JudgedCosts, findings: Findings): void {
 }
 
 /** The five parts add up to the life of the pod, and nothing is unknown without a cause. */
-function judgePod(pod: RealPod, use: PoolUse, findings: Findings): void {
+function judgePod(pod: RealPod, use: PoolUsage, findings: Findings): void {
   const lifeMs = pod.untilMs - pod.fromMs;
   // Kubernetes tells a later operator the start of a pod in whole seconds.
   const mostMs = lifeMs + lagMs + (sawStart(pod) ? 0 : 1_000);

@@ -1,7 +1,7 @@
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
-import { judgeOf } from '#core/workflow/decide/judge-conditions.ts';
+import { conditionEvaluatorOf } from '#core/workflow/decide/judge-conditions.ts';
 import { memberSlotOf } from '#core/workflow/state/layout.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
@@ -49,7 +49,7 @@ export function stageOf(workflow: WorkflowCase, stored: StoredRun): Evaluation['
 export function evaluationOf({ workflow, stored }: Pick<EndedRun, 'workflow' | 'stored'>): Evaluation {
   const state = stateOf(stored);
   const [namespace = '', name = ''] = workflow.key.split('/');
-  const judge = judgeOf(workflow.plan, state, { name, namespace, uid: workflow.uid });
+  const judge = conditionEvaluatorOf(workflow.plan, state, { name, namespace, uid: workflow.uid });
   return evaluate(workflow.plan, state, { nowTicks: Number.MAX_SAFE_INTEGER, judge });
 }
 

@@ -1,6 +1,6 @@
 import type { Plan } from '#core/canvas/plan.ts';
 import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
-import { begunMapsOf, type BegunMap } from '#core/workflow/state/begun-map.ts';
+import { mapInstancesOf, type MapInstance } from '#core/workflow/state/begun-map.ts';
 import { hasAborted } from '#core/workflow/state/given-up.ts';
 import { forEachTaskSlot, slotOf } from '#core/workflow/state/layout.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
@@ -18,7 +18,7 @@ interface JudgedChange {
 
 /** Nothing is sent within an element that gave up, not even by the change that records it. */
 export function judgeGivenUp({ workflow: { plan }, request, after }: JudgedChange, findings: Findings): void {
-  if (plan.hasFailureBounds !== true) return;
+  if (plan.hasFailureLimits !== true) return;
   for (const { at, isCleanUp } of request.publishes) {
     const { step, member } = stepMemberOfSlot(after.maps, at);
     for (let { parent } = plan.steps[step]!; parent !== -1 && !isCleanUp; { parent } = plan.steps[parent]!) {
@@ -33,7 +33,7 @@ export function judgeMapParallel({ workflow, after }: JudgedChange, findings: Fi
   const { plan, elements, restored } = workflow;
   for (const [index, element] of elements.entries()) {
     if (element.kind !== 'map' || element.maxParallel === undefined) continue;
-    for (const map of begunMapsOf(plan, after.maps, index)) {
+    for (const map of mapInstancesOf(plan, after.maps, index)) {
       const members = membersWith(isInFlight, map, { plan, run: after });
       // Earlier members that run again take their places at once. A later one goes on only with what it had begun.
       const surplus = members.slice(element.maxParallel);
@@ -51,7 +51,7 @@ export function judgeMapParallel({ workflow, after }: JudgedChange, findings: Fi
 /** The members of a map that have a task in such a state, in their order. */
 function membersWith(
   isWanted: (state: SlotState) => boolean,
-  { step: index, first, stride, count }: BegunMap,
+  { step: index, first, stride, count }: MapInstance,
   { plan, run }: { readonly plan: Plan; readonly run: StoredRun },
 ): readonly number[] {
   const isWithin = (step: number): boolean => step !== -1 && (step === index || isWithin(plan.steps[step]!.map));

@@ -1,6 +1,6 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
-import { begunMapAt } from '#core/workflow/state/begun-map.ts';
+import { mapInstanceAt } from '#core/workflow/state/begun-map.ts';
 import { decodeFailure } from '#core/workflow/state/failure.ts';
 import { hasAborted } from '#core/workflow/state/given-up.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
@@ -33,7 +33,7 @@ export function judgeRun(ended: EndedRun): string {
   const reference = referenceOf(workflow.canvas, {
     endOf: (step, member, isNever) => recordedEnd(ended, { step, member }, isNever),
     isCancelled,
-    hasMembers: (step, member) => begunMapAt(workflow.plan, stored.maps, { step, member }) !== undefined,
+    hasMembers: (step, member) => mapInstanceAt(workflow.plan, stored.maps, { step, member }) !== undefined,
     chunksOf: (step, member) => sortedChunks(ended, step, member),
     hasGivenUp: (step, member) => hasAborted(stored.slots, slotOf(workflow.plan, stored.maps, step, member)),
   });
@@ -173,12 +173,12 @@ function judgeStates(ended: EndedRun, { states }: Evaluation, reference: Referen
   const { plan } = workflow;
   for (const [key, count] of reference.members) {
     const [step, member] = key.split('/').map(Number) as [number, number];
-    same('P4', `the members of step ${key}`, begunMapAt(plan, stored.maps, { step, member })?.count, count);
+    same('P4', `the members of step ${key}`, mapInstanceAt(plan, stored.maps, { step, member })?.count, count);
   }
   for (const [key, expected] of reference.states) {
     const [step, member] = key.split('/').map(Number) as [number, number];
     const { map, path } = plan.steps[step]!;
-    if (map !== -1 && begunMapAt(plan, stored.maps, { step: map, member }) === undefined) continue;
+    if (map !== -1 && mapInstanceAt(plan, stored.maps, { step: map, member }) === undefined) continue;
     const is = states[slotOf(plan, stored.maps, step, member)];
     const allowed = expected === 'Skipped' ? standsFromBefore(ended, step, member) : {};
     ended.findings.holdTo('P4', () => same('P4', `the state of ${path}, item ${member},`, is, expected), allowed);

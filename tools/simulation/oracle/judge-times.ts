@@ -1,4 +1,4 @@
-import type { KeptText } from '#core/workflow/state/left-texts.ts';
+import type { RetainedText } from '#core/workflow/state/left-texts.ts';
 import { decodeFailure } from '#core/workflow/state/failure.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
@@ -89,7 +89,7 @@ function judgeGivenUp(ended: EndedRun, reference: Reference, call: ExpectedCall)
   holdToNotEarly(ended, { atMs, dueMs: limit.fromMs }, why);
 }
 
-function givenUpAs(kept: KeptText | undefined): 'expires' | 'waitLimit' | undefined {
+function givenUpAs(kept: RetainedText | undefined): 'expires' | 'waitLimit' | undefined {
   const { exc } = decodeFailure(kept);
   if (!exc.includes('"exc_module":"arpeggio"')) return undefined;
   if (exc.includes('"exc_type":"Expired"')) return 'expires';

@@ -47,7 +47,7 @@ export class KeyHistory {
 
   /** The calls that the broker records as taken, without the merged ones. */
   get booked(): readonly Call[] {
-    const held = this.#world.broker.data.broker.heldUnder('').map(({ text }) => this.#callIn(text));
+    const held = this.#world.broker.data.broker.heldWithTagPrefix('').map(({ text }) => this.#callIn(text));
     return held.filter(({ outcome }) => outcome === undefined);
   }
 
@@ -59,7 +59,7 @@ export class KeyHistory {
 
   noteTake({ tag, text }: Delivery): Take {
     const { broker, oracle, timeline } = this.#world;
-    const booked = new Set(broker.data.broker.heldUnder('').map((each) => each.tag));
+    const booked = new Set(broker.data.broker.heldWithTagPrefix('').map((each) => each.tag));
     for (const each of this.working)
       if (!booked.has(each.tag) && oracle.aftermath.touches(doubting, each.atMs)) this.#doubted.add(each.call.id);
     const take = { call: this.#callIn(text), tag, atMs: timeline.nowMs };

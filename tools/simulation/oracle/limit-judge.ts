@@ -1,5 +1,5 @@
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
-import { rulesText } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { QueueLimits } from '../pools/queue-limits.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { anyFault, losing } from './aftermath.ts';
@@ -49,7 +49,7 @@ export class LimitJudge {
   /** The TaskQueue was written. */
   changed(spec: QueueLimits): void {
     const rules = trafficRulesOf(spec);
-    const text = rules && rulesText(rules);
+    const text = rules && encodeTrafficRules(rules);
     if (this.#changes.at(-1)?.text === text) return;
     this.#changes.push({ atMs: this.#world.timeline.nowMs, spec, limits: limitsOf(spec), text });
   }

@@ -9,7 +9,7 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { decodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
-import type { BeginAnswer, RunKey } from '#io/runs/run-store.ts';
+import type { BeginResponse, RunKey } from '#io/runs/run-store.ts';
 import type { KubeEventInput } from '#io/kube/event-recorder.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 import type { StoreWitness } from '../servers/redis-ports.ts';
@@ -123,7 +123,7 @@ export class Oracle implements StoreWitness {
     return this.#byRun48.get(run48);
   }
 
-  began(uid: string, answer: BeginAnswer): void {
+  began(uid: string, answer: BeginResponse): void {
     const found = this.cases.find((each) => each.uid === uid);
     if (found === undefined) return;
     if (!answer.ok) {

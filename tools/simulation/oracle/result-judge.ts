@@ -1,5 +1,5 @@
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { saysEnded } from '#core/celery/result-meta.ts';
+import { isFinalResult } from '#core/celery/result-meta.ts';
 import { memberSlotOf } from '#core/workflow/state/layout.ts';
 import { hindering, type Aftermath } from './aftermath.ts';
 import type { Findings } from './findings.ts';
@@ -32,7 +32,7 @@ export class ResultJudge {
   stored(id: string, text: string, caseOf: (run48: string) => WorkflowCase | undefined): void {
     const fields = decodeTaskId(id);
     const workflow = fields && caseOf(fields.run48);
-    if (fields === undefined || workflow?.stored === undefined || !saysEnded(text)) return;
+    if (fields === undefined || workflow?.stored === undefined || !isFinalResult(text)) return;
     const at = memberSlotOf(workflow.plan, workflow.stored.maps, fields) ?? -1;
     this.#stored.set(`${workflow.uid}/${attemptKey(fields.round, at, fields.attempt)}`, {
       id,

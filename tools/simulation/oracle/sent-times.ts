@@ -1,4 +1,4 @@
-import { saysEnded } from '#core/celery/result-meta.ts';
+import { isFinalResult } from '#core/celery/result-meta.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import type { CanvasCase, Pushed } from '../sent/canvas-case.ts';
 import type { Surroundings } from '../surroundings.ts';
@@ -21,7 +21,7 @@ export class SentTimes {
   }
 
   stored(id: string, text: string): void {
-    if (saysEnded(text) && !this.#endedAtMs.has(id)) this.#endedAtMs.set(id, this.#world.timeline.nowMs);
+    if (isFinalResult(text) && !this.#endedAtMs.has(id)) this.#endedAtMs.set(id, this.#world.timeline.nowMs);
   }
 
   /** Call it with the first message of a task. */

@@ -1,5 +1,5 @@
 import type { Plan } from '#core/canvas/plan.ts';
-import { begunMapAt } from '#core/workflow/state/begun-map.ts';
+import { mapInstanceAt } from '#core/workflow/state/begun-map.ts';
 import type { StepMember } from '#core/workflow/state/expanded-map.ts';
 import { hasEnded, type SlotState } from '#core/workflow/state/slots.ts';
 import type { Allowed } from './allowances.ts';
@@ -45,7 +45,7 @@ function isHandlerFromBefore(ended: EndedRun, step: number, member: number): boo
   if (losses === 0 || !isHandler(role)) return false;
   const own = sent.filter((each) => each.step === step && each.member === member);
   const { stride = 1, count = Infinity } =
-    (map === -1 ? undefined : begunMapAt(plan, ended.stored.maps, { step: map, member })) ?? {};
+    (map === -1 ? undefined : mapInstanceAt(plan, ended.stored.maps, { step: map, member })) ?? {};
   // Only the number of a member of an inner map contains that of the outer one.
   const outerOf = (each: StepMember): number =>
     plan.steps[each.step]!.map === map ? each.member : each.member % (stride * count);

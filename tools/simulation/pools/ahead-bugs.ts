@@ -1,4 +1,4 @@
-import { ScalingMemory } from '#operator/controllers/worker-pool/scaling-memory.ts';
+import { PoolAutoscaler } from '#operator/controllers/worker-pool/scaling-memory.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import type { Swarm } from '../swarm.ts';
 import { replaced } from '../replaced.ts';
@@ -25,10 +25,10 @@ export const aheadBugs: Readonly<Record<string, PlantedBug>> = {
       ...{ kinds: [], pools: true, canvases, swarm: (drawn) => ({ ...ahead(drawn, 60_000), cancels: 1 }) },
       spoil: () =>
         replaced(
-          ScalingMemory.prototype,
+          PoolAutoscaler.prototype,
           'decide',
           (decide) =>
-            function (this: ScalingMemory, spec, seen, nowMs) {
+            function (this: PoolAutoscaler, spec, seen, nowMs) {
               return decide.call(this, spec, { ...seen, used: seen.ahead ?? 0 }, nowMs);
             },
         ),

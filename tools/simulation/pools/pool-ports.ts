@@ -11,11 +11,11 @@ export type PoolBroker = Pick<
   | 'retire'
   | 'rest'
   | 'resume'
-  | 'answerWhereKnown'
+  | 'storeTaskLocations'
   | 'setRules'
   | 'heldIds'
-  | 'takeBack'
-  | 'keepEnds'
+  | 'requeueFromUnresponsive'
+  | 'recordContainerEnds'
   | 'maintainKeyQueues'
 >;
 

@@ -1,10 +1,10 @@
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
-import type { TakenMessages } from '#io/brokers/broker-depths.ts';
+import type { InFlightCount } from '#io/brokers/broker-depths.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import type { DepthQuestion, DepthReader } from '#operator/depths/depth-reader.ts';
+import type { DepthRequest, DepthReader } from '#operator/depths/depth-reader.ts';
 import type { DepthReading } from '#operator/depths/depth-reading.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { WorkerFleet } from '../actors/worker-fleet.ts';
@@ -225,16 +225,16 @@ export class PoolWorld implements PoolPorts {
       retire: (podUid, end, upTo) =>
         toBroker.call('retire', () => broker.change(({ broker: queues }) => queues.retire(podUid, end, upTo))),
       // No decision depends on the cause of a death.
-      keepEnds: () => Promise.resolve(),
+      recordContainerEnds: () => Promise.resolve(),
       heldIds: (podUid) =>
         toBroker.call('read held ids', () =>
           broker.data.broker
-            .heldUnder('')
+            .heldWithTagPrefix('')
             .filter(({ tag }) => parseTag(tag)?.podUid === podUid)
             .flatMap(({ text }) => messageId(text) ?? []),
         ),
-      takeBack: (podUid) =>
-        toBroker.call('take back', () => broker.change(({ broker: queues }) => queues.takeBack(podUid))),
+      requeueFromUnresponsive: (podUid) =>
+        toBroker.call('take back', () => broker.change(({ broker: queues }) => queues.requeueFromUnresponsive(podUid))),
       rest: (podUids, forMs) =>
         toBroker.call('rest', () => broker.change(({ broker: queues }) => queues.rest(podUids, forMs))),
       resume: (podUids) => toBroker.call('resume', () => broker.change(({ broker: queues }) => queues.resume(podUids))),
@@ -245,13 +245,13 @@ export class PoolWorld implements PoolPorts {
           const lines = broker.change(({ broker: queues }) => queues.tend(queue));
           return { ...lines?.reading(SOON_MS), hasWorkLeft: false };
         }),
-      answerWhereKnown: (answers) =>
+      storeTaskLocations: (answers) =>
         toBroker.call('answer', () => broker.change(({ inquiries }) => inquiries.answer(answers))),
     };
   }
 
   async #read(
-    question: DepthQuestion,
+    question: DepthRequest,
     { client, toBroker, toHome }: { client: Actor; toBroker: Link; toHome: Link },
   ): Promise<DepthReading> {
     const [{ mostByKey, ...depths }, held] = await Promise.all([
@@ -265,7 +265,7 @@ export class PoolWorld implements PoolPorts {
     return reading;
   }
 
-  async #depths({ queues, podUids }: DepthQuestion, client: Actor) {
+  async #depths({ queues, podUids }: DepthRequest, client: Actor) {
     const { faults, broker } = this.#world;
     if (faults.strike('DepthsRefused', client.name) !== undefined) throw new Error('OOM command not allowed');
     const isUnknown = faults.strike('TakenUnknown', client.name) !== undefined;
@@ -329,8 +329,8 @@ export class PoolWorld implements PoolPorts {
   }
 }
 
-function takenOf(tags: readonly string[]): readonly TakenMessages[] {
-  const counts = new Map<string, TakenMessages>();
+function takenOf(tags: readonly string[]): readonly InFlightCount[] {
+  const counts = new Map<string, InFlightCount>();
   for (const { podUid, n, queue } of tags.flatMap((tag) => parseTag(tag) ?? [])) {
     const key = `${podUid}.${n}:${queue}`;
     counts.set(key, { podUid, incarnation: n, queue, count: (counts.get(key)?.count ?? 0) + 1 });

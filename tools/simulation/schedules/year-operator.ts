@@ -95,7 +95,7 @@ async function* watch(request: KubeRequest, { api, timeline, client, faults, lag
       wake();
     });
   };
-  const stop = api.watch(request, { listener, onCut: () => undefined });
+  const stop = api.watch(request, { listener, onKill: () => undefined });
   for (;;) {
     yield* lines.splice(0);
     if (lines.length === 0) await new Promise<void>((resolve) => (wake = resolve));

@@ -1,5 +1,5 @@
 import { CanvasRunRegistry } from '#operator/objectless/objectless-runs.ts';
-import { WorkedTimes } from '#operator/objectless/worked-times.ts';
+import { RunningTimes } from '#operator/objectless/worked-times.ts';
 import { ClientIdResults } from '#operator/runs/given-ids/given-ends.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import { replaced } from '../replaced.ts';
@@ -18,7 +18,7 @@ export const canvasBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       canvasesSent: true,
       kinds: [],
-      spoil: () => replaced(WorkedTimes.prototype, 'look', () => (runs) => [...runs]),
+      spoil: () => replaced(RunningTimes.prototype, 'look', () => (runs) => [...runs]),
     },
   },
   givenIdsStayOpen: {

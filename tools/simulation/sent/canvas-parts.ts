@@ -17,7 +17,7 @@ export function linkedCanvases(redis: FakeRedis, link: Link, tasks: readonly str
     return {
       text,
       remove: () => link.call('remove canvas', () => redis.change(remove)),
-      bury: ({ message }) => Promise.reject(new Error(`a canvas counts as unreadable: ${message}`)),
+      deadLetter: ({ message }) => Promise.reject(new Error(`a canvas counts as unreadable: ${message}`)),
     };
   };
   return {

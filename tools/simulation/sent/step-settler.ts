@@ -1,9 +1,9 @@
 // What a simulated worker does for a step of a worker-driven run. The product decides and performs it. Each call to a server
 // is a separate one, as in a Celery pool, so the worker can die between any two.
-import { keptMs, eventTimes, type AttemptEvent } from '#core/attempts/attempt-note.ts';
+import { eventTtlMs, eventTimes, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import { entries } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
-import { recordIdOf } from '#core/base/task-id.ts';
+import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
@@ -13,7 +13,7 @@ import { stepEndOf } from '#core/execution/settle-step.ts';
 import { canvasHeader, type ClaimVerdict, type StepClaim } from '#core/sent-canvases/step-claim.ts';
 import type { Delivery, Settlement } from '#io/brokers/broker.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
-import { perform, type PerformPorts } from '#worker/runtime/perform.ts';
+import { applyEffects, type ApplyEffectsPorts } from '#worker/runtime/perform.ts';
 import type { Performed } from '../actors/run-message.ts';
 import type { WorkerSurroundings } from '../actors/worker-surroundings.ts';
 import type { Actor } from '../kernel/actor.ts';
@@ -49,7 +49,7 @@ export class StepSettler {
   /** Tells the operator that a task runs for long. Call the returned function when it has ended. */
   noteRunning(message: TaskMessage, queue: string): () => void {
     const { timeline, results: redis } = this.#around;
-    const [{ actor }, { task, retries }, id] = [this.#worker, message, recordIdOf(stepIdOf(message)) ?? ''];
+    const [{ actor }, { task, retries }, id] = [this.#worker, message, latestAttemptEventIdOf(stepIdOf(message)) ?? ''];
     const beganAtMs = Math.floor(epochMs + timeline.nowMs);
     const note: AttemptEvent = { attempt: 'Begun', id: message.id, task, queue, worker: actor.name, retries, beganAtMs };
     const expireIn = (ms: number): (() => void) =>
@@ -57,7 +57,7 @@ export class StepSettler {
     let keep: (() => void) | undefined;
     const tell = (): void => {
       keep?.();
-      keep = expireIn(keptMs.Begun);
+      keep = expireIn(eventTtlMs.Begun);
       if (redis.isUp) redis.change(({ results }) => void results.store([{ id, text: JSON.stringify(note) }]));
       stop = timeline.timer(eventTimes.repeatBegunMs, actor, 'notes an attempt', tell);
     };
@@ -79,8 +79,8 @@ export class StepSettler {
     const step = stepEndOf(message, outcome, native, context);
     const leavings = step === undefined ? native : step.settled(await this.#claim(step.claim));
     const settler = { settle: (settlement: Settlement) => this.#settle(settlement) };
-    const ports = { settler, chords: this.#chords() } as unknown as PerformPorts;
-    await perform(delivery, message, leavings, { ports, context });
+    const ports = { settler, chords: this.#chords() } as unknown as ApplyEffectsPorts;
+    await applyEffects(delivery, message, leavings, { ports, context });
   }
 
   async #claim(claim: StepClaim): Promise<ClaimVerdict> {

@@ -23,7 +23,7 @@ export interface Watching {
   /** Told of each line: events, or the end of history. */
   readonly listener: (line: string) => void;
   /** Told when the server cuts the connection. */
-  readonly onCut: () => void;
+  readonly onKill: () => void;
 }
 
 /** All writes that are not forgotten, and those who watch for the next. */
@@ -52,7 +52,7 @@ export class ApiHistory {
 
   /** Every watch's connection breaks. */
   cut(): void {
-    for (const watch of [...this.#watches]) watch.onCut();
+    for (const watch of [...this.#watches]) watch.onKill();
   }
 
   /** Open watches are told nothing any more. */

@@ -1,6 +1,6 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
-import { resolvedText, type ListSources } from '#core/celery/list-parts.ts';
+import { resolveReferences, type ListSources } from '#core/celery/list-parts.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { Violation } from '../oracle/violation.ts';
 
@@ -28,7 +28,7 @@ export class FakeValues {
     if (this.#texts.size === 0) return run;
     const kept = new Map(run.kept);
     const sources = { stored: this.stored, kept: () => Promise.reject(new Violation('P4', 'a run keeps a range')) };
-    for (const [at, text] of kept) if (typeof text === 'string') kept.set(at, await resolvedText(text, sources));
+    for (const [at, text] of kept) if (typeof text === 'string') kept.set(at, await resolveReferences(text, sources));
     return { ...run, kept };
   }
 }

@@ -1,6 +1,6 @@
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
-import { errorOfAnswer, KubeError } from '#io/kube/kube-error.ts';
-import type { Lane } from '#io/kube/lanes.ts';
+import { errorOfResponse, KubeError } from '#io/kube/kube-error.ts';
+import type { PoolName } from '#io/kube/lanes.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import { Link, type LinkOptions } from '../kernel/link.ts';
 import { refusal, type ApiAnswer } from './api-answer.ts';
@@ -37,7 +37,7 @@ class LinkedKubeClient {
     const calling = this.#within(what, lane, () => this.#disturb(request) ?? api.handle(request));
     const answer = await unlessAborted(calling, request.signal);
     if (answer.status < 300) return answer.body;
-    throw errorOfAnswer(what, answer.status, answer.body, answer.retryAfter);
+    throw errorOfResponse(what, answer.status, answer.body, answer.retryAfter);
   }
 
   async *watch(request: Omit<KubeRequest, 'method' | 'lane'>): AsyncGenerator<string, void, undefined> {
@@ -48,12 +48,12 @@ class LinkedKubeClient {
       return answer;
     });
     const refused = await unlessAborted(opening, request.signal);
-    if (refused !== undefined) throw errorOfAnswer('watch', refused.status, refused.body, refused.retryAfter);
+    if (refused !== undefined) throw errorOfResponse('watch', refused.status, refused.body, refused.retryAfter);
     yield* stream.lines();
   }
 
   /** A renewal that is not answered soon is given up; other calls may take what they need here. */
-  async #within<T>(what: string, lane: Lane, perform: () => T): Promise<T> {
+  async #within<T>(what: string, lane: PoolName, perform: () => T): Promise<T> {
     if (lane !== 'lease') return this.#link().call(what, perform);
     const { timeline, client } = this.#options;
     const { promise, resolve, reject } = Promise.withResolvers<T>();

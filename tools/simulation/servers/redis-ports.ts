@@ -1,17 +1,17 @@
 import { BrokerUnavailable, type Publication } from '#io/brokers/broker.ts';
-import type { Census } from '#io/brokers/census.ts';
+import type { TaskHolders } from '#io/brokers/census.ts';
 import {
   ResultStoreUnavailable,
-  type Hearing,
-  type HearingOptions,
+  type ResultSubscription,
+  type ResultSubscriptionOptions,
   type ResultListener,
   type ResultStore,
 } from '#io/results/result-store.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
-import { RunStoreUnavailable, type BeginAnswer, type RunKey, type RunStore } from '#io/runs/run-store.ts';
-import type { AdvanceAnswer, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
+import { RunStoreUnavailable, type BeginResponse, type RunKey, type RunStore } from '#io/runs/run-store.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
-import type { RestoreAnswer, RestoreRequest } from '#core/workflow/recovery/restore.ts';
+import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import type { RunBroker, RunsCache } from '#operator/runs/ports/run-ports.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { Actor } from '../kernel/actor.ts';
@@ -28,7 +28,7 @@ const reading: ReadonlySet<string> = new Set(['read', 'nowMs', 'revisions']);
 export interface StoreWitness {
   took(shard: number, fence: number, client: string): void;
   /** An operator asked for the run of this Workflow, to begin it or to take it up. */
-  began(uid: string, answer: BeginAnswer): void;
+  began(uid: string, answer: BeginResponse): void;
   /** A run was written back, and is stored as `after`. */
   restored(run: RunKey, request: RestoreRequest, after: StoredRun | undefined): void;
   /** A change is about to be made; answers its number. */
@@ -39,7 +39,7 @@ export interface StoreWitness {
     readonly client: string;
     readonly run: RunKey;
     readonly request: AdvanceRequest;
-    readonly answer: AdvanceAnswer;
+    readonly answer: AdvanceResponse;
     readonly before: StoredRun | undefined;
     readonly after: StoredRun | undefined;
   }): void;
@@ -69,9 +69,9 @@ export function linkedRunStore(
   const changed = async (method: string, args: unknown[], answering: Promise<unknown>): Promise<unknown> => {
     const holding = method === 'restore' ? redis.data.runs.read(args[0] as RunKey) : undefined;
     const [answer, after] = await Promise.all([answering, holding]);
-    if (method === 'restore' && (answer as RestoreAnswer).ok)
+    if (method === 'restore' && (answer as RestoreResponse).ok)
       witness.restored(...(args as [RunKey, RestoreRequest]), after);
-    if (method === 'begin') witness.began((args[0] as { readonly uid: string }).uid, answer as BeginAnswer);
+    if (method === 'begin') witness.began((args[0] as { readonly uid: string }).uid, answer as BeginResponse);
     return detached(answer);
   };
   const store: Record<string, unknown> = { watchServer: (onChanged: () => void) => redis.watch(client, onChanged) };
@@ -89,7 +89,7 @@ async function witnessed(
   const { runs } = redis.data;
   const number = witness.advancing();
   const held = runs.read(run);
-  const answering = redis.change(operate) as Promise<AdvanceAnswer>;
+  const answering = redis.change(operate) as Promise<AdvanceResponse>;
   const holding = runs.read(run);
   const [before, answer, after] = await Promise.all([held, answering, holding]);
   witness.advanced({ number, client: client.name, run, request, answer, before, after });
@@ -109,7 +109,7 @@ function detachedRun(stored: StoredRun): StoredRun {
 }
 
 export interface Subscription {
-  subscribe(listener: ResultListener, options?: HearingOptions): Hearing;
+  subscribe(listener: ResultListener, options?: ResultSubscriptionOptions): ResultSubscription;
 }
 
 /** The result store over a connection, with a subscription beside it. */
@@ -117,7 +117,7 @@ export function linkedResults(redis: FakeRedis, link: Link, subscription: Subscr
   return {
     store: (writes) => link.call('store results', () => redis.change(({ results }) => results.store(writes))),
     read: (ids) => link.call('read results', () => redis.data.results.read(ids)),
-    glance: (ids) => link.call('glance at results', () => redis.data.results.glance(ids)),
+    preview: (ids) => link.call('glance at results', () => redis.data.results.preview(ids)),
     forget: (ids, options) =>
       link.call('forget results', () => redis.change(({ results }) => results.forget(ids, options))),
     subscribe: (listener, options) => subscription.subscribe(listener, options),
@@ -130,10 +130,10 @@ export function linkedCache(redis: FakeRedis, link: Link): RunsCache {
     store: {
       find: (questions) => link.call('find in cache', () => redis.change(({ cache }) => cache.find(questions))),
       peek: (questions) => link.call('peek at cache', () => redis.change(({ cache }) => cache.peek(questions))),
-      keep: (entries) =>
+      put: (entries) =>
         link.call('keep in cache', () =>
           redis.refused === undefined
-            ? redis.change(({ cache }) => cache.keep(entries))
+            ? redis.change(({ cache }) => cache.put(entries))
             : { refused: entries.length, evicted: 0 },
         ),
       dropValues: (folders) =>
@@ -159,7 +159,7 @@ export function linkedPastRuns(redis: FakeRedis, link: Link): TermPorts['pastRun
 /** Workers as remote control reaches them. */
 export interface AskedWorkers {
   readonly revoke: (ids: ReadonlySet<string>) => void;
-  readonly ask: (ids: ReadonlySet<string>) => Census;
+  readonly ask: (ids: ReadonlySet<string>) => TaskHolders;
 }
 
 /** Where messages are, over a connection to their broker. */

@@ -41,11 +41,11 @@ export class WatchStream {
   /** At the server. */
   begin(): void {
     const { api, timeline, client } = this.#options;
-    const onCut = (): void => {
+    const onKill = (): void => {
       // Told to the client, which may be asleep: it learns when it wakes.
       timeline.in(0, client, 'watch cut', () => this.#fail(new KubeError('Unreachable', 'the watch was cut')));
     };
-    this.#stop = api.watch(this.#request, { listener: (line) => this.#send(line), onCut });
+    this.#stop = api.watch(this.#request, { listener: (line) => this.#send(line), onKill });
     this.#bookmarkLater();
   }
 

@@ -38,22 +38,22 @@ export class WatchedBroker extends LinedBroker {
     void this.withdraw(queue, ids);
   }
 
-  override handBack(delivery: Delivery): void {
-    this.#noting(() => super.handBack(delivery));
+  override requeue(delivery: Delivery): void {
+    this.#noting(() => super.requeue(delivery));
   }
 
-  override restoreGone(...given: Parameters<LinedBroker['restoreGone']>): Promise<number> {
-    return this.#noting(() => super.restoreGone(...given));
+  override requeueFromDeadWorkers(...given: Parameters<LinedBroker['requeueFromDeadWorkers']>): Promise<number> {
+    return this.#noting(() => super.requeueFromDeadWorkers(...given));
   }
 
-  override takeBack(podUid: string): Promise<number> {
-    return this.#noting(() => super.takeBack(podUid));
+  override requeueFromUnresponsive(podUid: string): Promise<number> {
+    return this.#noting(() => super.requeueFromUnresponsive(podUid));
   }
 
-  #noting<T>(handBack: () => T): T {
-    const before = this.heldUnder('');
-    const answer = handBack();
-    const after = new Set(this.heldUnder(''));
+  #noting<T>(requeue: () => T): T {
+    const before = this.heldWithTagPrefix('');
+    const answer = requeue();
+    const after = new Set(this.heldWithTagPrefix(''));
     const atMs = this.#nowMs();
     for (const each of before) if (!after.has(each)) this.#handedBack.push({ queue: each.queue, atMs });
     return answer;

@@ -3,9 +3,9 @@ import type { Timers } from '#core/base/timers.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { Lease } from '#io/kube/lease.ts';
 import type { ObjectName } from '#io/kube/object.ts';
-import { leaseTimes, runLeaderGate } from '#operator/control/leader-gate.ts';
-import { divideWork } from '#operator/shares/divide-work.ts';
-import { LocalPartition, type Copy } from '#operator/shares/own-share.ts';
+import { leaseTimes, runLeaderElection } from '#operator/control/leader-gate.ts';
+import { runPartitioned } from '#operator/shares/divide-work.ts';
+import { LocalPartition, type WatchCache } from '#operator/shares/own-share.ts';
 import { allNamespaces, type Partition } from '#operator/shares/share.ts';
 import { ObjectCopy } from '../actors/object-copy.ts';
 import type { Division } from './division.ts';
@@ -17,7 +17,7 @@ export interface GateParts {
   readonly timers: Timers;
   readonly nowMs: () => number;
   readonly pod: string;
-  readonly copies: readonly Copy[];
+  readonly copies: readonly WatchCache[];
   readonly connected: () => ReadonlySet<string>;
   /** Planted bugs stand between the gate and a plain Lease. */
   readonly planted: (lease: Lease) => Lease;
@@ -31,7 +31,7 @@ export function plainGate(name: ObjectName, identity: string): Gate {
   return ({ client, log, timers, nowMs, planted, lead }, signal) => {
     const { durationSeconds } = leaseTimes;
     const lease = planted(new Lease({ client, name, identity, durationSeconds, nowMs, timers }));
-    return runLeaderGate({ lease, log, timers, lead: (term, is) => lead(term, is, allNamespaces) }, signal);
+    return runLeaderElection({ lease, log, timers, lead: (term, is) => lead(term, is, allNamespaces) }, signal);
   };
 }
 
@@ -42,6 +42,6 @@ export function dividingGate(name: ObjectName, unique: string, { neighbours, bus
     const share = new LocalPartition([...copies, ofNeighbours], timers);
     const config = { sharedConnections: [], busyNamespaces: busy };
     const options = { lease: { client, name, pod, unique, nowMs }, share, config, log, timers, connected };
-    return divideWork({ ...options, lead: (term, is) => lead(term, is, share) }, signal);
+    return runPartitioned({ ...options, lead: (term, is) => lead(term, is, share) }, signal);
   };
 }

@@ -1,4 +1,4 @@
-import { handedOver, noPartitions } from '#core/shares/shares.ts';
+import { completeMoves, noPartitions } from '#core/shares/shares.ts';
 import { SharedLease } from '#io/kube/shared-lease.ts';
 import { partitionTimes } from '#operator/shares/hold-share.ts';
 import type { PlantedBug } from '../planted-bug.ts';
@@ -25,14 +25,14 @@ export const shareBugs: Readonly<Record<string, PlantedBug>> = {
 function takingAtOnce(): () => void {
   const change = Reflect.get(SharedLease.prototype, 'change');
   SharedLease.prototype.change = function (next) {
-    return change.call(this, handedOver(next, [...next.moves.keys()]));
+    return change.call(this, completeMoves(next, [...next.moves.keys()]));
   };
   return () => (SharedLease.prototype.change = change);
 }
 
 function neverSpreading(): () => void {
   const usual = { ...partitionTimes };
-  Object.assign(partitionTimes, { spreadAfterMs: Infinity });
+  Object.assign(partitionTimes, { rebalanceAfterMs: Infinity });
   return () => Object.assign(partitionTimes, usual);
 }
 

@@ -9,7 +9,7 @@ import { dividingGate } from './operator-gate.ts';
 const releasedName = 'operator-released';
 
 /** By then a crashed pod has started again, silent operators are removed, and the work is spread. */
-const evenWithinMs = 8_000 + 15_000 + partitionTimes.spreadAfterMs;
+const evenWithinMs = 8_000 + 15_000 + partitionTimes.rebalanceAfterMs;
 
 /**
  * Operators divide the namespaces by the product's own Lease, while they join and are rolled out. An operator that does

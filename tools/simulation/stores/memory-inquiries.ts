@@ -1,4 +1,4 @@
-import type { TaskLocationStatus, TaskAnswer, UnknownTask } from '#io/brokers/task-places.ts';
+import type { TaskLocationStatus, TaskLocationReply, UnknownTask } from '#io/brokers/task-places.ts';
 
 /** How long questions are kept. */
 const ASKED_MS = 30_000;
@@ -30,7 +30,7 @@ export class MemoryInquiries {
     return known === undefined ? { askedAtMs } : { askedAtMs, known };
   }
 
-  answer(answers: readonly TaskAnswer[]): void {
+  answer(answers: readonly TaskLocationReply[]): void {
     for (const { queue, task, place, atMs } of answers)
       this.#answers.set(JSON.stringify([queue, task]), { place, atMs });
   }

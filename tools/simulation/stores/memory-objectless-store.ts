@@ -4,8 +4,8 @@ import {
   trimBatchSize,
   endListOf,
   promisedBatchSize,
-  rememberedMs,
-  rememberedNames,
+  recentNameTtlMs,
+  maxRecentNames,
   type CanvasRunTransaction,
   type CanvasRunStore,
   type CanvasRunWrite,
@@ -14,7 +14,7 @@ import {
   type ListedCanvasRun,
 } from '#io/objectless/objectless-store.ts';
 import { oldestFirst, type CanvasRunRequest, type RunListQuery } from '#io/objectless/run-queries.ts';
-import { headText, parseRun, specText } from '#io/objectless/objectless-text.ts';
+import { headText, parseCanvasRun, specText } from '#io/objectless/objectless-text.ts';
 import { MemoryRecordStore, type RecordSurroundings } from './memory-record-store.ts';
 import { findEntry, removeEntry } from './record-data.ts';
 import { noObjectlessData, type Entry } from './objectless-data.ts';
@@ -33,7 +33,7 @@ export class MemoryObjectlessStore implements CanvasRunStore {
     const older = this.#on(shelf).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
     const page = older.toReversed().slice(0, most);
     return Promise.resolve(
-      page.flatMap(({ atMs, head }) => [parseRun(head) ?? []].flat().map((run) => ({ atMs, run }))),
+      page.flatMap(({ atMs, head }) => [parseCanvasRun(head) ?? []].flat().map((run) => ({ atMs, run }))),
     );
   }
 
@@ -44,7 +44,7 @@ export class MemoryObjectlessStore implements CanvasRunStore {
 
   read(name: string): Promise<StoredCanvasRun | undefined> {
     const entry = this.data.entries.get(name);
-    return Promise.resolve(entry && parseRun(entry.head, entry.spec));
+    return Promise.resolve(entry && parseCanvasRun(entry.head, entry.spec));
   }
 
   apart(uid: string): Promise<string | undefined> {
@@ -60,7 +60,7 @@ export class MemoryObjectlessStore implements CanvasRunStore {
   }
 
   load(): ReturnType<CanvasRunStore['load']> {
-    const runs = this.#on('Live').flatMap(({ head, spec }) => parseRun(head, spec) ?? []);
+    const runs = this.#on('Live').flatMap(({ head, spec }) => parseCanvasRun(head, spec) ?? []);
     return Promise.resolve({ revision: this.data.revision, runs });
   }
 
@@ -68,9 +68,9 @@ export class MemoryObjectlessStore implements CanvasRunStore {
     const { revision, taken } = this.data;
     if (revision !== from) return Promise.resolve('Outdated');
     this.data.revision = to;
-    for (const [name, atMs] of taken) if (atMs < nowMs - rememberedMs) taken.delete(name);
+    for (const [name, atMs] of taken) if (atMs < nowMs - recentNameTtlMs) taken.delete(name);
     const refused = writes.flatMap((write, at) => (this.#make(write, nowMs) ? [] : [at]));
-    for (const name of [...taken.keys()].slice(0, -rememberedNames)) taken.delete(name);
+    for (const name of [...taken.keys()].slice(0, -maxRecentNames)) taken.delete(name);
     return Promise.resolve({ refused });
   }
 
@@ -105,11 +105,11 @@ export class MemoryObjectlessStore implements CanvasRunStore {
     return Promise.resolve([...this.data.entries.values()].map(({ uid }) => uid));
   }
 
-  apartUids(): Promise<readonly string[]> {
+  offloadedUids(): Promise<readonly string[]> {
     return Promise.resolve([...this.data.apart.keys()]);
   }
 
-  removeApart(uid: string): Promise<void> {
+  removeOffloadedCanvas(uid: string): Promise<void> {
     this.data.apart.delete(uid);
     return Promise.resolve();
   }

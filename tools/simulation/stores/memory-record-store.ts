@@ -2,7 +2,7 @@
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
-import { isComplete, type RunRecord } from '#core/sent-canvases/run-record.ts';
+import { isRecordComplete, type RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
 import { oldestFirst, type CanvasRunRequest, type RunListCursor } from '#io/objectless/run-queries.ts';
 import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '#io/sent-canvases/record-store.ts';
@@ -11,7 +11,7 @@ import type {
   BacklogEntry,
   FinishedRun,
   NewRecord,
-  Poll,
+  RecordPoll,
   PollRequest,
 } from '#io/sent-canvases/record-store.ts';
 import type { RecordStore, StepClaims } from '#io/sent-canvases/record-store.ts';
@@ -92,7 +92,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     return Promise.resolve(true);
   }
 
-  poll({ hints, scan, taskQueues }: PollRequest): Promise<Poll> {
+  poll({ hints, scan, taskQueues }: PollRequest): Promise<RecordPoll> {
     const { attention } = this.#data;
     const live = this.#in('Live');
     const asking = [...attention].slice(0, ATTENTION_BATCH_SIZE);
@@ -201,7 +201,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     const earlier = record.claims.get(step);
     if (earlier === undefined) {
       entry.record = { ...record, claims: new Map(record.claims).set(step, { outcome, atMs: this.#around.nowMs() }) };
-      if (outcome !== 'Succeeded' || isComplete(entry.record)) this.#data.attention.add(record.name);
+      if (outcome !== 'Succeeded' || isRecordComplete(entry.record)) this.#data.attention.add(record.name);
       return 'Granted';
     }
     const isStored = this.#hasResult(stepId, ['SUCCESS', 'FAILURE']);

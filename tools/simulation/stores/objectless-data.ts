@@ -1,4 +1,4 @@
-import type { Asked, CanvasRunList } from '#io/objectless/objectless-store.ts';
+import type { PendingRunRequest, CanvasRunList } from '#io/objectless/objectless-store.ts';
 import { noRecordData, type RecordData } from './record-data.ts';
 
 export interface Entry {
@@ -18,7 +18,7 @@ export interface ObjectlessData {
   revision: string;
   readonly entries: Map<string, Entry>;
   readonly taken: Map<string, number>;
-  readonly asked: Map<string, Asked>;
+  readonly asked: Map<string, PendingRunRequest>;
   readonly apart: Map<string, string>;
   readonly records: RecordData;
 }

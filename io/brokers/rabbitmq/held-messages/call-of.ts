@@ -4,12 +4,12 @@ import { createHash } from 'node:crypto';
 import { stringOf } from '#core/base/json-fields.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { pythonRepr } from '#core/celery/python-repr.ts';
-import { beatSendingHeader, sentAgainHeader } from '#core/celery/task-message.ts';
+import { beatSendingHeader, resentHeader } from '#core/celery/task-message.ts';
 import { decompressedText } from '../../../compression/decompress.ts';
 import { messageId } from '../../message-text.ts';
 
 /** Together with the body, these headers distinguish a task from its replacement, which has the same id and retries. */
-export const tellingHeaders: readonly string[] = ['task', 'parent_id', 'replaced_task_nesting', 'eta'];
+export const identityHeaders: readonly string[] = ['task', 'parent_id', 'replaced_task_nesting', 'eta'];
 
 /** The identity that all copies of a message share. */
 export interface Call {
@@ -25,14 +25,14 @@ interface Envelope {
 }
 
 /** The same as `call_of` in the launcher's `record_entries.py`. A text without an id is known by `otherwise`. */
-export function callOf(text: string, otherwise: string): Call {
+export function callOf(text: string, fallbackId: string): Call {
   const { body, headers: given } = envelopeIn(text);
   const headers = given ?? {};
-  const id = (stringOf(headers['id']) ?? messageId(text) ?? otherwise).toWellFormed();
-  const digest = createHash('sha256').update(pythonRepr(tellingHeaders.map((name) => headers[name])));
+  const id = (stringOf(headers['id']) ?? messageId(text) ?? fallbackId).toWellFormed();
+  const digest = createHash('sha256').update(pythonRepr(identityHeaders.map((name) => headers[name])));
   digest.update(contentOf(stringOf(body) ?? '', stringOf(headers['compression'])));
   // A dead letter that is sent again is a new call.
-  if (sentAgainHeader in headers) digest.update(pythonRepr(headers[sentAgainHeader]));
+  if (resentHeader in headers) digest.update(pythonRepr(headers[resentHeader]));
   const call = `${id}.${Math.trunc(Number(headers['retries'])) || 0}#${digest.digest('hex').slice(0, 16)}`;
   return { id, call, sending: stringOf(headers[beatSendingHeader])?.toWellFormed() };
 }

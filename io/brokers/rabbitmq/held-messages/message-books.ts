@@ -9,7 +9,7 @@ import { redisScript, type RedisScript } from '../../../redis/redis-script.ts';
 import type { BrokerKeys } from '../../broker-keys.ts';
 import { finishOnRabbitLua, keepOnRabbitLua, takeFromRabbitLua } from '../../lua-scripts.ts';
 import { endsWithResult } from '../../message-text.ts';
-import { answered } from '../../redis/answered.ts';
+import { withBrokerErrors } from '../../redis/answered.ts';
 import type { Call } from './call-of.ts';
 
 const [take, finish, keep] = [
@@ -45,24 +45,24 @@ export interface TaggedMessage extends Call {
 /** What to do with a message: see `take.lua`. */
 export type Verdict = 'Run' | 'Withdrawn' | 'Copy' | 'Held' | 'Ended' | 'Shut' | 'Park';
 
-export interface Entered {
+export interface RecordedMessage {
   readonly verdict: Verdict;
   /** The message, with headers about what happened to the workers that held it before. */
   readonly text: string;
 }
 
 /** See `finish.lua`. */
-export interface Finished extends Pick<TaggedMessage, 'tag' | 'call'> {
+export interface FinishedMessage extends Pick<TaggedMessage, 'tag' | 'call'> {
   readonly overSeconds: number;
   readonly leavesBook?: boolean;
 }
 
-export type Answer =
+export type VerdictReply =
   | { readonly verdict: Verdict }
   | { readonly verdict: 'Unsure'; readonly copies: number }
   | { readonly verdict: 'Lost'; readonly headers: string };
 
-interface Asked extends TaggedMessage {
+interface VerdictRequest extends TaggedMessage {
   readonly knownCopies?: number;
   readonly knowsLoss?: boolean;
 }
@@ -80,31 +80,31 @@ export class InFlightRecorder {
   readonly #client: Redis;
   readonly #recordKeys: readonly string[];
   /** The scripts' argument `worker` (`calls.lua`). The script that finishes messages needs fewer of its fields. */
-  readonly #worker: string;
-  readonly #finisher: string;
+  readonly #workerJson: string;
+  readonly #finishWorkerJson: string;
 
   constructor({ client, keys, podUid, resultPrefix }: InFlightRecorderOptions) {
     this.#client = client;
     this.#recordKeys = [keys.unacked, keys.unackedIndex];
     const finisher = { prefix: keys.list(''), bookReturns: true, resultIsLast: true, olderFormat: 'Attempts' };
     const results = resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix;
-    this.#finisher = JSON.stringify(finisher);
-    this.#worker = JSON.stringify({ ...finisher, pod: podUid, results });
+    this.#finishWorkerJson = JSON.stringify(finisher);
+    this.#workerJson = JSON.stringify({ ...finisher, pod: podUid, results });
   }
 
   /** Records messages, and returns a verdict for each. May be repeated after an error. */
-  async enter(messages: readonly TaggedMessage[]): Promise<readonly Entered[]> {
-    return messages.length === 0 ? [] : this.#enter(messages);
+  async record(messages: readonly TaggedMessage[]): Promise<readonly RecordedMessage[]> {
+    return messages.length === 0 ? [] : this.#record(messages);
   }
 
   /**
    * Records messages again after Redis has lost them. Returns those that still belong to this worker. The others were
    * requeued.
    */
-  async keep<T extends TaggedMessage>(held: readonly T[]): Promise<readonly T[]> {
+  async restore<T extends TaggedMessage>(held: readonly T[]): Promise<readonly T[]> {
     if (held.length === 0) return [];
     const messages = held.map(({ tag, call, queue }) => ({ tag, call, queue }));
-    const areKept = await this.#ask<boolean>(keep, { messages, canStop: true }, held);
+    const areKept = await this.#runScript<boolean>(keep, { messages, canStop: true }, held);
     return held.filter((_each, at) => areKept[at]);
   }
 
@@ -112,34 +112,34 @@ export class InFlightRecorder {
    * Records that this worker has finished with messages. A later call can only extend the time for which their copies
    * are dropped.
    */
-  async finish(finished: readonly Finished[]): Promise<void> {
+  async finish(finished: readonly FinishedMessage[]): Promise<void> {
     if (finished.length === 0) return;
     const messages = finished.map(({ tag, call, overSeconds, leavesBook }) => ({ tag, call, overSeconds, leavesBook }));
-    await answered(finish.run(this.#client, this.#recordKeys, [this.#finisher, JSON.stringify({ messages })]));
+    await withBrokerErrors(finish.run(this.#client, this.#recordKeys, [this.#finishWorkerJson, JSON.stringify({ messages })]));
   }
 
-  async #enter(asked: readonly Asked[]): Promise<readonly Entered[]> {
-    const answers = await this.#ask<Answer>(take, { messages: asked.map(requestOf), nowMs: Date.now() }, asked);
-    return Promise.all(asked.map((each, at) => this.#follow(each, answers[at] ?? { verdict: 'Run' })));
+  async #record(requested: readonly VerdictRequest[]): Promise<readonly RecordedMessage[]> {
+    const replies = await this.#runScript<VerdictReply>(take, { messages: requested.map(requestOf), nowMs: Date.now() }, requested);
+    return Promise.all(requested.map((each, at) => this.#resolveVerdict(each, replies[at] ?? { verdict: 'Run' })));
   }
 
-  async #follow(message: Asked, answer: Answer): Promise<Entered> {
+  async #resolveVerdict(message: VerdictRequest, reply: VerdictReply): Promise<RecordedMessage> {
     const { text } = message;
-    const again = async (more: Partial<Asked>): Promise<Entered> =>
-      (await this.#enter([{ ...message, ...more }]))[0] ?? { verdict: 'Run', text };
-    if (answer.verdict === 'Lost') return again({ knowsLoss: true, text: withHeaders(text, answer.headers) });
-    if (answer.verdict !== 'Unsure') return { verdict: answer.verdict, text };
+    const again = async (more: Partial<VerdictRequest>): Promise<RecordedMessage> =>
+      (await this.#record([{ ...message, ...more }]))[0] ?? { verdict: 'Run', text };
+    if (reply.verdict === 'Lost') return again({ knowsLoss: true, text: withHeaders(text, reply.headers) });
+    if (reply.verdict !== 'Unsure') return { verdict: reply.verdict, text };
     const isOurs = (await message.isStillOurs?.()) ?? true;
-    return isOurs ? again({ knownCopies: answer.copies }) : { verdict: 'Ended', text };
+    return isOurs ? again({ knownCopies: reply.copies }) : { verdict: 'Ended', text };
   }
 
-  async #ask<T>(script: RedisScript, request: object, messages: readonly TaggedMessage[]): Promise<readonly T[]> {
+  async #runScript<T>(script: RedisScript, request: object, messages: readonly TaggedMessage[]): Promise<readonly T[]> {
     const args = [
-      this.#worker,
+      this.#workerJson,
       JSON.stringify(request),
-      ...messages.map((each) => (each.isLined === true && script === take ? '' : heldEntry(each))),
+      ...messages.map((each) => (each.isLined === true && script === take ? '' : unackedEntry(each))),
     ];
-    return JSON.parse((await answered(script.run(this.#client, this.#recordKeys, args))) as string) as T[];
+    return JSON.parse((await withBrokerErrors(script.run(this.#client, this.#recordKeys, args))) as string) as T[];
   }
 }
 
@@ -154,15 +154,15 @@ export function mayBeCopy({
   return isRedelivered || text.includes('"redelivered":true');
 }
 
-function requestOf(asked: Asked): object {
-  const { tag, call, id, queue, text, sending, isAgain, isLined, knownCopies, knowsLoss } = asked;
+function requestOf(requested: VerdictRequest): object {
+  const { tag, call, id, queue, text, sending, isAgain, isLined, knownCopies, knowsLoss } = requested;
   if (isLined === true) return { tag, call, id, queue, isLined };
   const ofCopy = isAgain ? { isAgain, knowsLoss, endsWithResult: endsWithResult(text) } : {};
   return { tag, call, id, queue, sending, knownCopies, ...ofCopy };
 }
 
 /** The entry in kombu's key `unacked`, as on a Redis broker. */
-function heldEntry({ queue, text }: TaggedMessage): string {
+function unackedEntry({ queue, text }: TaggedMessage): string {
   const message = /^\s*\{[^]*\}\s*$/.test(text) ? text : JSON.stringify(text);
   return `[${message}, "", ${JSON.stringify(queue)}]`;
 }

@@ -6,7 +6,7 @@
 import { failedReason } from '#core/execution/failed-letter.ts';
 import type { Settlement } from '../../broker.ts';
 
-export function isOnlyRelease({ publications, results }: Settlement): boolean {
+export function isAckOnly({ publications, results }: Settlement): boolean {
   return publications.length === 0 && results.length === 0;
 }
 
@@ -14,6 +14,6 @@ export function isOnlyRelease({ publications, results }: Settlement): boolean {
  * A user may send a dead letter again, so its message must not be recorded as ended. The exception is a failed task,
  * whose dead letter comes back as a new call that no such record blocks.
  */
-export function isOver({ deadLetters }: Settlement): boolean {
+export function dropsLaterCopies({ deadLetters }: Settlement): boolean {
   return deadLetters.every(({ reason }) => reason === failedReason);
 }

@@ -3,17 +3,17 @@
 // or requeued.
 import { processTimers, abortableSleep } from '../../../process-timers.ts';
 
-const ASK_AGAIN_MS = 500;
+const RECHECK_MS = 500;
 /** A worker that has not rechecked a copy by then is full or cordoned. Another worker may have a free slot. */
-const GIVE_BACK_MS = 2_000;
+const REQUEUE_AFTER_MS = 2_000;
 
 export class WaitingCopies<Message> {
   /** The oldest first. */
   readonly #waiting = new Map<Message, { readonly dueMs: number; readonly cancel: () => void }>();
-  readonly #giveBack: (message: Message) => void;
+  readonly #requeue: (message: Message) => void;
 
-  constructor(giveBack: (message: Message) => void) {
-    this.#giveBack = giveBack;
+  constructor(requeue: (message: Message) => void) {
+    this.#requeue = requeue;
   }
 
   get isEmpty(): boolean {
@@ -21,11 +21,11 @@ export class WaitingCopies<Message> {
   }
 
   add(message: Message): void {
-    const cancel = processTimers.after(GIVE_BACK_MS, () => {
+    const cancel = processTimers.after(REQUEUE_AFTER_MS, () => {
       this.#waiting.delete(message);
-      this.#giveBack(message);
+      this.#requeue(message);
     });
-    this.#waiting.set(message, { dueMs: processTimers.nowMs() + ASK_AGAIN_MS, cancel });
+    this.#waiting.set(message, { dueMs: processTimers.nowMs() + RECHECK_MS, cancel });
   }
 
   /** Removes and returns the copies that are due for a recheck. */

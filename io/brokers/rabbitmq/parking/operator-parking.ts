@@ -4,17 +4,17 @@ import { processTimers } from '../../../process-timers.ts';
 import type { BrokerDepths, KeyQueuesDepth } from '../../broker-depths.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import type { OperatorBroker } from '../../operator-broker.ts';
-import { answered } from '../../redis/answered.ts';
+import { withBrokerErrors } from '../../redis/answered.ts';
 import type { AmqpTransport } from '../amqp-transport.ts';
 import type { QueueCounts } from '../queue-counter.ts';
 import { QueueParker } from './queue-parker.ts';
-import { unparkSome, type UnparkPorts } from './unparked-messages.ts';
+import { unparkBatch, type UnparkPorts } from './unparked-messages.ts';
 
 /**
  * A parker ends when its queue was not maintained for this long: the operator's term has ended, or no pool serves the
  * queue.
  */
-const WANTED_MS = 10_000;
+const PARKER_TTL_MS = 10_000;
 
 export interface OperatorParkingOptions extends UnparkPorts {
   readonly transport: Pick<AmqpTransport, 'tap' | 'count' | 'compare' | 'waiting'>;
@@ -32,9 +32,9 @@ export class OperatorParking {
   }
 
   /** See `OperatorBroker.tendLines`. */
-  async tend(queue: string): ReturnType<OperatorBroker['maintainKeyQueues']> {
+  async maintain(queue: string): ReturnType<OperatorBroker['maintainKeyQueues']> {
     const { books } = this.#options;
-    const sent = await unparkSome(this.#options, queue);
+    const sent = await unparkBatch(this.#options, queue);
     if (sent === 'Lined') {
       this.#keepParking(queue);
       const [reading, failure] = [await books.maintainKeyQueues(queue), this.#parkers.get(queue)?.parker.failure];
@@ -45,14 +45,14 @@ export class OperatorParking {
     // messages.
     await this.#parkers.get(queue)?.parker.close();
     if (sent > 0 || (await books.maintainKeyQueues(queue)).hasWorkLeft) return { hasWorkLeft: true };
-    return { hasWorkLeft: (await unparkSome(this.#options, queue)) !== 0 };
+    return { hasWorkLeft: (await unparkBatch(this.#options, queue)) !== 0 };
   }
 
   /** RabbitMQ's counts as they would be without the parker. */
   countsOf(queue: string, { waiting, listeners }: QueueCounts): QueueCounts {
     const { parker } = this.#parkers.get(queue) ?? {};
-    const own = parker?.isListening === true ? 1 : 0;
-    return { waiting: waiting + (parker?.waiting ?? 0), listeners: Math.max(0, listeners - own) };
+    const parkerConsumers = parker?.isListening === true ? 1 : 0;
+    return { waiting: waiting + (parker?.waiting ?? 0), listeners: Math.max(0, listeners - parkerConsumers) };
   }
 
   /** The depths of the per-key queues, including the messages that are still in RabbitMQ. */
@@ -71,7 +71,7 @@ export class OperatorParking {
   }
 
   #keepParking(queue: string): void {
-    const wanted = { untilMs: processTimers.nowMs() + WANTED_MS };
+    const wanted = { untilMs: processTimers.nowMs() + PARKER_TTL_MS };
     const known = this.#parkers.get(queue);
     if (known?.parker.hasEnded === false) known.wanted.untilMs = wanted.untilMs;
     if (known?.parker.hasEnded === false || this.#isClosed) return;
@@ -92,7 +92,7 @@ export class OperatorParking {
    */
   async #findMaxPriority(queue: string): Promise<number | undefined> {
     const { client, prefix, transport } = this.#options;
-    const hasDeclaration = (await answered(client.hexists(new BrokerKeys(prefix).queueDeclarations, queue))) === 1;
+    const hasDeclaration = (await withBrokerErrors(client.hexists(new BrokerKeys(prefix).queueDeclarations, queue))) === 1;
     if (hasDeclaration || !(await transport.waiting([queue])).has(queue)) return undefined;
     const difference = await transport.compare({ queue });
     return Number(/^x-max-priority .* and '(\d+)'/.exec(difference ?? '')?.[1] ?? 0) || undefined;

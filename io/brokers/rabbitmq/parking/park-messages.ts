@@ -4,19 +4,19 @@ import type { Redis } from 'ioredis';
 import { processTimers } from '../../../process-timers.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { parkFromRabbitLua } from '../../lua-scripts.ts';
-import { answered } from '../../redis/answered.ts';
+import { withBrokerErrors } from '../../redis/answered.ts';
 import type { AmqpDelivery } from '../amqp-transport.ts';
 import { callOf, type Call } from '../held-messages/call-of.ts';
-import { mayBeCopy, withHeaders, type Answer } from '../held-messages/message-books.ts';
-import { RecentEnds } from '../held-messages/recent-ends.ts';
-import type { QueueTap } from '../queue-tap.ts';
+import { mayBeCopy, withHeaders, type VerdictReply } from '../held-messages/message-books.ts';
+import { RecentAcks } from '../held-messages/recent-ends.ts';
+import type { QueueReader } from '../queue-tap.ts';
 
 const park = redisScript(parkFromRabbitLua);
 
 /** The approximate size of the messages in one script call. */
-const BYTES_A_CALL = 1024 * 1024;
+const BATCH_BYTES = 1024 * 1024;
 
-export interface ParkMessagesOptions {
+export interface ParkingBufferOptions {
   readonly client: Redis;
   readonly prefix: string;
   readonly queue: string;
@@ -25,7 +25,7 @@ export interface ParkMessagesOptions {
 }
 
 /** What a parker reports about itself: see `park.lua`. */
-export interface Presence {
+export interface ParkerPresence {
   readonly aloneMs?: number | undefined;
   readonly maxPriority?: number | undefined;
 }
@@ -36,7 +36,7 @@ export interface ParkingState {
   readonly listens: boolean;
 }
 
-interface InHand extends Call {
+interface BufferedMessage extends Call {
   readonly delivery: AmqpDelivery;
   readonly sinceMs: number;
   text: string;
@@ -47,62 +47,62 @@ interface InHand extends Call {
   end?: 'Parked' | 'Dropped';
 }
 
-type ParkAnswer = Answer | { readonly verdict: 'Parked' | 'NoRule' };
-type Tap = Pick<QueueTap, 'stillHas' | 'release'>;
+type ParkReply = VerdictReply | { readonly verdict: 'Parked' | 'NoRule' };
+type Tap = Pick<QueueReader, 'stillHas' | 'release'>;
 
 /** The messages that a parker has received and not yet acknowledged. Methods throw `BrokerUnavailable`. */
-export class ParkMessages {
+export class ParkingBuffer {
   /** The error of the latest script call, if it failed. */
   failure: Error | undefined;
-  readonly #options: ParkMessagesOptions;
+  readonly #options: ParkingBufferOptions;
   readonly #worker: string;
-  readonly #recent = new RecentEnds();
-  #inHand: InHand[] = [];
+  readonly #recent = new RecentAcks();
+  #buffered: BufferedMessage[] = [];
   #acknowledged: string[] = [];
   #doubted: string[] = [];
 
-  constructor(options: ParkMessagesOptions) {
+  constructor(options: ParkingBufferOptions) {
     this.#options = options;
     this.#worker = JSON.stringify({ prefix: options.prefix, olderFormat: 'Attempts' });
   }
 
   /** How many messages are neither parked nor dropped. */
   get waiting(): number {
-    return this.#inHand.filter(({ end }) => end === undefined).length;
+    return this.#buffered.filter(({ end }) => end === undefined).length;
   }
 
   get oldestSinceMs(): number {
-    return this.#inHand[0]?.sinceMs ?? Infinity;
+    return this.#buffered[0]?.sinceMs ?? Infinity;
   }
 
   add(deliveries: readonly AmqpDelivery[]): void {
     const sinceMs = processTimers.nowMs();
     for (const delivery of deliveries) {
       const { text } = delivery;
-      this.#inHand.push({ ...callOf(text, '?'), delivery, text, isAgain: mayBeCopy(delivery), sinceMs });
+      this.#buffered.push({ ...callOf(text, '?'), delivery, text, isAgain: mayBeCopy(delivery), sinceMs });
     }
   }
 
   /** Reads the state of the queue without parking anything. */
-  checkQueue(presence: Presence): Promise<ParkingState> {
-    return this.#ask([], presence);
+  checkQueue(presence: ParkerPresence): Promise<ParkingState> {
+    return this.#runScript([], presence);
   }
 
   /** Parks the buffered messages in order. Call `acknowledge` afterwards, also after an error. */
-  async parkAll(tap: Tap, presence: Presence): Promise<ParkingState> {
+  async parkAll(tap: Tap, presence: ParkerPresence): Promise<ParkingState> {
     let state: ParkingState | undefined;
-    for (const part of partsOf(this.#inHand)) state = await this.#park(tap, part, presence);
+    for (const part of batchesOf(this.#buffered)) state = await this.#park(tap, part, presence);
     return state ?? this.checkQueue(presence);
   }
 
   acknowledge(tap: Tap): void {
-    for (const { delivery, call, end } of this.#inHand) {
+    for (const { delivery, call, end } of this.#buffered) {
       if (end === undefined) continue;
       tap.release(delivery, 'Done');
       this.#recent.add({ tag: '', call });
       if (end === 'Parked') this.#acknowledged.push(call);
     }
-    this.#inHand = this.#inHand.filter(({ end }) => end === undefined);
+    this.#buffered = this.#buffered.filter(({ end }) => end === undefined);
   }
 
   /**
@@ -112,25 +112,25 @@ export class ParkMessages {
   onChannelClosed(isBroken: boolean): void {
     const recent = this.#recent.takeAll();
     if (isBroken) [this.#acknowledged, this.#doubted] = [[], [...this.#doubted, ...recent.map(({ call }) => call)]];
-    this.#inHand = [];
+    this.#buffered = [];
   }
 
-  async #park(tap: Tap, part: readonly InHand[], presence: Presence): Promise<ParkingState> {
-    const { answers = [], ...state } = await this.#ask(part, presence).catch((error: unknown) => {
+  async #park(tap: Tap, part: readonly BufferedMessage[], presence: ParkerPresence): Promise<ParkingState> {
+    const { answers = [], ...state } = await this.#runScript(part, presence).catch((error: unknown) => {
       // The script may have run, with only its reply lost.
       for (const each of part) each.isAgain = true;
       throw error;
     });
-    const again: InHand[] = [];
+    const again: BufferedMessage[] = [];
     for (const [at, each] of part.entries()) {
-      const answer = answers[at] ?? { verdict: 'Shut' };
-      const isOvertaken = answer.verdict === 'Unsure' && !(await tap.stillHas(each.delivery));
-      if (follow(each, isOvertaken ? { verdict: 'Ended' } : answer)) again.push(each);
+      const reply = answers[at] ?? { verdict: 'Shut' };
+      const isOvertaken = reply.verdict === 'Unsure' && !(await tap.stillHas(each.delivery));
+      if (applyVerdict(each, isOvertaken ? { verdict: 'Ended' } : reply)) again.push(each);
     }
     return again.length === 0 ? state : this.#park(tap, again, presence);
   }
 
-  async #ask(part: readonly InHand[], presence: Presence): Promise<ParkingState & { answers?: readonly ParkAnswer[] }> {
+  async #runScript(part: readonly BufferedMessage[], presence: ParkerPresence): Promise<ParkingState & { answers?: readonly ParkReply[] }> {
     const { client, queue, parker } = this.#options;
     const messages = part.map(({ call, id, sending, delivery, isAgain, knownCopies, knowsLoss }) => {
       return { call, id, sending, priority: delivery.priority, isAgain, knownCopies, knowsLoss };
@@ -140,29 +140,29 @@ export class ParkMessages {
     // redeliveries.
     const request = JSON.stringify({ queue, parker, ...presence, ...notes, exceeds: true, messages });
     const args = [this.#worker, request, ...part.map(({ text }) => text)];
-    const answer = await answered(park.run(client, [], args)).catch((error: unknown) => {
+    const reply = await withBrokerErrors(park.run(client, [], args)).catch((error: unknown) => {
       this.failure = error as Error;
       throw error;
     });
     [this.#acknowledged, this.#doubted, this.failure] = [[], [], undefined];
-    return JSON.parse(String(answer)) as ParkingState;
+    return JSON.parse(String(reply)) as ParkingState;
   }
 }
 
 /** Returns whether to submit the message again immediately. */
-function follow(message: InHand, answer: ParkAnswer): boolean {
-  if (answer.verdict === 'Parked') message.end = 'Parked';
-  if (answer.verdict === 'Copy' || answer.verdict === 'Ended') message.end = 'Dropped';
-  if (answer.verdict === 'Unsure') message.knownCopies = answer.copies;
-  if (answer.verdict === 'Lost') [message.text, message.knowsLoss] = [withHeaders(message.text, answer.headers), true];
-  return answer.verdict === 'Unsure' || answer.verdict === 'Lost';
+function applyVerdict(message: BufferedMessage, reply: ParkReply): boolean {
+  if (reply.verdict === 'Parked') message.end = 'Parked';
+  if (reply.verdict === 'Copy' || reply.verdict === 'Ended') message.end = 'Dropped';
+  if (reply.verdict === 'Unsure') message.knownCopies = reply.copies;
+  if (reply.verdict === 'Lost') [message.text, message.knowsLoss] = [withHeaders(message.text, reply.headers), true];
+  return reply.verdict === 'Unsure' || reply.verdict === 'Lost';
 }
 
-function partsOf(messages: readonly InHand[]): readonly (readonly InHand[])[] {
-  const parts: InHand[][] = [];
+function batchesOf(messages: readonly BufferedMessage[]): readonly (readonly BufferedMessage[])[] {
+  const parts: BufferedMessage[][] = [];
   let bytes = Infinity;
   for (const each of messages) {
-    if (bytes >= BYTES_A_CALL) {
+    if (bytes >= BATCH_BYTES) {
       parts.push([]);
       bytes = 0;
     }

@@ -3,25 +3,25 @@
 import { processTimers, abortableSleep } from '../../../process-timers.ts';
 import { isForbidden } from '../amqp-failure.ts';
 import type { AmqpDelivery, AmqpTransport } from '../amqp-transport.ts';
-import type { QueueTap } from '../queue-tap.ts';
-import { ParkMessages, type ParkingState, type ParkMessagesOptions, type Presence } from './park-messages.ts';
+import type { QueueReader } from '../queue-tap.ts';
+import { ParkingBuffer, type ParkingState, type ParkingBufferOptions, type ParkerPresence } from './park-messages.ts';
 
 /** How long a parker's lock on the queue lasts after its last script call. */
-const ALONE_MS = 5_000;
+const LOCK_TTL_MS = 5_000;
 /**
  * How long to wait for other consumers to leave. Workers of pools stop consuming within this time, and external
  * consumers never do.
  */
-const OTHERS_MS = 3_000;
+const OTHER_CONSUMERS_TIMEOUT_MS = 3_000;
 /** How often a parker without new messages polls Redis: when idle, and when it waits for capacity or a verdict. */
 const [IDLE_MS, WAITING_MS] = [1_000, 250];
 const [FAILED_MS, FORBIDDEN_MS] = [1_000, 30_000];
 /** RabbitMQ closes the channel of a message that is not acknowledged within 30 minutes. */
-const HOLD_MS = 15 * 60_000;
+const MAX_HOLD_MS = 15 * 60_000;
 /** Limits of the consumer's prefetch. It is lower if messages are large, or little capacity remains. */
-const [MAX_PREFETCH, BYTES_AHEAD] = [128, 4 * 1024 * 1024];
+const [MAX_PREFETCH, MAX_PREFETCH_BYTES] = [128, 4 * 1024 * 1024];
 
-export interface QueueParkerOptions extends ParkMessagesOptions {
+export interface QueueParkerOptions extends ParkingBufferOptions {
   readonly transport: Pick<AmqpTransport, 'tap' | 'count'>;
   /** Polled regularly. The parker ends when it returns false. */
   readonly isWanted: () => boolean;
@@ -40,16 +40,16 @@ export class QueueParker {
   /** Whether the latest attempt has failed, for example because the account may not read the queue. */
   isFailing = false;
   readonly #options: QueueParkerOptions;
-  readonly #messages: ParkMessages;
+  readonly #messages: ParkingBuffer;
   readonly #end = new AbortController();
-  #presence: Presence = {};
+  #presence: ParkerPresence = {};
   #consumer: { readonly prefetch: number; readonly end: AbortController } | undefined;
   #largestMessageBytes = 1;
   #wake: () => void = () => undefined;
 
   constructor(options: QueueParkerOptions) {
     this.#options = options;
-    this.#messages = new ParkMessages(options);
+    this.#messages = new ParkingBuffer(options);
     this.ended = this.#run();
   }
 
@@ -74,12 +74,12 @@ export class QueueParker {
     return this.ended;
   }
 
-  get #goesOn(): boolean {
+  get #shouldContinue(): boolean {
     return !this.#end.signal.aborted && this.#options.isWanted();
   }
 
   async #run(): Promise<void> {
-    while (this.#goesOn) {
+    while (this.#shouldContinue) {
       let retryDelayMs = FAILED_MS;
       await this.#useChannel().catch((error: unknown) => {
         this.isFailing = true;
@@ -100,10 +100,10 @@ export class QueueParker {
     });
     try {
       // After a failure, a parker takes the lock only once it knows that it can read the queue.
-      this.#presence = { maxPriority: await findMaxPriority?.(), aloneMs: this.isFailing ? undefined : ALONE_MS };
+      this.#presence = { maxPriority: await findMaxPriority?.(), aloneMs: this.isFailing ? undefined : LOCK_TTL_MS };
       await this.#parkWhile(tap, () => !channel.isClosed);
       await this.#stopListening(tap);
-      if (tap.hasWoken) this.#add((await tap.take(Infinity)).deliveries);
+      if (tap.hasPushed) this.#add((await tap.take(Infinity)).deliveries);
       if (!channel.isClosed) await this.#messages.parkAll(tap, {});
     } finally {
       await this.#stopListening(tap);
@@ -114,11 +114,11 @@ export class QueueParker {
     }
   }
 
-  async #parkWhile(tap: QueueTap, isOpen: () => boolean): Promise<void> {
-    const isHoldingTooLong = (): boolean => processTimers.nowMs() - this.#messages.oldestSinceMs > HOLD_MS;
+  async #parkWhile(tap: QueueReader, isOpen: () => boolean): Promise<void> {
+    const isHoldingTooLong = (): boolean => processTimers.nowMs() - this.#messages.oldestSinceMs > MAX_HOLD_MS;
     let state = await this.#messages.checkQueue(this.#presence);
-    if (this.#heeds(state) && !this.isFailing) await this.#awaitOthers();
-    while (this.#goesOn && isOpen() && !isHoldingTooLong() && this.#heeds(state)) state = await this.#step(tap, state);
+    if (this.#continueIfNeeded(state) && !this.isFailing) await this.#awaitOthers();
+    while (this.#shouldContinue && isOpen() && !isHoldingTooLong() && this.#continueIfNeeded(state)) state = await this.#step(tap, state);
   }
 
   /**
@@ -127,21 +127,21 @@ export class QueueParker {
    */
   async #awaitOthers(): Promise<void> {
     const { transport, queue, parker } = this.#options;
-    const untilMs = processTimers.nowMs() + OTHERS_MS;
-    while (parker === undefined && this.#goesOn && processTimers.nowMs() < untilMs) {
+    const untilMs = processTimers.nowMs() + OTHER_CONSUMERS_TIMEOUT_MS;
+    while (parker === undefined && this.#shouldContinue && processTimers.nowMs() < untilMs) {
       if (((await transport.count([queue])).get(queue)?.listeners ?? 0) === 0) return;
       await abortableSleep(processTimers, WAITING_MS, this.#end.signal).catch(() => undefined);
     }
   }
 
   /** Ends the parker, and returns false, if Redis says that it is no longer needed. */
-  #heeds({ room, listens }: ParkingState): boolean {
+  #continueIfNeeded({ room, listens }: ParkingState): boolean {
     const isNeeded = room !== undefined && (listens || this.#options.parker === undefined);
     if (!isNeeded) this.#end.abort();
     return isNeeded;
   }
 
-  async #step(tap: QueueTap, before: ParkingState): Promise<ParkingState> {
+  async #step(tap: QueueReader, before: ParkingState): Promise<ParkingState> {
     const held = this.#messages.waiting;
     await this.#receive(tap, before.room ?? 0);
     // While Redis is unreachable the messages stay buffered, and no more are fetched.
@@ -155,23 +155,23 @@ export class QueueParker {
   }
 
   /** Collects the messages that have arrived, after a short wait if there are none. */
-  async #receive(tap: QueueTap, freeBytes: number): Promise<void> {
-    if (freeBytes > 0 && this.#consumer === undefined && !tap.hasWoken) {
+  async #receive(tap: QueueReader, freeBytes: number): Promise<void> {
+    if (freeBytes > 0 && this.#consumer === undefined && !tap.hasPushed) {
       // Unlike a consumer, this call reports its failure. It also shows how large the messages are.
       const { deliveries } = await tap.take(1);
-      [this.isFailing, this.#presence] = [false, { ...this.#presence, aloneMs: ALONE_MS }];
+      [this.isFailing, this.#presence] = [false, { ...this.#presence, aloneMs: LOCK_TTL_MS }];
       this.#add(deliveries);
       this.#listen(tap, freeBytes - (deliveries[0]?.text.length ?? 0));
       return;
     }
-    if (!tap.hasWoken) {
+    if (!tap.hasPushed) {
       const { promise, resolve } = Promise.withResolvers<undefined>();
       this.#wake = () => resolve(undefined);
       const cancel = processTimers.after(freeBytes > 0 && this.waiting === 0 ? IDLE_MS : WAITING_MS, this.#wake);
       await promise;
       cancel();
     }
-    if (tap.hasWoken) this.#add((await tap.take(Infinity)).deliveries);
+    if (tap.hasPushed) this.#add((await tap.take(Infinity)).deliveries);
   }
 
   #add(deliveries: readonly AmqpDelivery[]): void {
@@ -182,20 +182,20 @@ export class QueueParker {
 
   /** The prefetch is a power of two, so that it seldom changes. */
   #prefetchFor(freeBytes: number): number {
-    const fitting = Math.min(freeBytes, BYTES_AHEAD) / this.#largestMessageBytes;
+    const fitting = Math.min(freeBytes, MAX_PREFETCH_BYTES) / this.#largestMessageBytes;
     // The size of the messages is unknown until one has arrived.
     const maxPrefetch = this.#largestMessageBytes > 1 ? MAX_PREFETCH : 1;
     return freeBytes <= 0 ? 0 : Math.min(maxPrefetch, 2 ** Math.floor(Math.log2(Math.max(1, fitting))));
   }
 
-  #listen(tap: QueueTap, freeBytes: number): void {
+  #listen(tap: QueueReader, freeBytes: number): void {
     const prefetch = this.#prefetchFor(freeBytes);
     if (prefetch === 0) return;
     this.#consumer = { prefetch, end: new AbortController() };
     tap.listen(this.#consumer.end.signal, prefetch, () => this.#wake());
   }
 
-  async #stopListening(tap: QueueTap): Promise<void> {
+  async #stopListening(tap: QueueReader): Promise<void> {
     this.#consumer?.end.abort('stopped');
     await tap.listened;
     this.#consumer = undefined;

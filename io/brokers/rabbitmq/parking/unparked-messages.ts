@@ -2,19 +2,19 @@
 // operator calls it. A message leaves Redis only after RabbitMQ has confirmed it.
 import type { Redis } from 'ioredis';
 import { entries, objectOf } from '#core/base/json-span.ts';
-import { markedAsSentAnew } from '#core/celery/amqp-message.ts';
+import { markAsRepublished } from '#core/celery/amqp-message.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
-import { listEndings, prioritySeparator } from '#core/celery/queue-key.ts';
+import { queueKeySuffixes, prioritySeparator } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import { unparkLua } from '../../lua-scripts.ts';
 import { messagePriority } from '../../message-text.ts';
-import { answered } from '../../redis/answered.ts';
+import { withBrokerErrors } from '../../redis/answered.ts';
 import { callOf } from '../held-messages/call-of.ts';
 import type { SenderPorts } from '../sure-sender.ts';
 
 const unpark = redisScript(unparkLua);
-const endings = listEndings([prioritySeparator]);
+const endings = queueKeySuffixes([prioritySeparator]);
 
 export interface UnparkPorts {
   readonly client: Redis;
@@ -24,30 +24,30 @@ export interface UnparkPorts {
 
 /** The queues that no longer have key rules, and whose messages Redis still has to return to RabbitMQ. */
 export async function queuesToUnpark({ client, prefix }: UnparkPorts): Promise<readonly string[]> {
-  return (await answered(unpark.run(client, [], [JSON.stringify({ prefix, endings })]))) as readonly string[];
+  return (await withBrokerErrors(unpark.run(client, [], [JSON.stringify({ prefix, endings })]))) as readonly string[];
 }
 
 /**
  * Publishes one batch of unparked messages to RabbitMQ. Resolves to their number, or to `Lined` if the queue has key
  * rules. Those that RabbitMQ does not accept stay for the next call. Throws `BrokerUnavailable`.
  */
-export async function unparkSome({ client, prefix, queues }: UnparkPorts, queue: string): Promise<number | 'Lined'> {
+export async function unparkBatch({ client, prefix, queues }: UnparkPorts, queue: string): Promise<number | 'Lined'> {
   const request = JSON.stringify({ prefix, endings, queue });
-  const [kind, ...texts] = (await answered(unpark.run(client, [], [request]))) as readonly string[];
+  const [kind, ...texts] = (await withBrokerErrors(unpark.run(client, [], [request]))) as readonly string[];
   if (kind === 'Lined') return kind;
   if (texts.length === 0) return 0;
   const keys = new BrokerKeys(prefix);
   // If the rules come back, these messages must not count as copies of parked ones.
-  await answered(client.del(texts.map((text) => keys.parked(callOf(text, '?').call))));
-  const fates = await queues.publish(
+  await withBrokerErrors(client.del(texts.map((text) => keys.parked(callOf(text, '?').call))));
+  const outcomes = await queues.publish(
     texts.map(asBeforeParking).map((text) => {
-      return { queue, priority: messagePriority(text), text: kind === 'Again' ? markedAsSentAnew(text) : text };
+      return { queue, priority: messagePriority(text), text: kind === 'Again' ? markAsRepublished(text) : text };
     }),
   );
-  const sent = texts.filter((_text, at) => fates[at] === 'Taken');
-  await answered(Promise.all(sent.map((text) => client.lrem(keys.unparked(queue), 1, text))));
-  if (fates.includes('Refused')) queues.markFull?.(queue);
-  if (fates.includes('Missing')) await queues.prepare({ queue });
+  const sent = texts.filter((_text, at) => outcomes[at] === 'Taken');
+  await withBrokerErrors(Promise.all(sent.map((text) => client.lrem(keys.unparked(queue), 1, text))));
+  if (outcomes.includes('Refused')) queues.markFull?.(queue);
+  if (outcomes.includes('Missing')) await queues.prepare({ queue });
   return sent.length;
 }
 

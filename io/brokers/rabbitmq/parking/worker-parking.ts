@@ -1,7 +1,7 @@
 // A worker's side of keyed queues on RabbitMQ. The worker must not run their messages straight from RabbitMQ, so this
 // takes those queues out of its feed. While nobody else does, it also parks their messages in the per-key queues in
 // Redis.
-import type { Parking } from '../../redis/held-messages/take-messages.ts';
+import type { KeyedQueueParking } from '../../redis/held-messages/take-messages.ts';
 import type { AmqpFeed } from '../amqp-transport.ts';
 import { QueueParker, type QueueParkerOptions } from './queue-parker.ts';
 
@@ -30,7 +30,7 @@ export class WorkerParking {
   }
 
   /** Call it with the keyed queues that each claim reports. */
-  follow(parking: readonly Parking[]): void {
+  update(parking: readonly KeyedQueueParking[]): void {
     if (this.#isClosed || parking.length + this.#keyedQueues.length === 0) return;
     const keyed = parking.map(({ queue }) => queue);
     const isSame = keyed.length === this.#keyedQueues.length && keyed.every((queue) => this.#keyedQueues.includes(queue));

@@ -1,13 +1,13 @@
 // Parses the flat arrays that `read-depths.lua` returns into in-flight counts and worker leases. Workers of any version
 // write leases, so each field is validated, and an unreadable lease is skipped.
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
-import type { TakenMessages, WorkerLease } from '../../broker-depths.ts';
+import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
 
 /** A script's reply in which each record is several consecutive values. */
-export type Flat = readonly (string | number)[];
+export type FlatReply = readonly (string | number)[];
 
-export function parseTaken(flat: Flat): TakenMessages[] {
-  return partsOf(flat, 4).map(([podUid, incarnation, queue, count]) => ({
+export function parseInFlight(flat: FlatReply): InFlightCount[] {
+  return tuplesOf(flat, 4).map(([podUid, incarnation, queue, count]) => ({
     podUid: String(podUid),
     incarnation: Number(incarnation),
     queue: String(queue),
@@ -15,12 +15,12 @@ export function parseTaken(flat: Flat): TakenMessages[] {
   }));
 }
 
-export function partsOf<T>(flat: readonly T[], size: number): (readonly T[])[] {
+export function tuplesOf<T>(flat: readonly T[], size: number): (readonly T[])[] {
   return Array.from({ length: Math.floor(flat.length / size) }, (_, i) => flat.slice(i * size, (i + 1) * size));
 }
 
 export function parseLeases(flat: readonly string[]): WorkerLease[] {
-  return partsOf(flat, 2).flatMap(([podUid = '', text = '']) => {
+  return tuplesOf(flat, 2).flatMap(([podUid = '', text = '']) => {
     const lease = parseLease(text);
     return lease === undefined ? [] : [{ podUid, ...lease }];
   });

@@ -2,12 +2,12 @@
 // worker leases. The operator polls this to scale pools.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
-import { listEndings, usualPriorityLists } from '#core/celery/queue-key.ts';
+import { queueKeySuffixes, defaultPriorityLists } from '#core/celery/queue-key.ts';
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
-import type { BrokerDepths, DepthsWanted, KeyQueuesDepth, StoredRules } from '../../broker-depths.ts';
+import type { BrokerDepths, DepthsRequest, KeyQueuesDepth, StoredRules } from '../../broker-depths.ts';
 import { readDepthsLua } from '../../lua-scripts.ts';
-import { parseLeases, parseTaken, partsOf, type Flat } from './parse-depths.ts';
+import { parseLeases, parseInFlight, tuplesOf, type FlatReply } from './parse-depths.ts';
 
 /**
  * How many queues one call covers, since a script blocks all other clients. All calls of one reading are sent together.
@@ -16,7 +16,7 @@ const queuesPerCall = 200;
 
 const readDepths = redisScript(readDepthsLua);
 
-export interface RedisDepthsWanted extends DepthsWanted {
+export interface RedisDepthsRequest extends DepthsRequest {
   /** The separators between a queue's name and a priority. Default: kombu's own. */
   readonly separators?: Iterable<string>;
 }
@@ -43,79 +43,79 @@ export interface UnackedSetTags {
 export async function readBrokerDepths(
   broker: Redis,
   prefix: string,
-  { queues, podUids, separators = [usualPriorityLists.separator] }: RedisDepthsWanted,
+  { queues, podUids, separators = [defaultPriorityLists.separator] }: RedisDepthsRequest,
 ): Promise<RedisDepths> {
   const [first = [], ...rest] = chunksOf(queues, queuesPerCall);
-  const steps = listEndings(separators).slice(1);
+  const steps = queueKeySuffixes(separators).slice(1);
   const requests = [{ queues: first, podUids }, ...rest.map((chunk) => ({ queues: chunk }))];
   const common = { prefix, steps, soonMs: SOON_MS };
   const calls = requests.map((request) => readDepths.run(broker, [], [JSON.stringify({ ...common, ...request })]));
-  const replies = (await Promise.all(calls)).map((flat) => Object.fromEntries(partsOf(flat as Flat, 2)) as Reply);
+  const replies = (await Promise.all(calls)).map((flat) => Object.fromEntries(tuplesOf(flat as FlatReply, 2)) as Reply);
   const [waiting, takenEver] = [replies.flatMap((each) => each.waiting), replies.flatMap((each) => each.takenEver)];
   return {
     waiting: new Map(queues.map((queue, at) => [queue, waiting[at] ?? 0])),
     takenEver: new Map(queues.map((queue, at) => [queue, takenEver[at] ?? 0])),
     dead: numbersByName(replies.flatMap(({ dead }) => dead)),
-    lists: listsByQueue(replies.flatMap(({ lists }) => partsOf(lists, 2))),
-    lines: keyQueueDepthsByQueue(replies.flatMap(({ lines }) => partsOf(lines, 2))),
-    ...ofWorkers(replies[0] ?? {}),
+    lists: listsByQueue(replies.flatMap(({ lists }) => tuplesOf(lists, 2))),
+    lines: keyQueueDepthsByQueue(replies.flatMap(({ lines }) => tuplesOf(lines, 2))),
+    ...parseWorkersReply(replies[0] ?? {}),
   };
 }
 
 /** The script's reply for the queues of one call. */
-interface Reply extends ReplyOnWorkers {
+interface Reply extends WorkersReply {
   readonly waiting: readonly number[];
   readonly takenEver: readonly number[];
   readonly lists: readonly string[];
-  readonly dead: Flat;
+  readonly dead: FlatReply;
   readonly lines: readonly string[];
 }
 
 /** The fields that only the first call returns. */
-interface ReplyOnWorkers {
-  readonly taken?: Flat;
+interface WorkersReply {
+  readonly taken?: FlatReply;
   readonly servedElsewhere?: readonly string[];
-  readonly books?: readonly Flat[];
+  readonly books?: readonly FlatReply[];
   readonly leases?: readonly string[];
-  readonly resting?: Flat;
-  readonly unknown?: Flat;
-  readonly rules?: Flat;
-  readonly keptFailures?: Flat;
+  readonly resting?: FlatReply;
+  readonly unknown?: FlatReply;
+  readonly rules?: FlatReply;
+  readonly keptFailures?: FlatReply;
   readonly linedQueues?: readonly string[];
 }
 
-function ofWorkers(reply: ReplyOnWorkers): Omit<RedisDepths, keyof Omit<Reply, keyof ReplyOnWorkers>> {
+function parseWorkersReply(reply: WorkersReply): Omit<RedisDepths, keyof Omit<Reply, keyof WorkersReply>> {
   const { taken, books = [], leases = [], resting = [], unknown = [], rules = [], keptFailures = [] } = reply;
   return {
     books: books.map(parseUnackedSetTags),
     linedQueues: new Set(reply.linedQueues),
     servedElsewhere: new Set(reply.servedElsewhere),
-    ...(taken === undefined ? {} : { taken: parseTaken(taken) }),
+    ...(taken === undefined ? {} : { taken: parseInFlight(taken) }),
     leases: parseLeases(leases),
     rules: parseStoredRules(rules, keptFailures),
     resting: numbersByName(resting),
-    unknown: partsOf(unknown, 2).map(([question, atMs]) => {
-      const [queue = '', task = '', podUid = ''] = JSON.parse(String(question)) as string[];
+    unknown: tuplesOf(unknown, 2).map(([report, atMs]) => {
+      const [queue = '', task = '', podUid = ''] = JSON.parse(String(report)) as string[];
       return { queue, task, podUid, atMs: Number(atMs) };
     }),
   };
 }
 
-function numbersByName(flat: Flat): ReadonlyMap<string, number> {
-  return new Map(partsOf(flat, 2).map(([name, number]) => [String(name), Number(number)]));
+function numbersByName(flat: FlatReply): ReadonlyMap<string, number> {
+  return new Map(tuplesOf(flat, 2).map(([name, number]) => [String(name), Number(number)]));
 }
 
-function parseStoredRules(rules: Flat, failed: Flat): ReadonlyMap<string, StoredRules> {
+function parseStoredRules(rules: FlatReply, failed: FlatReply): ReadonlyMap<string, StoredRules> {
   const stored = new Map<string, StoredRules>();
-  for (const [queue, text, waitMs] of partsOf(rules, 3))
+  for (const [queue, text, waitMs] of tuplesOf(rules, 3))
     stored.set(String(queue), { text: String(text), nextInMs: Number(waitMs) });
-  for (const [queue, maxDeadLetters] of partsOf(failed, 2))
+  for (const [queue, maxDeadLetters] of tuplesOf(failed, 2))
     stored.set(String(queue), { text: '', nextInMs: 0, ...stored.get(String(queue)), keptFailures: Number(maxDeadLetters) });
   return stored;
 }
 
-function parseUnackedSetTags([name, silent, count, ...tags]: Flat): UnackedSetTags {
-  const silentSeconds = silent === '' ? {} : { silentSeconds: Number(silent) };
+function parseUnackedSetTags([name, sinceReport, count, ...tags]: FlatReply): UnackedSetTags {
+  const silentSeconds = sinceReport === '' ? {} : { silentSeconds: Number(sinceReport) };
   return { name: String(name), count: Number(count), tags: tags.map(String), ...silentSeconds };
 }
 

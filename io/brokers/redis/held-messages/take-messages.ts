@@ -1,18 +1,18 @@
 // Claims messages from Redis for one TypeScript worker process. It builds the request for `take.lua`, rotates or
 // weights the order of the queues, and turns the reply into deliveries.
 import type { Redis } from 'ioredis';
-import { listEndings } from '#core/celery/queue-key.ts';
-import { inWeightedOrder } from '#core/traffic/weighted-order.ts';
+import { queueKeySuffixes } from '#core/celery/queue-key.ts';
+import { weightedShuffle } from '#core/traffic/weighted-order.ts';
 import { processTimers } from '../../../process-timers.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import type { Delivery } from '../../broker.ts';
 import type { BrokerKeys } from '../../broker-keys.ts';
-import { tagHead } from '../../delivery-tag.ts';
+import { workerTagPrefix } from '../../delivery-tag.ts';
 import { takeFromRedisLua } from '../../lua-scripts.ts';
-import { answered } from '../answered.ts';
+import { withBrokerErrors } from '../answered.ts';
 import type { QueueLists } from '../queue-lists.ts';
 
-const take = redisScript(takeFromRedisLua);
+const claimScript = redisScript(takeFromRedisLua);
 
 export interface RedisClaimsOptions {
   readonly client: Redis;
@@ -30,32 +30,32 @@ export interface RedisClaimsOptions {
 /**
  * One claim: the maximum number of messages, the number in the first tag, and the number of tasks that the worker runs.
  */
-export interface Claim {
+export interface RedisClaimRequest {
   readonly most: number;
   readonly first: number;
   readonly atWork: number;
 }
 
-export interface Claimed {
+export interface ClaimResult {
   readonly deliveries: readonly Delivery[];
   /** Whether there were messages that this worker may not claim now. */
   readonly leavesSome: boolean;
   /** Whether this worker must claim nothing else until it has freed enough slots for a suspect. */
   readonly makesRoom: boolean;
   /** How many tasks may still be claimed now from each queue that has limits. */
-  readonly left: ReadonlyMap<string, Left>;
+  readonly left: ReadonlyMap<string, QueueAllowance>;
   /** Set if a queue has `perKey` or `unique`: the time until the next claim, even if no list gets a message. */
   readonly againMs?: number | undefined;
-  readonly parking: readonly Parking[];
+  readonly parking: readonly KeyedQueueParking[];
 }
 
 /** A keyed queue on RabbitMQ, and whether this worker has to park its messages. */
-export interface Parking {
+export interface KeyedQueueParking {
   readonly queue: string;
   readonly listens: boolean;
 }
 
-export const nothingClaimed: Claimed = {
+export const emptyClaimResult: ClaimResult = {
   deliveries: [],
   leavesSome: false,
   makesRoom: false,
@@ -64,13 +64,13 @@ export const nothingClaimed: Claimed = {
 };
 
 /** How many tasks may still be claimed from a queue. If none, `againMs` is the time until the next poll. */
-export interface Left {
+export interface QueueAllowance {
   readonly count: number;
   readonly againMs: number;
 }
 
 /** What `take.lua` returns besides the messages. */
-interface Facts {
+interface ClaimFacts {
   readonly rests?: true;
   readonly leavesSome?: true;
   readonly makesRoom?: true;
@@ -79,8 +79,8 @@ interface Facts {
   readonly lined?: readonly number[];
   readonly keys?: readonly (string | false)[];
   readonly againMs?: number;
-  readonly parking?: readonly Parking[];
-  readonly limited?: readonly (Left & { readonly queue: string })[];
+  readonly parking?: readonly KeyedQueueParking[];
+  readonly limited?: readonly (QueueAllowance & { readonly queue: string })[];
   readonly weights?: readonly { readonly queue: string; readonly weight: number }[];
 }
 
@@ -93,20 +93,20 @@ export class RedisClaims {
   weights: ReadonlyMap<string, number> = new Map();
   #firstQueueIndex = 0;
   /** The script's argument `worker`. */
-  readonly #worker: string;
+  readonly #workerJson: string;
 
   constructor(options: RedisClaimsOptions) {
     this.#options = options;
     this.queues = options.queues;
     const { keys, podUid, incarnation } = options;
-    this.#worker = JSON.stringify({
-      tagHead: tagHead(incarnation),
+    this.#workerJson = JSON.stringify({
+      tagHead: workerTagPrefix(incarnation),
       lists: keys.list(''),
       marks: keys.marked,
       rest: keys.cordon(podUid),
       deaths: keys.deaths,
       rules: keys.traffic,
-      void: keys.void(incarnation),
+      void: keys.voidedClaims(incarnation),
       bells: keys.wakeList(''),
       wantsKeys: true,
       ...(options.parks === true ? { parks: true } : {}),
@@ -114,35 +114,35 @@ export class RedisClaims {
   }
 
   /** Returns undefined while this pod is cordoned. Throws `BrokerUnavailable`. */
-  async claimMessages(claim: Claim): Promise<Claimed | undefined> {
+  async claimMessages(claim: RedisClaimRequest): Promise<ClaimResult | undefined> {
     const { client, keys, lists, incarnation } = this.#options;
     const queues = this.#inClaimOrder();
     void lists.learn(queues);
-    const steps = listEndings(lists.separators(queues));
+    const steps = queueKeySuffixes(lists.separators(queues));
     const request = JSON.stringify({ ...claim, queues, steps, nowMs: Date.now() });
-    const call = take.run(client, [keys.unacked, keys.unackedIndex], [this.#worker, request]);
-    const answer = (await answered(call)) as readonly (number | string)[];
-    const facts = JSON.parse(String(answer[0])) as Facts;
+    const call = claimScript.run(client, [keys.unacked, keys.unackedIndex], [this.#workerJson, request]);
+    const reply = (await withBrokerErrors(call)) as readonly (number | string)[];
+    const facts = JSON.parse(String(reply[0])) as ClaimFacts;
     if (facts.rests) return undefined;
     this.weights = new Map(facts.weights?.map(({ queue, weight }) => [queue, weight]));
-    if (answer.length > 1) this.#firstQueueIndex = (this.#firstQueueIndex + 1) % queues.length;
-    const head = tagHead(incarnation);
+    if (reply.length > 1) this.#firstQueueIndex = (this.#firstQueueIndex + 1) % queues.length;
+    const tagPrefix = workerTagPrefix(incarnation);
     const deliveries: Delivery[] = [];
-    for (let at = 1; at < answer.length; at += 2) {
-      const queue = queues[Number(answer[at]) % queues.length] ?? '';
+    for (let at = 1; at < reply.length; at += 2) {
+      const queue = queues[Number(reply[at]) % queues.length] ?? '';
       deliveries.push({
-        tag: `${head}${queue}:${claim.first + deliveries.length}`,
+        tag: `${tagPrefix}${queue}:${claim.first + deliveries.length}`,
         queue,
-        text: String(answer[at + 1]),
+        text: String(reply[at + 1]),
       });
     }
-    return claimedOf(deliveries, facts);
+    return claimResultOf(deliveries, facts);
   }
 
   #inClaimOrder(): readonly string[] {
     const { queues, weights } = this;
     if (weights.size > 0)
-      return inWeightedOrder(
+      return weightedShuffle(
         queues,
         (queue) => weights.get(queue) ?? 1,
         () => processTimers.chance(),
@@ -151,7 +151,7 @@ export class RedisClaims {
   }
 }
 
-function claimedOf(deliveries: Delivery[], facts: Facts): Claimed {
+function claimResultOf(deliveries: Delivery[], facts: ClaimFacts): ClaimResult {
   const add = (at: number, fields: Partial<Delivery>): void => {
     const delivery = deliveries[at];
     if (delivery !== undefined) deliveries[at] = { ...delivery, ...fields };

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../../broker-keys.ts';
 import type { Drop } from '../../waiting-search.ts';
-import { answered } from '../answered.ts';
+import { withBrokerErrors } from '../answered.ts';
 
 interface RedisLocation {
   readonly client: Redis;
@@ -18,20 +18,20 @@ export function dropNamed({ client, prefix }: RedisLocation, name: string): Drop
   const key = `${drops}:${name}`;
   return {
     queue: name.slice(name.indexOf(' ') + 1),
-    texts: () => answered(client.lrange(key, 0, -1)),
+    texts: () => withBrokerErrors(client.lrange(key, 0, -1)),
     forget: async () => {
-      await answered(client.unlink(key));
-      await answered(client.zrem(drops, name));
+      await withBrokerErrors(client.unlink(key));
+      await withBrokerErrors(client.zrem(drops, name));
     },
   };
 }
 
 /** Returns some unfinished drops that started at least `forSeconds` ago. */
-export async function dropsLeft(location: RedisLocation, forSeconds: number): Promise<readonly Drop[]> {
+export async function findUnfinishedDrops(location: RedisLocation, forSeconds: number): Promise<readonly Drop[]> {
   const { client, prefix } = location;
-  const found = await answered(client.zrange(new BrokerKeys(prefix).drops, '0', String(MAX_DROPS - 1), 'WITHSCORES'));
+  const found = await withBrokerErrors(client.zrange(new BrokerKeys(prefix).drops, '0', String(MAX_DROPS - 1), 'WITHSCORES'));
   if (found.length === 0) return [];
-  const [now] = await answered(client.time());
+  const [now] = await withBrokerErrors(client.time());
   const names = found.filter((_each, at) => at % 2 === 0 && Number(found[at + 1]) <= Number(now) - forSeconds);
   return names.map((name) => dropNamed(location, name));
 }

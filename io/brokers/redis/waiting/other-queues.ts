@@ -4,12 +4,12 @@ import { prioritySeparator } from '#core/celery/queue-key.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import { BrokerUnavailable } from '../../broker.ts';
 import type { OtherQueues } from '../../queue-contents.ts';
-import { answered } from '../answered.ts';
+import { withBrokerErrors } from '../answered.ts';
 import type { QueueListsOptions } from '../queue-lists.ts';
 import { contentsOnRedis } from '../redis-contents.ts';
 
 /** One call takes Redis about a millisecond. */
-const KEYS_A_CALL = 1_000;
+const SCAN_BATCH_SIZE = 1_000;
 const MAX_SCAN_CALLS = 2_000;
 const MAX_QUEUES = 500;
 /** The exchanges and queues of Celery's remote control and events. */
@@ -18,9 +18,9 @@ const notForTasks = /(^|\.)pidbox$|^celeryev(\.|$)/;
 const defaultExchange = 'celery';
 
 /** Why a search may have missed queues. Empty if it was complete. */
-type Gap = Omit<OtherQueues, 'queues'>;
+type ScanGap = Omit<OtherQueues, 'queues'>;
 
-const tooManyKeys: Gap = { unseen: 'Redis has too many keys' };
+const tooManyKeys: ScanGap = { unseen: 'Redis has too many keys' };
 
 interface Search {
   readonly known: ReadonlySet<string>;
@@ -55,7 +55,7 @@ export async function otherQueuesOnRedis(
 }
 
 /** Collects the queues of all exchanges. If the account lacks SCAN, only the exchanges with known names are read. */
-async function collectQueues(options: QueueListsOptions, search: Search): Promise<Gap> {
+async function collectQueues(options: QueueListsOptions, search: Search): Promise<ScanGap> {
   try {
     return (await scanExchanges(options, search)) ? {} : tooManyKeys;
   } catch (error) {
@@ -71,7 +71,7 @@ async function scanExchanges(options: QueueListsOptions, { names, mostCalls }: S
   const pattern = `${start.replaceAll(/[\\*?[\]]/g, String.raw`\$&`)}*`;
   const endsAtMs = performance.now() + 10_000;
   for (let [cursor, calls] = ['0', 0]; calls < mostCalls && performance.now() < endsAtMs; calls += 1) {
-    const [next, keys] = await answered(options.client.scan(cursor, 'MATCH', pattern, 'COUNT', KEYS_A_CALL));
+    const [next, keys] = await withBrokerErrors(options.client.scan(cursor, 'MATCH', pattern, 'COUNT', SCAN_BATCH_SIZE));
     const exchanges = keys.map((key) => key.slice(start.length)).filter((name) => !notForTasks.test(name));
     await collectBound(options, exchanges, names);
     if (next === '0') return true;
@@ -90,7 +90,7 @@ async function collectBound(
   const keys = new BrokerKeys(prefix);
   const reading = exchanges.map(async (exchange) => {
     const read = client.srandmember(keys.binding(exchange), MAX_QUEUES + 1);
-    for (const binding of await answered(read).catch(unlessWrongType([]))) {
+    for (const binding of await withBrokerErrors(read).catch(unlessWrongType([]))) {
       // A binding is a routing key, a pattern and a queue. If the separator is unknown, the exchange's name is used
       // instead.
       const queue = binding.split(told?.separator ?? prioritySeparator)[2];
@@ -110,9 +110,9 @@ async function countTasks(options: QueueListsOptions, queue: string): Promise<nu
   return looked > search.names.countOf('') ? count : 0;
 }
 
-function unlessWrongType<T>(instead: T): (error: unknown) => T {
+function unlessWrongType<T>(fallback: T): (error: unknown) => T {
   return (error) => {
-    if (error instanceof BrokerUnavailable && error.isRefusal) return instead;
+    if (error instanceof BrokerUnavailable && error.isRefusal) return fallback;
     throw error;
   };
 }

@@ -9,8 +9,8 @@ import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import type { ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { scheduleFunctionsLua, searchParkedLua, searchQueueLua, searchScheduleLua } from '../../lua-scripts.ts';
-import type { FoundMessage, SearchOrder, SearchPosition, SearchStep, WaitingSearch } from '../../waiting-search.ts';
-import { answered } from '../answered.ts';
+import type { FoundMessage, WaitingSearchOptions, SearchPosition, SearchStep, WaitingSearch } from '../../waiting-search.ts';
+import { withBrokerErrors } from '../answered.ts';
 import { dropNamed } from './drops.ts';
 
 const searchQueue = redisScript(searchQueueLua);
@@ -18,7 +18,7 @@ const searchParked = redisScript(searchParkedLua);
 const searchSchedule = redisScript(`local prefix = ARGV[1]${scheduleFunctionsLua}${searchScheduleLua}`);
 
 /** Maximum length of the task names in a search position, because a position is passed in a URL. */
-const NAME_CHARACTERS = 3_000;
+const MAX_NAME_CHARACTERS = 3_000;
 
 export interface SearchedQueue {
   readonly client: Redis;
@@ -33,14 +33,14 @@ type Entry = readonly [offset: number, mark: string, bytes: number, head: string
 type Cursor = readonly [number: number, mark: string];
 type Page = readonly [...Cursor, passed: number, before: number, lines: string, Entry[], stayed: number, isEnd: number];
 
-interface Trail {
+interface ListProgress {
   cursor: Cursor;
   names: NameCounts;
 }
 
 /** Pseudo list names for the schedule and for the parked messages. */
 const [schedule, parked] = ['', '\n'];
-const beginning: SearchPosition = { stage: 0, done: [], trails: [] };
+const startPosition: SearchPosition = { stage: 0, done: [], trails: [] };
 
 /**
  * Reads a queue's parked messages, its lists, its schedule, and then what has arrived in the first two since. So it
@@ -48,8 +48,8 @@ const beginning: SearchPosition = { stage: 0, done: [], trails: [] };
  */
 export class RedisSearch implements WaitingSearch {
   readonly #queue: SearchedQueue;
-  readonly #order: SearchOrder;
-  readonly #trails: Map<string, Trail>;
+  readonly #options: WaitingSearchOptions;
+  readonly #progress: Map<string, ListProgress>;
   #stage: number;
   /** The lists of the current stage. Undefined before the stage has started. */
   #lists: readonly string[] | undefined;
@@ -57,21 +57,21 @@ export class RedisSearch implements WaitingSearch {
   /** The lists that were read to their end in this stage. */
   #done: readonly string[];
 
-  constructor(queue: SearchedQueue, order: SearchOrder, { stage, done, trails }: SearchPosition = beginning) {
-    [this.#queue, this.#order, this.#stage, this.#done] = [queue, order, stage, done];
-    this.#trails = new Map(trails.map(({ list, cursor, names }) => [list, { cursor, names: new NameCounts(names) }]));
+  constructor(queue: SearchedQueue, options: WaitingSearchOptions, { stage, done, trails }: SearchPosition = startPosition) {
+    [this.#queue, this.#options, this.#stage, this.#done] = [queue, options, stage, done];
+    this.#progress = new Map(trails.map(({ list, cursor, names }) => [list, { cursor, names: new NameCounts(names) }]));
   }
 
   get place(): SearchPosition {
-    const characters = NAME_CHARACTERS / this.#trails.size;
-    const trails = [...this.#trails].map(([list, { cursor, names }]) => {
-      return { list, cursor, names: names.fitting(characters) };
+    const characters = MAX_NAME_CHARACTERS / this.#progress.size;
+    const trails = [...this.#progress].map(([list, { cursor, names }]) => {
+      return { list, cursor, names: names.topWithin(characters) };
     });
     return { stage: this.#stage, done: this.#done, trails };
   }
 
   get names(): NameCounts {
-    return NameCounts.sumOf([...this.#trails.values()].map(({ names }) => names));
+    return NameCounts.sumOf([...this.#progress.values()].map(({ names }) => names));
   }
 
   async next(room: number): Promise<SearchStep | undefined> {
@@ -79,9 +79,9 @@ export class RedisSearch implements WaitingSearch {
     if (list === undefined) return undefined;
     const look = await this.#call(list, []);
     if (look === undefined) return { found: [], looked: 0, stayed: 0 };
-    const wanted = summariesOf(look).filter((line) => this.#order.matches(partsOf(line)));
-    if (wanted.length === 0) return this.#pass(list, look);
-    if (list !== schedule && list !== parked) this.#trailOf(list).cursor = [look[2], this.#trailOf(list).cursor[1]];
+    const wanted = summariesOf(look).filter((line) => this.#options.matches(parseSummary(line)));
+    if (wanted.length === 0) return this.#advance(list, look);
+    if (list !== schedule && list !== parked) this.#progressOf(list).cursor = [look[2], this.#progressOf(list).cursor[1]];
     return this.#fetch(list, { wanted: wanted.slice(0, room), room, look });
   }
 
@@ -89,13 +89,13 @@ export class RedisSearch implements WaitingSearch {
     list: string,
     { wanted, room, look }: { wanted: string[]; room: number; look: Page },
   ): Promise<SearchStep> {
-    const name = this.#order.drops === true ? `${randomUUID()} ${this.#queue.queue}` : '';
+    const name = this.#options.drops === true ? `${randomUUID()} ${this.#queue.queue}` : '';
     const begunAtMs = performance.now();
     const page = await this.#call(list, wanted, { room, name });
     if (page === undefined) return { found: [], looked: 0, stayed: 0 };
     // Workers have claimed the messages in the meantime.
-    if (page[4] === '') return this.#pass(list, look);
-    const step = this.#pass(list, page);
+    if (page[4] === '') return this.#advance(list, look);
+    const step = this.#advance(list, page);
     if (name === '' || step.found.length === 0) return step;
     // Removing from the middle of a long list is slow, so pause to leave other clients at least half of the server's
     // time.
@@ -118,11 +118,11 @@ export class RedisSearch implements WaitingSearch {
   /** Returns undefined while the last message that was read has moved and is not found again yet. */
   async #call(list: string, wanted: readonly string[], { room = 1, name = '' } = {}): Promise<Page | undefined> {
     const { prefix, queue } = this.#queue;
-    const trail = this.#trailOf(list);
-    const args = [prefix, queue, ...trail.cursor, Number(this.#order.withMarks === true), name, room, ...wanted];
-    const reply = (await answered(this.#run(list, args))) as Page | Cursor;
+    const progress = this.#progressOf(list);
+    const args = [prefix, queue, ...progress.cursor, Number(this.#options.withMarks === true), name, room, ...wanted];
+    const reply = (await withBrokerErrors(this.#run(list, args))) as Page | Cursor;
     if (reply.length !== 2) return reply;
-    trail.cursor = reply;
+    progress.cursor = reply;
     return undefined;
   }
 
@@ -134,17 +134,17 @@ export class RedisSearch implements WaitingSearch {
   }
 
   /** Moves the cursor past a page, and counts its task names. */
-  #pass(list: string, page: Page): SearchStep {
+  #advance(list: string, page: Page): SearchStep {
     const [number, mark, passed, before, , entries, stayed, isEnd] = page;
-    const trail = this.#trailOf(list);
-    trail.cursor = [number, mark];
-    if (passed === 0) trail.names = new NameCounts();
+    const progress = this.#progressOf(list);
+    progress.cursor = [number, mark];
+    if (passed === 0) progress.names = new NameCounts();
     if (isEnd === 1) this.#done = [...this.#done, list];
     const [lines, found] = [summariesOf(page), [] as FoundMessage[]];
     for (const [at, line] of lines.entries()) {
       const entry = entries[found.length];
       if (entry?.[0] === at + 1) found.push(this.#foundOf(list, entry, before + at + 1));
-      if (list !== schedule) trail.names.add(partsOf(line).task);
+      if (list !== schedule) progress.names.add(parseSummary(line).task);
     }
     return { found, looked: lines.length, stayed };
   }
@@ -155,18 +155,18 @@ export class RedisSearch implements WaitingSearch {
     // Keys are served round-robin, so the messages that arrived earlier need not be ahead.
     if (facts !== undefined)
       return { entry, position, isScheduled: false, ahead: [], parked: JSON.parse(facts) as ParkedFacts };
-    const names = NameCounts.sumOf([parked, ...this.#before(list), list].map((each) => this.#trailOf(each).names));
-    return { entry, position, isScheduled: false, ahead: names.fewOf(position - 1) };
+    const names = NameCounts.sumOf([parked, ...this.#before(list), list].map((each) => this.#progressOf(each).names));
+    return { entry, position, isScheduled: false, ahead: names.topNames(position - 1) };
   }
 
   #before(list: string): readonly string[] {
     return this.#lists?.slice(0, this.#lists.indexOf(list)) ?? [];
   }
 
-  #trailOf(list: string): Trail {
-    const trail = this.#trails.get(list) ?? { cursor: [0, ''], names: new NameCounts() };
-    this.#trails.set(list, trail);
-    return trail;
+  #progressOf(list: string): ListProgress {
+    const progress = this.#progress.get(list) ?? { cursor: [0, ''], names: new NameCounts() };
+    this.#progress.set(list, progress);
+    return progress;
   }
 }
 
@@ -174,11 +174,11 @@ function summariesOf([, , , , lines]: Page): readonly string[] {
   return lines === '' ? [] : lines.split('\n');
 }
 
-function partsOf(line: string): Parameters<SearchOrder['matches']>[0] {
+function parseSummary(line: string): Parameters<WaitingSearchOptions['matches']>[0] {
   const [first, second] = [line.indexOf('\t'), line.lastIndexOf('\t')];
-  return { mark: line.slice(0, first), task: plain(line.slice(first + 1, second)), id: plain(line.slice(second + 1)) };
+  return { mark: line.slice(0, first), task: unescapeJson(line.slice(first + 1, second)), id: unescapeJson(line.slice(second + 1)) };
 }
 
-function plain(escaped: string): string {
+function unescapeJson(escaped: string): string {
   return escaped.includes('\\') ? (decodeString(`"${escaped}"` as JsonText) ?? escaped) : escaped;
 }

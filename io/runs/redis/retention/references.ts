@@ -8,14 +8,14 @@ import type { RunKeys } from '../../run-keys.ts';
 
 const scripts = { release: redisScript(releaseReferencesLua), read: redisScript(readRunTextsLua) };
 
-export interface ReferringRun {
+export interface CompactedRun {
   readonly client: Redis;
   readonly keys: RunKeys;
   readonly uid: string;
 }
 
 /** Deletes all references of a run, and restores the original expiry of their results. */
-export async function releaseReferences(run: ReferringRun, texts: 'Restore' | 'Discard'): Promise<void> {
+export async function releaseReferences(run: CompactedRun, texts: 'Restore' | 'Discard'): Promise<void> {
   let cursor: string | null = '0';
   while (cursor !== null) {
     const args = [cursor, texts === 'Restore' ? '1' : ''];
@@ -24,10 +24,10 @@ export async function releaseReferences(run: ReferringRun, texts: 'Restore' | 'D
 }
 
 /** The texts of these fields, whether the run retains a copy or a reference. */
-export function readTextsOrReferred(run: ReferringRun, fields: readonly string[]): Promise<(string | null)[]> {
+export function readTextsResolvingReferences(run: CompactedRun, fields: readonly string[]): Promise<(string | null)[]> {
   return scripts.read.run(run.client, keysOf(run), fields) as Promise<(string | null)[]>;
 }
 
-function keysOf({ keys, uid }: ReferringRun): readonly string[] {
+function keysOf({ keys, uid }: CompactedRun): readonly string[] {
   return [keys.head(uid), keys.kept(uid), keys.references(uid)];
 }

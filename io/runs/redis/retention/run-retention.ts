@@ -2,7 +2,7 @@
 // `operator/maintenance/collect-runs.ts` decides which runs, and when. Every call is idempotent and may be interrupted,
 // and none changes a run that is registered as live.
 import type { Redis } from 'ioredis';
-import { recordIdOf, run48Of, shardOf } from '#core/base/task-id.ts';
+import { latestAttemptEventIdOf, run48Of, shardOf } from '#core/base/task-id.ts';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
 import {
@@ -18,7 +18,7 @@ import { historyKeys } from '../../../history/redis/history-keys.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../../redis/redis-script.ts';
 import { joinCountsKey } from '../../../values/redis/redis-join-books.ts';
 import { valueRunsKey } from '../../../values/redis/value-books.ts';
-import { afterlifeSeconds, RunKeys } from '../../run-keys.ts';
+import { endedRunTtlSeconds, RunKeys } from '../../run-keys.ts';
 import { readSlots } from '../read-slots.ts';
 import { releaseReferences } from './references.ts';
 
@@ -41,7 +41,7 @@ export interface RetentionOptions {
 }
 
 /** What the status of an ended run says. */
-export interface RunEnd {
+export interface EndedRunStatus {
   readonly rev: number;
   readonly hasSucceeded: boolean;
   /** The client's ids of tasks with `ignore_result`. Their results go when no retry can follow. Default: none. */
@@ -65,7 +65,7 @@ export class RunRetention {
   async list(): Promise<ReadonlyMap<string, string>> {
     const { client } = this.#options;
     const runs = new Map(Object.entries(await client.hgetall(this.#index)));
-    if (runs.size > 0) await client.expire(this.#index, afterlifeSeconds);
+    if (runs.size > 0) await client.expire(this.#index, endedRunTtlSeconds);
     return runs;
   }
 
@@ -74,26 +74,26 @@ export class RunRetention {
    */
   async indexPastRuns(nowMs: number): Promise<void> {
     const { client, prefix, owner } = this.#options;
-    const past = await client.zrangebyscore(historyKeys(prefix, owner).ended, nowMs - afterlifeSeconds * 1_000, '+inf');
-    const leftMs = await this.stateLeftMs(past);
-    for (const batch of batchesOf(past.filter((_, at) => leftMs[at] !== 0)))
+    const past = await client.zrangebyscore(historyKeys(prefix, owner).ended, nowMs - endedRunTtlSeconds * 1_000, '+inf');
+    const ttlsMs = await this.stateTtlsMs(past);
+    for (const batch of batchesOf(past.filter((_, at) => ttlsMs[at] !== 0)))
       await Promise.all(batch.map((uid) => client.hsetnx(this.#index, uid, '')));
   }
 
   /** The remaining TTL of each run's state: 0 if there is no state, `Infinity` if it has no expiry. */
-  stateLeftMs(uids: readonly string[]): Promise<readonly number[]> {
-    return this.#leftMs(uids.map((uid) => this.#keys.head(uid)));
+  stateTtlsMs(uids: readonly string[]): Promise<readonly number[]> {
+    return this.#ttlsMs(uids.map((uid) => this.#keys.head(uid)));
   }
 
   /** Deletes duplicates, so that only one copy of each result remains. */
-  async compact(uid: string, { rev, hasSucceeded, ignoredIds = [] }: RunEnd): Promise<void> {
+  async compact(uid: string, { rev, hasSucceeded, ignoredIds = [] }: EndedRunStatus): Promise<void> {
     const run = await readSlots({ ...this.#options, uid });
     if (run?.head.rev === rev) {
       if (!(await this.#deleteResults(run, duplicatesAtEnd(run)))) return;
       if (hasSucceeded && hasNoFailure(run)) return this.#dropCopies(run, ignoredIds);
       if (!(await this.#replaceCopies(run))) return;
     }
-    await this.#change(scripts.finishCompaction, uid, run, [rev, '', '']);
+    await this.#runIfUnchanged(scripts.finishCompaction, uid, run, [rev, '', '']);
   }
 
   /**
@@ -108,17 +108,17 @@ export class RunRetention {
     await releaseReferences({ client, keys: this.#keys, uid }, 'Discard');
     let resultsMs = Infinity;
     if (run !== undefined) {
-      const { ids, readable, duplicates } = resultsAtDeletion(run, await this.#hasEnd(clientResultId));
+      const { ids, readable, duplicates } = resultsAtDeletion(run, await this.#hasFinalResult(clientResultId));
       // A run that was interrupted has no outcome that says how long its client's results refer to large values.
       const hasValues = (await client.sismember(prefix + valueRunsKey, uid)) === 1;
-      const leftMs = await this.#leftMs((hasValues ? ids : readable).map((id) => this.#resultPrefix + id));
-      resultsMs = leftMs.reduce((longest, each) => Math.max(longest, each), 0);
-      if (!(await this.#deleteResults(run, [...ids.flatMap((id) => recordIdOf(id) ?? []), ...duplicates]))) return;
+      const ttlsMs = await this.#ttlsMs((hasValues ? ids : readable).map((id) => this.#resultPrefix + id));
+      resultsMs = ttlsMs.reduce((longest, each) => Math.max(longest, each), 0);
+      if (!(await this.#deleteResults(run, [...ids.flatMap((id) => latestAttemptEventIdOf(id) ?? []), ...duplicates]))) return;
     }
-    await this.#change(scripts.deleteRun, uid, run, [resultsMs === Infinity ? '' : resultsMs]);
+    await this.#runIfUnchanged(scripts.deleteRun, uid, run, [resultsMs === Infinity ? '' : resultsMs]);
   }
 
-  async #hasEnd(id: string | undefined): Promise<boolean> {
+  async #hasFinalResult(id: string | undefined): Promise<boolean> {
     if (id === undefined) return true;
     const head = await this.#options.client.getrange(this.#resultPrefix + id, 0, 63);
     return head !== '' && mayHaveEnded(head);
@@ -127,14 +127,14 @@ export class RunRetention {
   async #dropCopies(run: EndedRun, ignoredIds: readonly string[]): Promise<void> {
     if (!(await this.#deleteResults(run, ignoredIds))) return;
     const tombstone = hasOnlyFirstAttempts(run) ? this.#keys.record(run.run48) : '';
-    await this.#change(scripts.finishCompaction, run.head.uid, run, [run.head.rev, '1', tombstone]);
+    await this.#runIfUnchanged(scripts.finishCompaction, run.head.uid, run, [run.head.rev, '1', tombstone]);
   }
 
   async #replaceCopies(run: EndedRun): Promise<boolean> {
     const results = succeededResults(run);
     for (let from = 0; from < results.length;) {
       const pairs = results.slice(from, from + batchSize).flatMap(({ field, id }) => [field, this.#resultPrefix + id]);
-      const handled = await this.#change(scripts.replaceCopies, run.head.uid, run, pairs);
+      const handled = await this.#runIfUnchanged(scripts.replaceCopies, run.head.uid, run, pairs);
       if (handled === null) return false;
       from += handled;
     }
@@ -143,11 +143,11 @@ export class RunRetention {
 
   async #deleteResults(run: EndedRun, ids: readonly string[]): Promise<boolean> {
     for (const keys of batchesOf(ids.map((id) => this.#resultPrefix + id)))
-      if ((await this.#change(scripts.deleteResults, run.head.uid, run, keys)) === null) return false;
+      if ((await this.#runIfUnchanged(scripts.deleteResults, run.head.uid, run, keys)) === null) return false;
     return true;
   }
 
-  async #leftMs(keys: readonly string[]): Promise<readonly number[]> {
+  async #ttlsMs(keys: readonly string[]): Promise<readonly number[]> {
     const found: number[] = [];
     for (const batch of batchesOf(keys))
       found.push(...((await scripts.timesToLive.run(this.#options.client, batch, [])) as number[]));
@@ -155,7 +155,7 @@ export class RunRetention {
   }
 
   /** Resolves to null if the run is live again or has changed (`ended-run.lua`). */
-  #change(
+  #runIfUnchanged(
     script: RedisScript,
     uid: string,
     run: EndedRun | undefined,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Call } from '#cli/kubectl/call.ts';
-import { handleDead } from '#cli/kubectl/fleet/dead-letters.ts';
+import type { Invocation } from '#cli/kubectl/call.ts';
+import { handleDeadLetters } from '#cli/kubectl/fleet/dead-letters.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { listOf, performed } from './stand-in-call.ts';
@@ -14,11 +14,11 @@ async function dropped(words: readonly string[], options: object) {
     if (path.endsWith('/b')) throw new KubeError('NotFound', `${method} ${path}: 404 not found`);
     return Promise.resolve(JSON.stringify({ metadata: {}, items }));
   };
-  const code = await handleDead({
+  const code = await handleDeadLetters({
     cluster: { namespace: 'ml', client: { call } },
     terminal: { out: (text: string) => out.push(text), err: (text: string) => err.push(text) },
     ...{ words: ['drop', ...words], options, signal: new AbortController().signal },
-  } as unknown as Call);
+  } as unknown as Invocation);
   return { code, out, err };
 }
 
@@ -35,7 +35,7 @@ test('dead list --queue lists that queue', async () => {
     selectors.push(query?.['labelSelector']);
     return listOf([]);
   };
-  await performed(handleDead, { words: ['list'], options: { queue: 'mail' }, answer });
+  await performed(handleDeadLetters, { words: ['list'], options: { queue: 'mail' }, answer });
   expect(selectors).toEqual(['queue in (mail)']);
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { examine } from '#cli/kubectl/doctor/doctor.ts';
+import { runDoctor } from '#cli/kubectl/doctor/doctor.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { listOf, performed } from './stand-in-call.ts';
@@ -13,7 +13,7 @@ async function findings(forbidden: string, options: object = {}): Promise<string
     if (path.endsWith('reviews')) return { status: { allowed: true } };
     return listOf(path === '/api/v1/pods' ? [pod] : []);
   };
-  return (await performed(examine, { answer, options })).out;
+  return (await performed(runDoctor, { answer, options })).out;
 }
 
 test("a tenant's pod with the operator's labels is no operator", async () => {
@@ -48,7 +48,7 @@ test.each([
     if (/apiservices|reviews/.test(request.path)) throw new KubeError('Forbidden', 'you may not');
     return answer(request);
   };
-  expect((await performed(examine, { answer: forbidden })).out).toMatch(line);
+  expect((await performed(runDoctor, { answer: forbidden })).out).toMatch(line);
 });
 
 test('a Redis whose limit is unknown is named once for its connection, and is no fault', async () => {
@@ -63,7 +63,7 @@ test('a Redis whose limit is unknown is named once for its connection, and is no
     if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
     return listOf(path.endsWith('/taskqueues') ? queues : []);
   };
-  const { out, code } = await performed(examine, { answer });
+  const { out, code } = await performed(runDoctor, { answer });
   expect([out.match(/\w+ +connection .*/g), code]).toEqual([['Unknown  connection main: set maxmemory'], 0]);
 });
 
@@ -81,7 +81,7 @@ test('a task that died is named once for each cause, also when nothing is broken
     if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
     return listOf(path.endsWith('/taskfailures') ? failures : []);
   };
-  const { out } = await performed(examine, { answer });
+  const { out } = await performed(runDoctor, { answer });
   expect([...out.matchAll(/Note +task\/hog: died .* ago: (.*)/g)].map(([, error]) => error)).toEqual([
     'its pod was deleted: its worker went with its pod',
     'out of memory (limit 1Gi): 3 workers died',
@@ -103,7 +103,7 @@ test('tasks that failed within the last hour are named in one note, unless they 
     if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
     return listOf(path.endsWith('/taskfailures') ? failures : []);
   };
-  expect((await performed(examine, { answer })).out).toMatch(
+  expect((await performed(runDoctor, { answer })).out).toMatch(
     /Note +tasks: failed within the last hour: count with EncodeError, invoice with NotRegistered\n.*tasks failures --since 1h -n ml/,
   );
 });
@@ -119,7 +119,7 @@ function examineRuns(runs: readonly object[]): ReturnType<typeof performed> {
     if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
     return listOf(path.endsWith('/workflows') ? runs : []);
   };
-  return performed(examine, { answer });
+  return performed(runDoctor, { answer });
 }
 
 test('Workflows that failed within the last day are notes, one for each cause', async () => {
@@ -157,7 +157,7 @@ test('tasks that their keys hold are counted, and are no fault, also for somebod
     if (/apiservices|reviews|backlogs/.test(path)) throw new KubeError('Forbidden', 'you may not');
     return listOf(path.endsWith('/taskqueues') ? [queue] : []);
   };
-  expect((await performed(examine, { answer })).out).toMatch(
+  expect((await performed(runDoctor, { answer })).out).toMatch(
     /Good +queue\/reports: 7 tasks wait.*perKey of TaskQueue reports lets 2 tasks of a key run at once/,
   );
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { combined } from '#cli/kubectl/runs/element-states.ts';
-import { runView } from '#cli/kubectl/runs/run-view.ts';
+import { combineStates } from '#cli/kubectl/runs/element-states.ts';
+import { renderRunView } from '#cli/kubectl/runs/run-view.ts';
 import { elementRows } from '#cli/local/element-rows.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
@@ -21,7 +21,7 @@ function workflow(spec: object, status: WorkflowStatus): Workflow {
 }
 
 function view(of: Workflow, tasks: readonly WorkflowTaskFields[] = [], maxLines = 100): readonly string[] {
-  return runView({ workflow: of, tasks, around: {} }, { style: plain, maxLines, nowMs: Date.parse(at(90)) });
+  return renderRunView({ workflow: of, tasks, around: {} }, { style: plain, maxLines, nowMs: Date.parse(at(90)) });
 }
 
 describe('one run', () => {
@@ -126,7 +126,7 @@ test.each([
   [['Running', 'Failed'], 'Failed'],
   [['Skipped', 'Skipped'], 'Skipped'],
 ])('%j together are %s', (states, together) => {
-  expect(combined(states)).toBe(together);
+  expect(combineStates(states)).toBe(together);
 });
 
 test.each([

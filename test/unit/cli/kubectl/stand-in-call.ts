@@ -1,5 +1,5 @@
-import type { Call, Perform } from '#cli/kubectl/call.ts';
-import { failureText } from '#cli/kubectl/failure-text.ts';
+import type { Invocation, CommandHandler } from '#cli/kubectl/call.ts';
+import { formatCommandError } from '#cli/kubectl/failure-text.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 
@@ -13,7 +13,7 @@ interface StandIn {
 }
 
 /** Runs a command in the namespace `ml` of a made-up cluster. */
-export async function performed(perform: Perform, { words = [], options = {}, answer, log = [] }: StandIn) {
+export async function performed(perform: CommandHandler, { words = [], options = {}, answer, log = [] }: StandIn) {
   const said = { out: '', err: '' };
   const client = {
     call: async (request: KubeRequest) => {
@@ -29,8 +29,8 @@ export async function performed(perform: Perform, { words = [], options = {}, an
     style: (_format: unknown, text: string) => text,
   };
   const call = { cluster: { namespace: 'ml', client }, terminal, words, options, signal: new AbortController().signal };
-  const code = await perform(call as unknown as Call).catch((error: unknown) => {
-    const text = failureText(error);
+  const code = await perform(call as unknown as Invocation).catch((error: unknown) => {
+    const text = formatCommandError(error);
     if (text === undefined) throw error;
     said.err += text;
     return 2;

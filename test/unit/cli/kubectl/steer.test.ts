@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Call, Perform } from '#cli/kubectl/call.ts';
+import type { Invocation, CommandHandler } from '#cli/kubectl/call.ts';
 import { cancelRuns, retryRuns, suspendObjects } from '#cli/kubectl/runs/steer.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { performed } from './stand-in-call.ts';
@@ -20,7 +20,7 @@ const workflows: Readonly<Record<string, object>> = {
 };
 
 /** What was changed, or why nothing was. */
-async function changed(perform: Perform, words: readonly string[], options: object = {}): Promise<unknown> {
+async function changed(perform: CommandHandler, words: readonly string[], options: object = {}): Promise<unknown> {
   const bodies: unknown[] = [];
   const call = async ({ method, path, body = '' }: KubeRequest): Promise<string> => {
     if (method === 'PATCH') bodies.push((JSON.parse(body) as { readonly spec: unknown }).spec);
@@ -30,7 +30,7 @@ async function changed(perform: Perform, words: readonly string[], options: obje
     cluster: { namespace: 'ml', client: { call } },
     terminal: { out: () => undefined, err: () => undefined },
     ...{ words, options, signal: new AbortController().signal },
-  } as unknown as Call).then(
+  } as unknown as Invocation).then(
     () => undefined,
     (error: unknown) => (error as Error).message,
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Call } from '#cli/kubectl/call.ts';
+import type { Invocation } from '#cli/kubectl/call.ts';
 import { showResult } from '#cli/kubectl/runs/result.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
@@ -59,7 +59,7 @@ async function resultOf(step: string): Promise<unknown> {
     terminal: { out: (text: string) => (out += text) },
     ...{ words: ['wide', step], options: {}, signal: new AbortController().signal },
   };
-  await showResult(call as unknown as Call);
+  await showResult(call as unknown as Invocation);
   return JSON.parse(out);
 }
 

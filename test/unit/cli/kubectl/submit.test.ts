@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import type { Call } from '#cli/kubectl/call.ts';
+import type { Invocation } from '#cli/kubectl/call.ts';
 import { submitRun } from '#cli/kubectl/runs/submit.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { performed } from './stand-in-call.ts';
@@ -40,7 +40,7 @@ test('submit makes the Workflow alone and says so, and an older cluster drops no
     terminal: { out: () => undefined, err: (text: string) => said.push(text) },
     ...{ words: [file], options: {}, signal: new AbortController().signal },
   };
-  expect(await submitRun(call as unknown as Call)).toBe(0);
+  expect(await submitRun(call as unknown as Invocation)).toBe(0);
   expect(sent).toMatchObject([
     {
       method: 'POST',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Call } from '#cli/kubectl/call.ts';
+import type { Invocation } from '#cli/kubectl/call.ts';
 import { showTop } from '#cli/kubectl/fleet/top.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 
@@ -19,7 +19,7 @@ test('top says what it leaves out and when the cluster does not answer, goes on,
     terminal: { isLive: true, size: () => ({ rows: 24, columns: 80 }), out: (text: string) => drawn.push(text) },
     ...{ words: [], options: {}, signal: leaving.signal },
   };
-  expect(await showTop(call as unknown as Call, 1)).toBe(0);
+  expect(await showTop(call as unknown as Invocation, 1)).toBe(0);
   expect(drawn.filter((text) => text.includes('POOL'))).toHaveLength(4);
   expect(drawn.filter((text) => text.includes('not up to date: no answer'))).toHaveLength(1);
   expect(drawn.join('')).toContain('and 16 more');

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import type { Call } from '#cli/kubectl/call.ts';
+import type { Invocation } from '#cli/kubectl/call.ts';
 import { watchRun } from '#cli/kubectl/runs/watch-run.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 
@@ -31,7 +31,7 @@ test('a run that is watched has its tasks read again when it has changed', async
   const code = await watchRun({
     ...{ cluster: { namespace: 'ml', client: { call } }, terminal, words: ['nightly'], options: {} },
     signal: new AbortController().signal,
-  } as unknown as Call);
+  } as unknown as Invocation);
   expect(code).toBe(0);
   expect(drawn.filter((text) => text.includes('nightly'))).toHaveLength(3);
   expect(taskLists).toBe(2);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judgeRequest, plainPath, refusedChange } from '../../../../dashboard/server/kube/allowed-request.ts';
+import { checkAllowlist, canonicalPath, patchViolationOf } from '../../../../dashboard/server/kube/allowed-request.ts';
 
 const shop = '/apis/arpeggio.dev/v1alpha1/namespaces/shop';
 const data = '/apis/data.arpeggio.dev/v1alpha1/namespaces/shop';
@@ -16,7 +16,7 @@ describe('the path of a request', () => {
     [`${shop}/workflows/a%5Cb`, undefined],
     [`${shop}/workflows/a%00`, undefined],
   ])('%s becomes %s', (path, plain) => {
-    expect(plainPath(path)).toBe(plain);
+    expect(canonicalPath(path)).toBe(plain);
   });
 });
 
@@ -41,7 +41,7 @@ describe('passed on', () => {
   ])('%s: %s', (request, isAllowed) => {
     const [method = '', address = ''] = request.split(' ');
     const { pathname, searchParams } = new URL(address, 'http://dashboard');
-    expect(judgeRequest({ method, path: pathname, query: searchParams }).isAllowed).toBe(isAllowed);
+    expect(checkAllowlist({ method, path: pathname, query: searchParams }).isAllowed).toBe(isAllowed);
   });
 });
 
@@ -55,12 +55,12 @@ describe('of an object, only its spec is changed', () => {
     ['[{"op":"remove","path":"/metadata/labels"}]', 'no JSON merge patch'],
     ['{', 'no JSON merge patch'],
   ])('%s', (body, refused) => {
-    const why = refusedChange('PATCH', `${shop}/taskqueues/mail`, body);
+    const why = patchViolationOf('PATCH', `${shop}/taskqueues/mail`, body);
     if (refused === undefined) expect(why).toBeUndefined();
     else expect(why).toContain(refused);
   });
 
   test('labels of dead letters are commands, and pass', () => {
-    expect(refusedChange('PATCH', `${data}/deadletters/a`, '{"metadata":{"labels":{"send":"again"}}}')).toBeUndefined();
+    expect(patchViolationOf('PATCH', `${data}/deadletters/a`, '{"metadata":{"labels":{"send":"again"}}}')).toBeUndefined();
   });
 });

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
 import { fixedCredentials } from '#io/kube/credentials.ts';
 import { Forwarder } from '#io/kube/forwarder.ts';
-import { passOn } from '../../../../dashboard/server/kube/pass-on.ts';
+import { proxyToKubernetes } from '../../../../dashboard/server/kube/pass-on.ts';
 
 const closing: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
@@ -28,7 +28,7 @@ async function open(apiServer: RequestListener): Promise<string> {
   return serve((request, response) => {
     const url = new URL(`http://dashboard${request.url ?? ''}`);
     const { signal } = new AbortController();
-    passOn(request, response, url, { forwarder, token: 'of-ann', signal }).catch((error: unknown) => {
+    proxyToKubernetes(request, response, url, { forwarder, token: 'of-ann', signal }).catch((error: unknown) => {
       response.writeHead(599).end(String(error));
     });
   });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
-import { Rights } from '../../../../dashboard/server/callers/rights.ts';
+import { Authorizer } from '../../../../dashboard/server/callers/rights.ts';
 import { sessionOf } from '../../../../dashboard/server/serving/session.ts';
 
 const caller = { user: 'ann', uid: '', groups: [], extra: {} };
@@ -14,7 +14,7 @@ test('a caller who sees one of 100 namespaces costs the API server few questions
     const { spec } = JSON.parse(body) as { spec: { resourceAttributes: { namespace: string } } };
     return Promise.resolve(JSON.stringify({ status: { allowed: spec.resourceAttributes.namespace === 'team-7' } }));
   };
-  const rights = new Rights({ client: { call } as unknown as KubeClient, nowMs: () => nowMs });
+  const rights = new Authorizer({ client: { call } as unknown as KubeClient, nowMs: () => nowMs });
   const sources = { rows: { namespaces: () => all }, rights, watchNamespaces: [], version: '1' };
   const session = await sessionOf(caller, sources);
   expect(session).toMatchObject({ namespaces: ['team-7'], mayChange: { workflows: ['team-7'] } });

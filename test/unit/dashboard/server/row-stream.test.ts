@@ -2,13 +2,13 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { KubeError } from '#io/kube/kube-error.ts';
 import type { RowChange } from '../../../../dashboard/server/changes/cluster-rows.ts';
 import { RowStream, type RowStreamOptions } from '../../../../dashboard/server/changes/row-stream.ts';
-import type { ShownObject } from '../../../../dashboard/server/rows/rows-of-cluster.ts';
+import type { CachedRow } from '../../../../dashboard/server/rows/rows-of-cluster.ts';
 import type { Change } from '../../../../dashboard/messages.ts';
 import { HandClock, settle } from '../../../support/hand-clock.ts';
 
 /** The Workflows of a cluster, as the server holds them. */
 class Workflows {
-  readonly #rows = new Map<string, ShownObject>();
+  readonly #rows = new Map<string, CachedRow>();
   readonly #listeners = new Set<(change: RowChange) => void>();
 
   put(name: string, namespace = 'shop', state = 'Running'): void {
@@ -20,7 +20,7 @@ class Workflows {
     this.#rows.delete(name);
     for (const tell of this.#listeners) tell({ topic: 'workflows', uid: name, namespace });
   }
-  list(): ShownObject[] {
+  list(): CachedRow[] {
     return [...this.#rows.values()];
   }
   size(): number {
@@ -51,7 +51,7 @@ function open(workflows: Workflows, options: Partial<RowStreamOptions> = {}, all
     caller: { user: 'ann', uid: '', groups: [], extra: {} },
     topics: ['workflows'],
     namespace: undefined,
-    isStillGood: () => Promise.resolve(true),
+    isTokenStillValid: () => Promise.resolve(true),
     send: (event) => Promise.resolve(void events.push(JSON.parse(event) as Change<'workflows'>)),
     timers: { nowMs: () => clock.nowMs(), after: (ms, call) => clock.after(ms, call), chance: () => 0 },
     signal: stop.signal,
@@ -153,7 +153,7 @@ describe('a slow page', () => {
 describe('every minute the token is looked at again', () => {
   test('and the stream ends when it is no longer good', async () => {
     let isGood = true;
-    const { clock, ended } = open(new Workflows(), { isStillGood: () => Promise.resolve(isGood) });
+    const { clock, ended } = open(new Workflows(), { isTokenStillValid: () => Promise.resolve(isGood) });
     await settle();
     await clock.turn(61_000);
     isGood = false;
@@ -164,7 +164,7 @@ describe('every minute the token is looked at again', () => {
   test('also while new namespaces come more often than that', async () => {
     let isGood = true;
     const workflows = new Workflows();
-    const { clock, ended, stop } = open(workflows, { isStillGood: () => Promise.resolve(isGood) });
+    const { clock, ended, stop } = open(workflows, { isTokenStillValid: () => Promise.resolve(isGood) });
     await settle();
     isGood = false;
     let hasEnded = false;
@@ -180,12 +180,12 @@ describe('every minute the token is looked at again', () => {
 
   test('but a silent API server ends nothing', async () => {
     let asked = 0;
-    const isStillGood = (): Promise<boolean> => {
+    const isTokenStillValid = (): Promise<boolean> => {
       asked += 1;
       return Promise.reject(new KubeError('Unreachable', 'no answer'));
     };
     const workflows = new Workflows();
-    const { clock, events, stop } = open(workflows, { isStillGood });
+    const { clock, events, stop } = open(workflows, { isTokenStillValid });
     await settle();
     await clock.turn(70_000);
     expect(asked).toBeGreaterThan(1);

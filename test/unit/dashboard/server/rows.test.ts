@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { queueStanding } from '../../../../dashboard/page/rows/causes.ts';
-import { standingOf } from '../../../../dashboard/page/rows/workflow-filter.ts';
+import { queueHealth } from '../../../../dashboard/page/rows/causes.ts';
+import { runCategoryOf } from '../../../../dashboard/page/rows/workflow-filter.ts';
 import { poolRow } from '../../../../dashboard/server/rows/pool-row.ts';
 import { queueRow } from '../../../../dashboard/server/rows/queue-row.ts';
 import { type WorkerPod, workerRow } from '../../../../dashboard/server/rows/worker-row.ts';
@@ -33,7 +33,7 @@ describe('the row of a Workflow', () => {
     [{ state: 'Running', unservedQueue: 'mail' }, 'waiting'],
     [{ state: 'Failed', stuckPool: 'cpu' }, 'failed'],
   ] as const)('with %j counts as %s', (status, standing) => {
-    expect(standingOf(workflowRow({ ...base, status }))).toBe(standing);
+    expect(runCategoryOf(workflowRow({ ...base, status }))).toBe(standing);
   });
 
   test('is there before the operator has seen it', () => {
@@ -71,7 +71,7 @@ describe('the row of a TaskQueue', () => {
     const conditions = [condition('Ready', 'False', 'ConnectionNotFound', 'there is no Secret arpeggio')];
     const row = queueRow({ ...base, status: { conditions } } as never);
     expect(row.isReady).toBe(false);
-    expect(queueStanding(row, {}).why?.sentence).toContain('there is no Secret arpeggio');
+    expect(queueHealth(row, {}).why?.sentence).toContain('there is no Secret arpeggio');
   });
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
-import { SignIn } from '../../../../dashboard/server/callers/sign-in.ts';
+import { Authenticator } from '../../../../dashboard/server/callers/sign-in.ts';
 
 /** An API server that knows the tokens in `good`, and counts what it is asked. */
 function signInAt(good: ReadonlySet<string>) {
@@ -13,9 +13,9 @@ function signInAt(good: ReadonlySet<string>) {
     const status = good.has(token) ? { authenticated: true, user: { username: `owner of ${token}` } } : {};
     return Promise.resolve(JSON.stringify({ status }));
   };
-  const signIn = new SignIn({ client: { call } as unknown as KubeClient, nowMs: () => nowMs });
+  const signIn = new Authenticator({ client: { call } as unknown as KubeClient, nowMs: () => nowMs });
   const reasonFor = async (token: string, address = '10.0.0.1'): Promise<string> =>
-    signIn.signIn(`Bearer ${token}`, address).then(
+    signIn.authenticate(`Bearer ${token}`, address).then(
       ({ caller }) => caller.user,
       (error: unknown) => (error instanceof ApiFailure ? error.reason : 'another error'),
     );
@@ -43,7 +43,7 @@ describe('signing in', () => {
     'the header %s is no token, and nobody is asked',
     async (header) => {
       const { signIn, reviewed } = signInAt(new Set());
-      await expect(signIn.signIn(header, '10.0.0.1')).rejects.toMatchObject({ reason: 'Unauthorized' });
+      await expect(signIn.authenticate(header, '10.0.0.1')).rejects.toMatchObject({ reason: 'Unauthorized' });
       expect(reviewed).toEqual([]);
     },
   );
@@ -66,7 +66,7 @@ describe('signing in', () => {
     const { signIn, reasonFor } = signInAt(good);
     await reasonFor('a');
     good.delete('a');
-    expect(await signIn.isStillGood('a')).toBe(false);
+    expect(await signIn.isTokenStillValid('a')).toBe(false);
     expect(await reasonFor('a')).toBe('Unauthorized');
   });
 });
