@@ -23,7 +23,7 @@ export interface FailureRule<Address> {
   readonly formatMessage: (address: Address, errorMessage: string) => string;
 }
 
-/** The rules that apply to every kind of server. `at` names the server in a sentence. */
+/** The rules that apply to every kind of server. `describeServer` names the server in a sentence. */
 export function connectionFailureRules<Address extends { readonly host: string }>(
   describeServer: (address: Address) => string,
 ): readonly FailureRule<Address>[] {
@@ -60,7 +60,7 @@ export function connectionFailureRules<Address extends { readonly host: string }
   ];
 }
 
-/** Says why a server did not answer, for a client that knows no errors besides `connectFailures`. */
+/** Says why a server did not answer, for a client that knows no errors besides `connectionFailureRules`. */
 export function describeConnectFailure<Address extends { readonly host: string }>(
   address: Address,
   error: unknown,

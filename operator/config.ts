@@ -39,7 +39,7 @@ export interface Config {
   readonly allowedHosts: readonly string[];
   /** Where this pod gets credentials for object stores whose connection has no account. */
   readonly identity?: IdentitySource | undefined;
-  /** The object store locations for which the operator may use `identity` (see `isIdentityPlace`). Default: none. */
+  /** The object store locations for which the operator may use `identity` (see `isAllowedIdentityLocation`). Default: none. */
   readonly identityPlaces?: readonly string[];
   /** Groups of namespaces that may share a database and prefix. */
   readonly sharedConnections: readonly (readonly string[])[];
@@ -47,7 +47,7 @@ export interface Config {
   readonly showResults: boolean;
   /** The maximum size of a result, and of a list of results, for Workflows in all namespaces. */
   readonly payloadLimits: PayloadLimits;
-  /** Size limits of each namespace's result cache. Default: `defaultCacheBounds`. */
+  /** Size limits of each namespace's result cache. Default: `defaultCacheLimits`. */
   readonly cacheBounds?: CacheLimits;
   /** The memory that the operator's container may use. */
   readonly memoryBytes: number;

@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { isCredentialError } from '#io/refused-account.ts';
 
 /**
- * Calls `giveUp` when a client has been rejected for `limits.lockedOutMs`. The kubelet no longer updates the Secret of
+ * Calls `onLockedOut` when a client has been rejected for `limits.lockedOutMs`. The kubelet no longer updates the Secret of
  * a terminating pod, so a worker that drains may never learn a new password.
  */
 export function whenLockedOut(client: Redis, onLockedOut: (error: string) => void): void {

@@ -178,7 +178,7 @@ function exitWithError(log: Logger, fields: object, message: string): never {
   process.exit(1);
 }
 
-/** Logs synchronously from now on, because `exitPastThreads` does not wait for pending writes. */
+/** Logs synchronously from now on, because `forceExitIfThreadsHang` does not wait for pending writes. */
 function useSynchronousLog(): void {
   stdout = destination({ dest: 1, sync: true });
 }

@@ -30,7 +30,7 @@ export function redisCredentialReloader(
   };
 }
 
-/** Like `redisAgain`, for RabbitMQ. */
+/** Like `redisCredentialReloader`, for RabbitMQ. */
 export function amqpCredentialReloader(folder: string | undefined, initial: AmqpAddress | undefined): ReloadCredentials<AmqpAddress> {
   return () => {
     const { amqp, ca } = tryReadConnection(folder) ?? {};

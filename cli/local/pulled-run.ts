@@ -31,7 +31,7 @@ export function serializePulledRun(run: PulledRun): string {
 export interface ParsedPulledRun {
   /** Only the Workflow, as a manifest file. */
   readonly source: SourceFile;
-  /** The JSON of each result, keyed by `placeKey`. */
+  /** The JSON of each result, keyed by `stepMemberKey`. */
   readonly results: ReadonlyMap<string, JsonText>;
 }
 

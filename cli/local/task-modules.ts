@@ -26,7 +26,7 @@ const threadUrl = new URL(
 );
 
 /**
- * Loads modules and folders of modules. `onLeft` is called for uncaught errors that fail no task. Throws `Unusable`
+ * Loads modules and folders of modules. `onBackgroundError` is called for uncaught errors that fail no task. Throws `Unusable`
  * with the module's error.
  */
 export async function openTaskModules(

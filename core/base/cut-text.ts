@@ -14,7 +14,7 @@ export function truncateStart(text: string, characters: number): string {
   return text.slice(text.length - characters + (isHalf ? 1 : 0));
 }
 
-/** Like `cutText`, with an ellipsis after a text that was cut. */
+/** Like `truncateText`, with an ellipsis after a text that was cut. */
 export function shorten(text: string, characters: number): string {
   return text.length <= characters ? text : `${truncateText(text, characters)}…`;
 }

@@ -12,7 +12,7 @@ export type TaskId = string & { readonly [brand]: true };
  * - `Carrier`: a message that only calls an errback in an unmodified Celery worker.
  * - `Note`: no message. Our worker stores a marker under this id to tell the operator that the `Message` with the same
  *   fields leaves no result.
- * - `Record`: no message. Workers of pools store the latest `AttemptNote` under this id.
+ * - `Record`: no message. Workers of pools store the latest `AttemptEvent` under this id.
  */
 export type MessageKind = 'Message' | 'Carrier' | 'Note' | 'Record';
 

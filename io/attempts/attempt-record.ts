@@ -18,7 +18,7 @@ export interface AttemptEventWrite {
 }
 
 /**
- * Keys under the result prefix: the list of event batches (`NoteBatch`), newest first, and their total size in bytes.
+ * Keys under the result prefix: the list of event batches (`AttemptEventBatch`), newest first, and their total size in bytes.
  */
 export const attemptEventListKey = 'arp:record';
 export const attemptEventListBytesKey = 'arp:record:bytes';

@@ -1,5 +1,5 @@
 // Reads the aggregated attempt statistics of one namespace from Redis, and names their keys: running attempts per
-// worker, per-task profiles, failure groups, counts over time, and ring buffers of recent attempts. Only `foldTurn`
+// worker, per-task profiles, failure groups, counts over time, and ring buffers of recent attempts. Only `runAggregationPass`
 // writes them.
 import type { Redis } from 'ioredis';
 import type { FailureGroup } from '#core/attempts/fold/failure-groups.ts';
@@ -85,7 +85,7 @@ export class AttemptStatsStore {
   /** Yields the entries of a ring buffer between two times, newest first. */
   async *entries(ring: RingName, fromMs: number, untilMs: number): AsyncGenerator<RingEntry> {
     const [key, minScore] = [this.keyOf(ring), Math.max(0, fromMs)];
-    // Entries are added and removed while we read, so pages are addressed by time. `passed` entries with that time were
+    // Entries are added and removed while we read, so pages are addressed by time. `offset` entries with that time were
     // already read.
     for (let [maxScore, offset] = [Math.min(untilMs, Number.MAX_SAFE_INTEGER), 0]; ;) {
       const page = pairsOf(

@@ -99,7 +99,7 @@ export class BrokerKeys {
     return `${this.traffic}:taken`;
   }
 
-  /** The names of all Celery workers' unacked sets (`CeleryBook`), each with its worker's latest report. */
+  /** The names of all Celery workers' unacked sets (`UnackedSet`), each with its worker's latest report. */
   get unackedSets(): string {
     return `${this.#prefix}arp:books`;
   }

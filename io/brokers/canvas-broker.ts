@@ -58,7 +58,7 @@ export type RevokeListener = (ids: readonly string[], terminates: boolean) => vo
 /** What the operator needs of a broker for canvases that Celery clients send. Methods throw `BrokerUnavailable`. */
 export interface CanvasBroker {
   /**
-   * Returns up to `maxMessages` messages, and at most `MOST_CANVASES`: by priority, then oldest first. Empty for an
+   * Returns up to `maxMessages` messages, and at most `CANVAS_BATCH_SIZE`: by priority, then oldest first. Empty for an
    * empty queue.
    */
   oldest(queue: string, maxMessages: number): Promise<readonly WaitingMessage[]>;

@@ -9,15 +9,15 @@
 local PAUSED_MS, FULL_MS = 1000, 250
 -- How many permits of a full queue one call checks, the least recently checked first. Checking thousands whenever a
 -- task ends would overload the server.
-local CHECKED_PLACES = 200
+local PERMIT_CHECK_BATCH_SIZE = 200
 -- Long enough to outlive any rule that is in use.
-local RULES_KEPT_SECONDS = 7 * 86400
+local RULES_TTL_SECONDS = 7 * 86400
 
-local function countPlaces(places, most, time)
+local function countPermits(places, most, time)
   local count = redis.call('ZCARD', places)
   if count < most then return count end
   local checked = {}
-  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
     local book, tag = string.match(place, '^([^\n]*)\n(.*)')
     -- A tag that ends in `!` means that only a Celery worker has the message, and RabbitMQ no longer does.
     if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
@@ -50,7 +50,7 @@ local function startsOf(key, queue, time)
   if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
-    starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
+    starts = math.max(0, most - countPermits(key .. ':places:' .. queue, most, time))
     if starts == 0 then return 0, FULL_MS end
   end
   if every > 0 then
@@ -77,10 +77,10 @@ local function noteStarts(key, queue, time, book, tags)
   if most > 0 then
     local places = key .. ':places:' .. queue
     for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
-    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
+    redis.call('EXPIRE', places, RULES_TTL_SECONDS)
   end
   if every > 0 then
     local first = nextStart(key, queue, every, time) + #tags * every
-    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_TTL_SECONDS)
   end
 end

@@ -46,7 +46,7 @@ export interface CacheWriteResult {
 export interface CacheStore {
   /**
    * Returns the entries in the order of the queries, with undefined for a miss. The reply may cover only the first
-   * queries (`answerBytes`). A hit counts as used now, and its large value is retained as long as those of `run`.
+   * queries (`maxCacheReplyBytes`). A hit counts as used now, and its large value is retained as long as those of `run`.
    */
   find(queries: readonly CacheQuery[], run: string): Promise<readonly (CacheEntry | undefined)[]>;
 

@@ -20,7 +20,7 @@ const decompressors: ReadonlyMap<string, Decompress> = new Map<string, Decompres
   ['application/zstd', zstdDecompressSync],
 ]);
 
-/** Decompresses text that kombu compressed as this type. Returns undefined when that is not possible within `mostBytes`. */
+/** Decompresses text that kombu compressed as this type. Returns undefined when that is not possible within `maxBytes`. */
 export function decompressedText(type: string, bytes: Buffer, maxBytes = MAX_OUTPUT_BYTES): string | undefined {
   const decompress = decompressors.get(type);
   if (decompress === undefined) return undefined;

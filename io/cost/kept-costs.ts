@@ -1,5 +1,5 @@
 // Reads the accumulated costs (slot and GPU time) of one namespace's pods, runs and pools from Redis, and names their
-// keys. Only `foldCost` writes them.
+// keys. Only `aggregateCost` writes them.
 import type { Redis } from 'ioredis';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { addPoolUsage, emptyPoolUsage, type PoolUsage } from '#core/cost/charges.ts';
@@ -58,7 +58,7 @@ export class CostStore {
   }
 
   /**
-   * The runs beyond the `most` that were charged last, if they are a tenth more, so that they go in bulk. Otherwise those
+   * The runs beyond the `limit` that were charged last, if they are a tenth more, so that they go in bulk. Otherwise those
    * that were last charged before `oldestMs`.
    */
   async surplusRuns(limit: number, oldestMs: number): Promise<readonly string[]> {

@@ -14,7 +14,7 @@ export interface StoredSummary extends PastRunKey {
 /** The ended runs of one namespace. */
 export interface HistoryStore {
   /**
-   * Returns up to `most` runs that follow `last` in the order of `latestFirst`. Empty if there are no more. `workflow`
+   * Returns up to `limit` runs that follow `last` in the order of `latestFirst`. Empty if there are no more. `workflow`
    * filters by Workflow name, but is only a hint: a store that cannot search returns other runs as well.
    */
   pageAfter(last: PastRunKey | undefined, limit: number, workflow?: string): Promise<readonly StoredSummary[]>;

@@ -50,7 +50,7 @@ export class TaskLogStore {
     return [/^maxmemory:(\d+)/m, /^used_memory:(\d+)/m].map((field) => field.exec(info)?.[1] ?? '');
   }
 
-  /** Returns up to `most` of the latest logs of the tasks with these ids, or of all tasks. */
+  /** Returns up to `limit` of the latest logs of the tasks with these ids, or of all tasks. */
   async read(ranges: readonly IdRange[] | undefined, limit: number): Promise<readonly StoredLog[]> {
     const [texts = '', , , ages = ''] = this.#keys;
     const entries = await (ranges

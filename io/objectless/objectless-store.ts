@@ -40,7 +40,7 @@ export interface CanvasRunReader {
 export type CanvasRunWrite =
   /**
    * Adds a new run. Refused if a run or a worker-driven run's record has the name, or if one of the last
-   * `rememberedNames` runs had it within `rememberedMs`.
+   * `maxRecentNames` runs had it within `recentNameTtlMs`.
    */
   | { readonly is: 'Add'; readonly run: StoredCanvasRun; readonly apart?: string | undefined }
   /** Writes a run as live, whatever the store has under its name. */

@@ -10,7 +10,7 @@ export const demotedMasterError = /\b(READONLY|UNBLOCKED)\b/;
 
 /**
  * With Sentinel, each new connection looks up the master, and the client reconnects at the first error from a demoted
- * master. The rejected command is not retried. `now` supplies the credentials and CA for the next connection, if they
+ * master. The rejected command is not retried. `current` supplies the credentials and CA for the next connection, if they
  * can change.
  */
 export function redisOptionsFor(

@@ -8,7 +8,7 @@ export class ReplyTooLong extends Error {
 }
 
 /**
- * Closes a client's connection when one reply or pub/sub message exceeds `mostBytes`. The parser would otherwise buffer
+ * Closes a client's connection when one reply or pub/sub message exceeds `maxBytes`. The parser would otherwise buffer
  * any amount of data until the reply is complete.
  */
 export function limitReplySize(client: Redis, maxBytes: number): void {

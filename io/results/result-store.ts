@@ -23,7 +23,7 @@ export interface ResultPreview {
   /** The first 32 bytes, in which `statusOf` finds the state. */
   readonly head: string;
   /**
-   * The last `tailBytes` of a result with at least `tailFromBytes`. `resultBytesOf` finds the end of the value there.
+   * The last `tailBytes` of a result with at least `minBytesForTail`. `resultBytesOf` finds the end of the value there.
    */
   readonly tail: string | undefined;
 }
@@ -85,7 +85,7 @@ export interface ResultStore {
   store(writes: readonly ResultWrite[]): Promise<readonly boolean[]>;
   /**
    * The stored texts in the order of the ids; undefined where there is none. Compressed results are returned
-   * decompressed. `whyUnreadable` explains a text that is not JSON.
+   * decompressed. `explainUnreadableResult` explains a text that is not JSON.
    */
   read(ids: readonly string[]): Promise<readonly (string | undefined)[]>;
   preview(ids: readonly string[]): Promise<readonly (ResultPreview | undefined)[]>;

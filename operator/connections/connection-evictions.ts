@@ -1,4 +1,4 @@
-// Detects that a Redis of a connection evicts keys, or is configured so that it could. `ConnectionKeeper` polls this
+// Detects that a Redis of a connection evicts keys, or is configured so that it could. `ConnectionSupervisor` polls this
 // and puts the warning into the connection's state.
 import type { Redis } from 'ioredis';
 import { formatRedisServer, type RedisAddress } from '#core/connection/redis-address.ts';

@@ -1,4 +1,4 @@
-// Opens the broker and the result backend that a connection Secret names. `ConnectionKeeper` calls this for every
+// Opens the broker and the result backend that a connection Secret names. `ConnectionSupervisor` calls this for every
 // attempt to connect.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';

@@ -1,4 +1,4 @@
-// Leader election on a Kubernetes Lease. `runLeaderGate` competes for the Lease, runs the leader's work while it renews
+// Leader election on a Kubernetes Lease. `runLeaderElection` competes for the Lease, runs the leader's work while it renews
 // the Lease, and aborts that work when the Lease is lost.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';

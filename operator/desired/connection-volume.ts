@@ -17,7 +17,7 @@ const valuesVolumeName = 'arpeggio-values';
 
 /** What the pods of a pool mount for their connection, in addition to the Secret keys that all pods mount. */
 export interface ConnectionMounts {
-  /** The extra Secret keys, from `rareKeysOf`. Default: none. */
+  /** The extra Secret keys, from `extraKeysOf`. Default: none. */
   readonly connectionKeys?: readonly string[] | undefined;
   /** The PersistentVolumeClaim for large values. Default: none. */
   readonly valuesClaim?: string | undefined;

@@ -24,7 +24,7 @@ export function findForbiddenAnnotation(
 
 const reservedLabel = /^(?:arpeggio\.dev\/.*|app\.kubernetes\.io\/(?:name|instance|managed-by)|pod-template-hash)$/;
 
-/** Like `refusedAnnotation`, for labels. Labels give pods identities and let them pass network policies. */
+/** Like `findForbiddenAnnotation`, for labels. Labels give pods identities and let them pass network policies. */
 export function findForbiddenLabel(
   labels: Readonly<Record<string, string>> | undefined,
   allowed: readonly string[] = [],

@@ -21,7 +21,7 @@ const maxAgeMs = 30_000;
 const slotsPerMs = 20;
 /**
  * The interval at which the result cache is queried for a run that changes. Otherwise it is queried once in
- * `longestKeptMs`.
+ * `maxAgeMs`.
  */
 const cacheQueryIntervalMs = 2_000;
 

@@ -69,7 +69,7 @@ export const findUnresponsiveWorkers: Job = (deps) => ({
 });
 
 /**
- * The running pods that hold messages and have no lease, by UID. `returnLostMessages` handles workers that have ended.
+ * The running pods that hold messages and have no lease, by UID. `requeueLostMessages` handles workers that have ended.
  * Pods of other namespaces that share this Redis are examined through their own connections.
  */
 function unresponsivePodsIn(

@@ -92,7 +92,7 @@ export class Promotions {
     this.#isClosed = true;
   }
 
-  /** Removes a promoted run from the live set. After a failure, `goOn` retries. */
+  /** Removes a promoted run from the live set. After a failure, `startDue` retries. */
   #remove({ metadata: { name, uid } }: StoredCanvasRun): void {
     this.#notBeforeMs.set(uid, this.#options.timers.nowMs() + retryDelayMs);
     this.#liveRuns

@@ -265,7 +265,7 @@ export class RunEngine {
   }
 
   /**
-   * Removes a run from the registry, unless its broker may still get messages from its outbox. `endForgotten` ends such
+   * Removes a run from the registry, unless its broker may still get messages from its outbox. `endOrphan` ends such
    * a run later. Throws `RunStoreUnavailable`.
    */
   async end(driver: RunDriver): Promise<void> {

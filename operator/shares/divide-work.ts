@@ -15,7 +15,7 @@ export interface PartitioningOptions extends Pick<HoldPartitionOptions, 'connect
   readonly config: Pick<Config, 'sharedConnections' | 'busyNamespaces'>;
   readonly log: Log;
   readonly timers: Timers;
-  /** Runs one term in the namespaces of the partition, like `LeaderGateOptions.lead`. */
+  /** Runs one term in the namespaces of the partition, like `LeaderElectionOptions.lead`. */
   readonly lead: (term: AbortSignal, isCertain: () => boolean) => Promise<void>;
 }
 

@@ -31,7 +31,7 @@ import { ROOT } from '../command.ts';
 
 export const luaScriptsPath = 'io/brokers/lua-scripts.ts';
 
-/** The scripts that both runtimes call. `handBack` is `handBackLua` in TypeScript and `HAND_BACK_LUA` in Python. */
+/** The scripts that both runtimes call. `requeue` is `handBackLua` in TypeScript and `HAND_BACK_LUA` in Python. */
 const shared: Readonly<Record<string, string>> = {
   takeFromRabbit: 'io/brokers/rabbitmq/held-messages/take.lua',
   finishOnRabbit: 'io/brokers/rabbitmq/held-messages/finish.lua',

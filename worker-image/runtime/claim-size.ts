@@ -7,7 +7,7 @@ export const MAX_CLAIM_SIZE = 500;
 
 /**
  * The size of the next claim, assuming messages of the same average length as these. It keeps a claim from bringing
- * more text than `delayedBounds` allows.
+ * more text than `delayedLimits` allows.
  */
 export function claimSizeFor(deliveries: readonly Delivery[]): number {
   const length = deliveries.reduce((sum, { text }) => sum + text.length, 0) / deliveries.length;

@@ -71,7 +71,7 @@ export class DelayBuffer {
     return evicted;
   }
 
-  /** Removes and returns all messages, or only those for which `wanted` returns true. */
+  /** Removes and returns all messages, or only those for which `predicate` returns true. */
   release(predicate: (due: DelayedMessage) => boolean = () => true): readonly Delivery[] {
     const released = [...this.#entries.values()].filter(predicate);
     for (const entry of released) this.#remove(entry);

@@ -12,7 +12,7 @@ const MAX_STUCK_THREADS = 4;
 
 export interface ThreadTerminatorOptions {
   readonly log: Pick<WorkerLog, 'warn'> | undefined;
-  /** Called when `MOST_STUCK` threads do not exit. */
+  /** Called when `MAX_STUCK_THREADS` threads do not exit. */
   readonly onTooManyStuck: (() => void) | undefined;
 }
 

@@ -64,7 +64,7 @@ export class TaskExecution {
     this.killAfterGrace();
   }
 
-  /** Kills the task unless it stops by itself within `UNWANTED_GRACE_MS`. */
+  /** Kills the task unless it stops by itself within `STOP_GRACE_MS`. */
   killAfterGrace(): void {
     this.#timers.push(this.#after(STOP_GRACE_MS, () => this.#kill()));
   }

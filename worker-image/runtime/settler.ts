@@ -95,7 +95,7 @@ export class Settler {
     done();
   }
 
-  /** Resolves to false if the broker rejects the settlements permanently, or with an error that `isReason` matches. */
+  /** Resolves to false if the broker rejects the settlements permanently, or with an error that `isFinalError` matches. */
   async #trySettle(
     settlements: readonly Settlement[],
     isFinalError: (error: BrokerUnavailable) => boolean = () => false,

@@ -24,7 +24,7 @@ const STEPS_TO_DOUBLE = 5;
 
 /**
  * Runs each call in a thread that runs nothing else at the same time. Quick calls that arrive together share a thread,
- * one after the other (`CallLines`). With `ownProcess` the same holds for processes, except that calls are never
+ * one after the other (`QuickCallBatcher`). With `ownProcess` the same holds for processes, except that calls are never
  * batched.
  */
 export class ThreadRunner implements CallRunner {

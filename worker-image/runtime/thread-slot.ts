@@ -86,7 +86,7 @@ export class ThreadSlot {
   readonly #gate: BatchGate;
   readonly #results: SharedResults;
   readonly #terminator: ThreadTerminator;
-  /** The calls that have not ended. The first one has the number `#n`. */
+  /** The calls that have not ended. The first one has the number `#firstCallNumber`. */
   #batch: ThreadCall[] = [];
   #events: BatchEvents | undefined;
   #timer: NodeJS.Timeout | undefined;

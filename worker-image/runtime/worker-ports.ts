@@ -119,6 +119,6 @@ export interface WorkerSettings {
   readonly facts?: WorkerInfo;
   /** No other worker consumes these queues. Default false. */
   readonly isAlone?: boolean;
-  /** Limits for messages that wait for their eta. Default: `delayedBounds`. */
+  /** Limits for messages that wait for their eta. Default: `delayedLimits`. */
   readonly delayed?: DelayedLimits;
 }

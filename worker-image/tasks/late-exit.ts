@@ -3,7 +3,7 @@ import { currentRequest } from './context.ts';
 
 /**
  * Patches `process.exit` to throw when leftover code of a finished task calls it while another task runs in the same
- * thread, which it would kill. `refuses` gets the request of the task whose code makes the call.
+ * thread, which it would kill. `shouldRefuse` gets the request of the task whose code makes the call.
  */
 export function guardExit(shouldRefuse: (caller: TaskRequest) => boolean): void {
   const exit = process.exit.bind(process);

@@ -25,7 +25,7 @@ export class TasksNotFound extends Error {
 /**
  * Loads the task modules at a path, or at several paths with `:` between them. A path is a file, or a folder. In a
  * folder these are all files `tasks.ts` and `*-tasks.ts` (also `.js`, `.mjs`, `.mts`), five levels deep. Throws
- * `TasksNotFound`, `DuplicateTask` or `ModuleUnusable`. After `claimUncaught`, `leave` receives the uncaught errors of
+ * `TasksNotFound`, `DuplicateTask` or `ModuleUnusable`. After `routeUncaughtErrors`, `onBackgroundError` receives the uncaught errors of
  * code that a module runs by itself, while it is loaded and later.
  */
 export async function loadTasks(path: string, onBackgroundError: (error: BackgroundError) => void = () => undefined): Promise<Registry> {

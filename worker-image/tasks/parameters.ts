@@ -87,7 +87,7 @@ function parameterListOf(functionText: string): string {
   return '';
 }
 
-/** Splits a text at every `sign` that is not within brackets. */
+/** Splits a text at every `separator` that is not within brackets. */
 function splitTopLevel(text: string, separator: string): readonly string[] {
   const parts: string[] = [];
   let part = '';

@@ -10,7 +10,7 @@ export const processTreeVariable = 'ARPEGGIO_TASK_PROCESS';
 /** A task process, which leads a session, and all its descendants. */
 export interface ProcessTree {
   readonly leader: number;
-  /** The value of `familyVariable`, which is unique to this tree. */
+  /** The value of `processTreeVariable`, which is unique to this tree. */
   readonly mark: string;
 }
 

@@ -14,7 +14,7 @@ export interface SharedResult {
 }
 
 /**
- * No lock is needed. The thread writes the result of a call before it claims the next one at the `LineGate`, and the
+ * No lock is needed. The thread writes the result of a call before it claims the next one at the `BatchGate`, and the
  * main thread reads it only when it knows of that claim.
  */
 export class SharedResults {

@@ -23,7 +23,7 @@ export const processFds = { toProcess: 3, fromProcess: 4, lifeline: 5 } as const
 
 /** The `workerData` of a task thread. */
 export interface TaskThreadData extends TaskSettings {
-  /** The memory of the thread's `LineGate`. */
+  /** The memory of the thread's `BatchGate`. */
   readonly gate: SharedArrayBuffer;
   /** The memory of the thread's `SharedResults`. */
   readonly results: SharedArrayBuffer;

@@ -11,7 +11,7 @@ export class LogBuffer {
   #buffered: TaskLogLine[] = [];
   #hasDropped = false;
 
-  /** A run may last for days, so only the last `most` lines are guaranteed to be kept. */
+  /** A run may last for days, so only the last `maxLines` lines are guaranteed to be kept. */
   constructor(show: (line: TaskLogLine) => void, maxLines = 100_000) {
     this.#show = show;
     this.#maxLines = maxLines;

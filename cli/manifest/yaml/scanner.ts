@@ -8,7 +8,7 @@ import { plainToken, quotedToken } from './scalar-token.ts';
 import { anchorToken, tagToken } from './property-token.ts';
 import type { Token, TokenKind } from './token.ts';
 
-/** A token that becomes a mapping key if a colon follows on the same line, within `longestKey` characters. */
+/** A token that becomes a mapping key if a colon follows on the same line, within `maxKeyLength` characters. */
 interface PossibleKey {
   readonly token: number;
   readonly start: number;

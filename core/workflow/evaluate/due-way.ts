@@ -10,7 +10,7 @@ export function isEscalated({ retry }: TaskStep, retries: number): boolean {
 
 /**
  * Returns the routing class of a due task as a number: the index of the first step that is routed alike (`alike`, see
- * `alikeOf`). An escalated attempt goes to another queue, so the number of steps is added to its class.
+ * `routingRepresentativesOf`). An escalated attempt goes to another queue, so the number of steps is added to its class.
  */
 export function routingClassOf(alike: readonly number[], step: PlanStep, slots: Slots, at: number): number {
   const first = alike[step.index] ?? -1;
@@ -18,7 +18,7 @@ export function routingClassOf(alike: readonly number[], step: PlanStep, slots: 
   return isEscalated(step, retriesAt(slots, at)) ? first + alike.length : first;
 }
 
-/** Inverse of `dueWay`. */
+/** Inverse of `routingClassOf`. */
 export function stepOfRoutingClass(
   alike: readonly number[],
   routingClass: number,

@@ -19,7 +19,7 @@ export interface EvaluationWalk extends EvaluationContext {
   readonly plan: Plan;
   readonly state: RunState;
   readonly states: ElementState[];
-  /** See `alikeOf`. */
+  /** See `routingRepresentativesOf`. */
   readonly alike: readonly number[];
   readonly due: DueTasks;
   readonly changes: Change[];

@@ -21,7 +21,7 @@ export function retainedField(maps: ExpandedMaps, slot: number): string {
   return `${step}:${member}`;
 }
 
-/** Inverse of `keptField`. */
+/** Inverse of `retainedField`. */
 export function slotOfField(maps: ExpandedMaps, field: string): number {
   const [step = 0, member = 0] = field.split(':').map(Number);
   return slotIndexWithin(owningMap(maps, step), { step, member });

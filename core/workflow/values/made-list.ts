@@ -53,7 +53,7 @@ function ownListOf(plan: Plan, state: Ended, { step: index, member }: StepMember
   }
 }
 
-/** Like `madeListOf`, for the input of an element. */
+/** Like `collectedListOf`, for the input of an element. */
 export function collectedInputOf(plan: Plan, state: Ended, { step, member }: StepMember): CollectedList | undefined {
   const { input, path } = stepAt(plan, step);
   if (input.from === 'Step') return collectedListOf(plan, state, { step: input.step, member });

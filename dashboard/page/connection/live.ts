@@ -80,7 +80,7 @@ async function readStream(namespace: string, stopped: AbortSignal): Promise<Prob
   }
 }
 
-/** Aborts the stream when its heartbeats stop, or when the tab has been hidden for `HIDDEN_MS`. */
+/** Aborts the stream when its heartbeats stop, or when the tab has been hidden for `HIDDEN_TIMEOUT_MS`. */
 function watchdog(stream: AbortController) {
   let heardAtMs = Date.now();
   let hiddenAtMs: number | undefined;

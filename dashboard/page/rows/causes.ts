@@ -11,7 +11,7 @@ import type { LiveLists } from './row-store.ts';
 
 /** The state and diagnosis of a queue or pool. */
 export interface Health {
-  /** A state name that `signOf` knows. */
+  /** A state name that `stateStyleOf` knows. */
   readonly state: string;
   /** What is wrong, or why tasks are waiting. Absent if neither applies. */
   readonly why?: Why | undefined;

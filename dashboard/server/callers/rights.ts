@@ -38,7 +38,7 @@ const maxCachedDecisions = 50_000;
 /** Maximum number of concurrent access reviews for one `scopeOf` call. */
 const maxConcurrentReviews = 16;
 
-/** Checks permissions against the API server. A grant is cached for `allowedMs`, and a denial for `refusedMs`. */
+/** Checks permissions against the API server. A grant is cached for `allowedTtlMs`, and a denial for `deniedTtlMs`. */
 export class Authorizer {
   readonly #client: KubeClient;
   readonly #decisions: TtlCache<boolean>;

@@ -13,7 +13,7 @@ export class EventWriter {
   readonly #closed: AbortSignal;
   readonly #heartbeat: NodeJS.Timeout;
 
-  /** `gone` is aborted when the connection closes. */
+  /** `closed` is aborted when the connection closes. */
   constructor(response: ServerResponse, closed: AbortSignal) {
     this.#response = response;
     this.#closed = closed;

@@ -7,7 +7,7 @@ import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-gro
 /** A request from the page to the Kubernetes API. */
 export interface ProxyRequest {
   readonly method: string;
-  /** The path below `/k8s`, as `plainPath` returns it. */
+  /** The path below `/k8s`, as `canonicalPath` returns it. */
   readonly path: string;
   readonly query: URLSearchParams;
 }

@@ -9,7 +9,7 @@ local aside = base .. 'aside'
 
 -- For a message that belongs in its per-key queue, returns its score there, and its deduplication group if it is a
 -- primary.
-local function placeOf(entry)
+local function positionOf(entry)
   if not entry.call then return tonumber(call('ZSCORE', order, entry.mark)) end
   local group = groupOf(entry.call) or {}
   local waiting = group.waiting
@@ -21,7 +21,7 @@ local function isAwaited(name, group)
 end
 
 -- Under `strictOrder` a message waits in its exclusion group instead of a per-key queue. Returns whether this one does.
-local function setAsideInFamily(entry, isAside)
+local function setAsideInExclusionGroup(entry, isAside)
   local group = groupOf(entry.call)
   local waiting = group and group.isOrdered and group.waiting
   if not (waiting and waiting.mark == entry.mark) or isAside and isAwaited(entry.call, group) then return false end
@@ -35,9 +35,9 @@ end
 -- A primary for which other calls wait is not set aside. If an equal call arrives later, the primary returns to its
 -- per-key queue.
 function lines.setAside(mark, forMs)
-  if not call('ZSCORE', aside, mark) and not setAsideInFamily(entryOf(mark), true) then
+  if not call('ZSCORE', aside, mark) and not setAsideInExclusionGroup(entryOf(mark), true) then
     local entry = entryOf(mark)
-    local score, group = placeOf(entry)
+    local score, group = positionOf(entry)
     if not (score and call('ZSCORE', lineOf(entry.key), mark)) or group and isAwaited(entry.call, group) then return end
     leaveLine(entry.key, mark)
     unseatIfEmpty(entry.key)
@@ -47,7 +47,7 @@ end
 
 function lines.putBack(mark)
   local entry = call('ZREM', aside, mark) == 1 and entryOf(mark)
-  local score = entry and not setAsideInFamily(entry, false) and placeOf(entry)
+  local score = entry and not setAsideInExclusionGroup(entry, false) and positionOf(entry)
   if score then lineUp(entry.key, mark, score) end
 end
 

@@ -9,11 +9,11 @@
 
 local OWNER = -1
 local families = base .. 'families'
-local hasFamilies
+local hasExclusionGroups
 
 local function hasFamily(name)
-  if hasFamilies == nil then hasFamilies = call('EXISTS', families) == 1 end
-  return hasFamilies and call('EXISTS', base .. 'family$' .. name) == 1
+  if hasExclusionGroups == nil then hasExclusionGroups = call('EXISTS', families) == 1 end
+  return hasExclusionGroups and call('EXISTS', base .. 'family$' .. name) == 1
 end
 
 -- Returns the name and score of the deduplication group that is the owner, or that runs next.
@@ -30,7 +30,7 @@ local function updateFamily(family, name, score)
     return
   end
   call('ZADD', families, 'NX', digits(now), family)
-  hasFamilies = true
+  hasExclusionGroups = true
   if headScore ~= OWNER and headScore < math.huge then return head end
 end
 

@@ -10,7 +10,7 @@
 local MAX_CYCLES, MAX_WORKERS, MAX_HOLDERS, MAX_BLOCKED_KEYS = 5, 500, 2000, 50
 -- Limits of the search: messages and bytes over all keys, duplicates of one primary, and members of one exclusion group
 -- (`families.lua`).
-local MAX_MESSAGES, MAX_BYTES, MAX_MERGED, MAX_FAMILY = 2000, 4 * 1024 * 1024, 20, 100
+local MAX_MESSAGES, MAX_BYTES, MAX_MERGED, MAX_EXCLUSION_MEMBERS = 2000, 4 * 1024 * 1024, 20, 100
 
 local lines, call, cycles = openParked(ARGV[1], ARGV[2]).lines, redis.call, {}
 local base, messagesLeft, bytesLeft = lines.base, MAX_MESSAGES, MAX_BYTES
@@ -79,7 +79,7 @@ local function checkGroup(name)
   local equal = descendantsOf({id}, marks)[id]
   if equal then return addCycle('Unique', id, equal) end
   marks = {}
-  for _, member in ipairs(call('ZRANGE', base .. 'family$' .. (group.family or name), 0, MAX_FAMILY - 1)) do
+  for _, member in ipairs(call('ZRANGE', base .. 'family$' .. (group.family or name), 0, MAX_EXCLUSION_MEMBERS - 1)) do
     local waiting = groupOf(member).waiting
     if waiting then marks[#marks + 1] = waiting.mark end
   end

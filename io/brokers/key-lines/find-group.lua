@@ -7,7 +7,7 @@
 local separated = base .. 'separated'
 local SEPARATED_SECONDS = 86400
 
-local function noteSeparated(task, header)
+local function recordSeparated(task, header)
   if not header then return end
   local count = tonumber(string.match(call('HGET', separated, task) or '0', '^%d+')) + 1
   call('HSET', separated, task, digits(count) .. ' ' .. string.sub(header, 1, 200))
@@ -80,11 +80,11 @@ local function newGroup(key, fields, task)
     if first.waiting then lines.putBack(first.waiting.mark) end
     settleGroup(fields.family, first)
   end
-  noteSeparated(task, fields.separatedBy)
+  recordSeparated(task, fields.separatedBy)
   return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered, sharedName = fields.sharedName}
 end
 
--- Adds the counters to a `LinesReading` that reveal a misconfigured rule: missing keys, and calls that headers kept
+-- Adds the counters to a `KeyQueuesReading` that reveal a misconfigured rule: missing keys, and calls that headers kept
 -- separate.
 function lines.addRuleCounts(reading)
   reading.keyed, reading.missingKey = state.keyed > 0 and state.keyed or nil, state.missingKey > 0 and state.missingKey or nil

@@ -3,29 +3,29 @@
 
 -- Duplicates whose outcome is known go first, since they take no time. A flood of them goes first only every other
 -- second.
-local MERGED_FIRST_MS = 1000
+local DUPLICATES_FIRST_MS = 1000
 -- How soon a worker polls again, while messages wait and while none do. A task of another worker may end and free a
 -- permit, which wakes nobody.
 local WAITING_MS, EMPTY_MS = 250, 1000
 -- Maximum number of round-robin entries that one call skips because they have nothing for this worker.
-local MOST_PASSED = 100
+local MAX_SKIPPED_KEYS = 100
 -- The number of keys whose demand is counted. The demand of the others is extrapolated.
-local COUNTED_KEYS = 100
+local SAMPLED_KEYS = 100
 
 -- The round-robin entries whose first message this worker may not run. `lines.finish` restores them.
-local passed, passedCount, refusesMerged = {}, 0, false
+local passed, skippedCount, refusesDuplicates = {}, 0, false
 -- Messages without a key have no guaranteed order, so the worker gets those behind one that it may not run.
-local passedWithoutKey = 0
+local skippedWithoutKey = 0
 
-local function takeMerged(mayRun)
+local function takeDuplicate(mayRun)
   local entry, text, removeMerged
-  if not refusesMerged then entry, text, removeMerged = readMerged() end
-  refusesMerged = not (entry and mayRun(text))
-  if refusesMerged then
+  if not refusesDuplicates then entry, text, removeMerged = readMerged() end
+  refusesDuplicates = not (entry and mayRun(text))
+  if refusesDuplicates then
     state.mergedSince = 0
     return
   end
-  if now - state.mergedSince > 2 * MERGED_FIRST_MS then state.mergedSince = now end
+  if now - state.mergedSince > 2 * DUPLICATES_FIRST_MS then state.mergedSince = now end
   removeMerged()
   return text
 end
@@ -44,12 +44,12 @@ function lines.expedite(mark, id)
   call('ZADD', setOf(lines.expedited), digits(entry.score), entry.mark)
 end
 
-local function takeTurn(book, tag, mayRun)
-  while passedCount < MOST_PASSED do
+local function takeFromNextKey(book, tag, mayRun)
+  while skippedCount < MAX_SKIPPED_KEYS do
     local set, key, seatScore = nextSeat()
     if not set then return end
     call('ZREM', set, key)
-    local at = key == NO_KEY and passedWithoutKey or 0
+    local at = key == NO_KEY and skippedWithoutKey or 0
     local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
@@ -70,10 +70,10 @@ local function takeTurn(book, tag, mayRun)
     end
     if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
     if entry and key == NO_KEY and firstTwo[3] then
-      passedWithoutKey = at + 1
+      skippedWithoutKey = at + 1
       seat(turns, key, tonumber(firstTwo[4]))
     end
-    passedCount = passedCount + 1
+    skippedCount = skippedCount + 1
   end
 end
 
@@ -83,12 +83,12 @@ end
 function lines.take(book, tag, mayStart, mayRun)
   if not lines.isOpen or lines.isPaused then return end
   local mergedMs = now - state.mergedSince
-  local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
+  local keysGoFirst = mergedMs > DUPLICATES_FIRST_MS and mergedMs <= 2 * DUPLICATES_FIRST_MS
   local text, key
-  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
-  text = text or takeMerged(mayRun)
+  if mayStart and keysGoFirst then text, key = takeFromNextKey(book, tag, mayRun) end
+  text = text or takeDuplicate(mayRun)
   if text or not mayStart then return text, key end
-  return takeTurn(book, tag, mayRun)
+  return takeFromNextKey(book, tag, mayRun)
 end
 
 lines.hasRate = every > 0
@@ -102,7 +102,7 @@ end
 -- Returns the priority rank of the message that would be dispatched next. Nil if there is none.
 function lines.nextRank()
   if not lines.isOpen then return end
-  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
+  if not refusesDuplicates and call('EXISTS', ended) == 1 then return 0 end
   local _, _, score = nextSeat()
   return score and rankOf(score)
 end
@@ -141,7 +141,7 @@ function lines.startsWithin(withinMs)
   if most == 0 and every == 0 then return starts + state.lined end
   local ofKeys = startsOfKey(NO_KEY, withinMs)
   for set, upTo in pairs({[newcomers] = '+inf', [turns] = '+inf', [later] = digits(now + withinMs)}) do
-    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, COUNTED_KEYS), 0
+    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, SAMPLED_KEYS), 0
     for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
     if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
   end

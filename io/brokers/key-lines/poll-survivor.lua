@@ -3,7 +3,7 @@
 --
 -- ARGV: the key prefix, the primary's header `UNIQUE_HEADER`, its id, and `Active` if the worker has run the primary or
 -- a task of its replacement since its last poll. That renews the lease of a replacement.
--- Returns a `SurvivorPoll` as JSON (`key-lines.ts`).
+-- Returns a `PrimaryPoll` as JSON (`key-lines.ts`).
 
 --include open-lines.lua
 --include ../revokes/discards.lua

@@ -3,8 +3,8 @@
 -- JSON.
 
 -- Decoding blocks Redis, so the arguments of a larger message count as unreadable.
-local MOST_BODY_BYTES = 1024 * 1024
-local MOST_KEY_BYTES = 200
+local MAX_BODY_BYTES = 1024 * 1024
+local MAX_KEY_BYTES = 200
 local LONG_NUMBER = string.rep('%d', 16)
 
 local sixBits
@@ -67,7 +67,7 @@ local function argumentsOf(message, decode)
   if message[decode] then return message[decode] end
   local envelope = message.envelope
   assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
-  assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
+  assert(#envelope.body <= MAX_BODY_BYTES * 4 / 3)
   message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
   local body = decode(message.body)
   message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
@@ -116,9 +116,9 @@ local function keyOf(message, rule)
   if not isRead or not message.envelope.body then return UNREADABLE end
   if value == nil then return NO_KEY end
   local text = textOf(value)
-  if #text <= MOST_KEY_BYTES then return '=' .. text end
+  if #text <= MAX_KEY_BYTES then return '=' .. text end
   -- A long key is truncated and gets a digest. The cut must not split a UTF-8 character.
-  return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
+  return '=' .. string.gsub(string.sub(text, 1, MAX_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
 end
 
 --include ../iso-time.lua

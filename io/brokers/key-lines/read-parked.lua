@@ -26,7 +26,7 @@ local function openParked(prefix, queue)
     end
   end
 
-  local function inLine(key, ahead)
+  local function factsInKeyQueue(key, ahead)
     local running = lines.runningOf(key)
     local facts = {reason = 'Turn', ahead = ahead, running = running}
     if key == '' then return facts end
@@ -39,26 +39,26 @@ local function openParked(prefix, queue)
     return facts
   end
 
-  local function inFamily(entry, group)
+  local function factsInExclusionGroup(entry, group)
     local set = base .. 'family$' .. (group.family or entry.call)
     local owner = cjson.decode(call('HGET', base .. 'calls', call('ZRANGE', set, 0, 0)[1] or '') or '{}')
     local id = owner.running and owner.running.id or owner.waiting and string.match(owner.waiting.mark, '^[^\n]*')
     if not group.isOrdered then return {reason = 'EqualTask', survivor = id} end
-    local facts = inLine(entry.key, math.max(0, (call('ZRANK', set, entry.call) or 0) - (owner.running and 1 or 0)))
+    local facts = factsInKeyQueue(entry.key, math.max(0, (call('ZRANK', set, entry.call) or 0) - (owner.running and 1 or 0)))
     if facts.reason == 'Turn' and owner.running then facts.reason, facts.survivor = 'StrictOrder', id end
     return facts
   end
 
-  local function inGroup(entry)
+  local function factsInDedupGroup(entry)
     local group = cjson.decode(entry.call and call('HGET', base .. 'calls', entry.call) or '{}')
     local waiting, running = group.waiting, group.running
-    local isTurnNext = not entry.call or waiting and waiting.mark == entry.mark and (waiting.isLined or waiting.isAside)
-    if isTurnNext and call('ZSCORE', base .. 'aside', entry.mark) then return {reason = 'Suspended'} end
+    local waitsOnlyForKey = not entry.call or waiting and waiting.mark == entry.mark and (waiting.isLined or waiting.isAside)
+    if waitsOnlyForKey and call('ZSCORE', base .. 'aside', entry.mark) then return {reason = 'Suspended'} end
     local function has(survivor) return survivor and call('ZSCORE', base .. 'merged$' .. survivor.merged, entry.mark) end
     if waiting and waiting.mark == entry.mark then
       local inMs = waiting.dueAt - nowUs / 1000
       if running then return {reason = 'EqualTask', survivor = running.id} end
-      if inMs <= 0 and not call('ZSCORE', base .. 'timers', entry.call) then return inFamily(entry, group) end
+      if inMs <= 0 and not call('ZSCORE', base .. 'timers', entry.call) then return factsInExclusionGroup(entry, group) end
       return {reason = waiting.eta and 'Eta' or 'Debounce', soonestMs = inMs}
     end
     if has(waiting) then return {reason = 'Merged', survivor = string.match(waiting.mark, '^[^\n]*')} end
@@ -68,7 +68,7 @@ local function openParked(prefix, queue)
   -- Returns what a message waits for, as `ParkedFacts` in JSON.
   function parked.factsOf(entry)
     local ahead = call('ZRANK', base .. 'line$' .. entry.key, entry.mark)
-    local facts = ahead and inLine(entry.key, ahead) or inGroup(entry)
+    local facts = ahead and factsInKeyQueue(entry.key, ahead) or factsInDedupGroup(entry)
     facts.key = lines.plainKeyOf(entry.key)
     return cjson.encode(facts)
   end

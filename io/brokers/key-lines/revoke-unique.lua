@@ -9,14 +9,14 @@
 --include open-lines.lua
 --include ../revokes/discards.lua
 
-local ANSWER_TTL_MS = 10000
+local REPLY_TTL_MS = 10000
 
 local prefix, id = ARGV[1], ARGV[2]
-local answerKey = prefix .. 'LINES_KEY' .. '$revoked$' .. id
-local survivor = redis.call('GET', answerKey)
+local replyKey = prefix .. 'LINES_KEY' .. '$revoked$' .. id
+local survivor = redis.call('GET', replyKey)
 if not survivor then
   local time = redis.call('TIME')
-  allowBoundedWrites(answerKey)
+  allowBoundedWrites(replyKey)
   for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY')) do
     local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
     local isFound, runningId = lines.revokeGroup(id)
@@ -33,6 +33,6 @@ if not survivor then
     redis.call('ZADD', prefix .. 'REVOKED_KEY', time[1] .. string.format('%03d', time[2] / 1000), replacedCallMember(survivor))
     redis.call('PEXPIRE', prefix .. 'REVOKED_KEY', MAX_REVOKE_AGE_MS)
   end
-  redis.call('SET', answerKey, survivor or id, 'PX', ANSWER_TTL_MS)
+  redis.call('SET', replyKey, survivor or id, 'PX', REPLY_TTL_MS)
 end
 return survivor and survivor ~= id and {id, survivor} or {id}

@@ -45,7 +45,7 @@ end
 
 -- Returns the ids of one page of duplicates: the newest, whose callers are most likely to be watching, and the next of
 -- the others.
-local function nextMergedIds(survivor)
+local function nextDuplicateIds(survivor)
   local PAGE_SIZE, NEWEST, MAX_BYTES = 200, 50, 1024 * 1024
   local set, ids = setOf(survivor), {}
   -- Returns how many messages it has read.
@@ -74,7 +74,7 @@ function lines.pollSurvivor(name, group, isActive)
   local survivor = group.running
   if isActive and survivor.isReplaced and survivor.awayUntil then survivor.awayUntil = leaseEndOf(survivor) end
   local ids = {}
-  if now - (survivor.polledAt or 0) >= SURVIVOR_POLL_MS * 0.9 then ids, survivor.polledAt = nextMergedIds(survivor), now end
+  if now - (survivor.polledAt or 0) >= SURVIVOR_POLL_MS * 0.9 then ids, survivor.polledAt = nextDuplicateIds(survivor), now end
   settleGroup(name, group)
   return ids[1] and ids or nil
 end
@@ -89,18 +89,18 @@ local function groupNameOf(id)
       if survivor.mark == mark or call('ZSCORE', setOf(survivor), mark) then return name end
     end
   end
-  local function isSurvivorOf(text) return text and (cjson.decode(text).running or {}).id == id end
+  local function isPrimaryOf(text) return text and (cjson.decode(text).running or {}).id == id end
   for retries = 0, MAX_RETRIES do
     local worker, tag = string.match(call('HGET', taken, id .. '.' .. retries) or '', '^%d+\n%d+\n([^\n]*\n[^\n]*)\n(.*)')
     local name = worker and cjson.decode(call('HGET', base .. 'places$' .. worker, tag) or '[]')[3]
-    if name and isSurvivorOf(call('HGET', calls, name)) then return name end
+    if name and isPrimaryOf(call('HGET', calls, name)) then return name end
   end
   -- No index contains a primary that was replaced or is awaiting its retry, so scan the groups.
   local cursor, quoted = '0', cjson.encode(id)
   for _ = 1, MAX_PAGES do
     local page = call('HSCAN', calls, cursor, 'COUNT', 1000)
     for at = 2, #page[2], 2 do
-      if string.find(page[2][at], quoted, 1, true) and isSurvivorOf(page[2][at]) then return page[2][at - 1] end
+      if string.find(page[2][at], quoted, 1, true) and isPrimaryOf(page[2][at]) then return page[2][at - 1] end
     end
     cursor = page[1]
     if cursor == '0' then return end

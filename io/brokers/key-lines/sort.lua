@@ -58,7 +58,7 @@ function lines.admit(text, from)
   local hasYielded, isRequeued = false, false
   if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
   if before and (hasYielded and not isRequeued or message.headers['UNBEGUN_HEADER'] == tag) then giveStartBack(key, startUs) end
-  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
+  local keepsPosition = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
   entry.eta = waitsHere and etaOf(message.headers)
   if (sorting.key or unique and unique.key) and not (before or message.isRetry) then
@@ -66,7 +66,7 @@ function lines.admit(text, from)
     if lacksKey or sorting.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
   end
   -- On RabbitMQ, a requeued message may arrive through any list of its queue, so it keeps its earlier rank.
-  entry.score = keepsPlace and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
+  entry.score = keepsPosition and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
   keep(entry, message.id or '?')
   if type(message.headers['MERGED_HEADER']) == 'string' then
     local set = {merged = digits(nextNumber())}
@@ -117,7 +117,7 @@ function lines.remove(mark)
 end
 
 -- Returns one batch of messages to the front of their lists, the newest first.
-local function returnSome()
+local function unparkBatch()
   local bytes = PORTION_BYTES
   for _ = 1, PORTION do
     local entry, text, removeMerged = readMerged()
@@ -149,7 +149,7 @@ function lines.follow()
   if state.sorting ~= wanted then
     allowBoundedWrites(texts)
     state.sorting = ''
-    if call('EXISTS', texts, ended) > 0 then returnSome() end
+    if call('EXISTS', texts, ended) > 0 then unparkBatch() end
     if call('EXISTS', texts, ended) > 0 then return false end
     if not wanted then return removeAll() end
     call('SADD', prefix .. 'LINED_QUEUES_KEY', queue)

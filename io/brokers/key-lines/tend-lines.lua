@@ -6,7 +6,7 @@
 -- - request.prefix, request.queue: the key prefix and the queue.
 -- - request.endings: the suffixes of the queue's Redis lists.
 -- - request.withinMs: the horizon for `startable`.
--- Returns a `LinesReading` as JSON.
+-- Returns a `KeyQueuesReading` as JSON.
 
 --include open-lines.lua
 

@@ -24,9 +24,9 @@
 
 -- A worker's own permits are checked whenever it claims. These are the interval for other workers' permits, and the
 -- maximum number of workers that one call checks.
-local CHECK_MS, CHECKED_WORKERS = 200, 20
+local PERMIT_CHECK_MS, CHECKED_WORKERS = 200, 20
 -- Maximum number of outdated start times that one call deletes. Raising the rate outdates those of all keys at once.
-local FORGOTTEN_STARTS = 5000
+local MAX_PRUNED_STARTS = 5000
 
 local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
 local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
@@ -75,7 +75,7 @@ end
 local function isHeldBack(key)
   if freePlacesOf(key) <= 0 then
     -- A released permit wakes only its own spelling, so the other one polls.
-    if otherSpellingOf(key) and select(2, runningOf(key)) then return call('ZADD', later, digits(now + CHECK_MS), key) end
+    if otherSpellingOf(key) and select(2, runningOf(key)) then return call('ZADD', later, digits(now + PERMIT_CHECK_MS), key) end
     return call('ZADD', full, '0', key)
   end
   local startUs = nextStartOf(key)
@@ -87,7 +87,7 @@ local function seat(set, key, score)
   if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
 end
 
-local function seatAgain(key)
+local function rejoinRoundRobin(key)
   local _, score = firstIn(lineOf(key))
   if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
 end
@@ -159,9 +159,9 @@ local function isHeld(book, tag)
 end
 
 -- The workers whose permits must be checked in this call, because they have requeued a message.
-local returners = {}
+local requeuingWorkers = {}
 local function checkSoon(worker)
-  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
+  if not requeuingWorkers[worker] then requeuingWorkers[worker], requeuingWorkers[#requeuingWorkers + 1] = true, worker end
 end
 
 local function scoreIfBack(attempt)
@@ -173,7 +173,7 @@ end
 
 -- Frees a worker's permits for the messages that have left its in-flight record. Calls `left` for those of unique
 -- tasks.
-local function checkPlaces(worker, left)
+local function checkPermits(worker, left)
   local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
   local all, count = call('HGETALL', places), 0
   local hasEarly = all[1] and call('EXISTS', prefix .. 'EARLY_TAGS_KEY' .. book) == 1
@@ -186,7 +186,7 @@ local function checkPlaces(worker, left)
       callLater('HDEL', places, tag)
       callLater('HDEL', taken, attempt)
       if call('HINCRBY', running, key, '-1') <= 0 then callLater('HDEL', running, key) end
-      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
+      if most > 0 and call('ZREM', full, key) == 1 then rejoinRoundRobin(key) end
       if name then left(name, book, tag) end
     end
   end
@@ -196,9 +196,9 @@ end
 
 local function freePlaces(left)
   if lines.worker then checkSoon(lines.worker) end
-  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
-  for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
-    checkPlaces(worker, left)
+  for _, worker in ipairs(requeuingWorkers) do checkPermits(worker, left) end
+  for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - PERMIT_CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
+    checkPermits(worker, left)
   end
 end
 
@@ -214,8 +214,8 @@ local function seatDue(mostKeys)
   end
   for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
     call('ZREM', later, key)
-    seatAgain(key)
+    rejoinRoundRobin(key)
   end
   local outdated = every > 0 and call('ZCOUNT', started, '-inf', digits(nowUs - every - burstUs)) or 0
-  if outdated > 0 then call('ZREMRANGEBYRANK', started, 0, math.min(outdated, FORGOTTEN_STARTS) - 1) end
+  if outdated > 0 then call('ZREMRANGEBYRANK', started, 0, math.min(outdated, MAX_PRUNED_STARTS) - 1) end
 end

@@ -24,7 +24,7 @@ local AWAY_MS = 5000
 -- The interval for checking a primary that waits in the schedule, since a cancel removes it from there without notice.
 local SCHEDULED_MS = 15000
 -- Maximum number of withdrawn entries and empty sets that one call cleans up.
-local clearsLeft = 1000
+local cleanupBudget = 1000
 
 -- The header with the id of the running primary into which a message was merged before the rules changed.
 local BEHIND_HEADER = 'arpeggio_behind'
@@ -40,7 +40,7 @@ end
 local function familyOf(name, group) return group.family or hasFamily(name) and name end
 
 -- Under `strictOrder` a replaced primary releases its key, because its replacement may need that key.
-local function scoreInFamily(group)
+local function scoreInExclusionGroup(group)
   local waiting, survivor = group.waiting, group.running
   if survivor then return group.isOrdered and survivor.isReplaced and '+inf' or OWNER end
   return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and not waiting.isAside and waiting.score or '+inf')
@@ -50,7 +50,7 @@ end
 local function settleGroup(name, group)
   local waiting, at = group.waiting, group.running and group.running.awayUntil
   local family = familyOf(name, group)
-  local nextOwner = family and updateFamily(family, name, scoreInFamily(group))
+  local nextOwner = family and updateFamily(family, name, scoreInExclusionGroup(group))
   if waiting and not waiting.isLined and not group.running then
     if waiting.dueAt > now then
       at = waiting.dueAt
@@ -67,10 +67,10 @@ end
 
 -- A worker of 0.4.0 ends a group without updating its exclusion group. So a batch of exclusion groups is checked a few
 -- times a second.
-local FAMILY_CHECK_MS, FAMILY_BATCH_SIZE = 250, 50
+local EXCLUSION_CHECK_MS, EXCLUSION_BATCH_SIZE = 250, 50
 local function checkFamilies()
-  if now - state.checkedAt < FAMILY_CHECK_MS then return end
-  for _, family in ipairs(call('ZRANGE', families, 0, FAMILY_BATCH_SIZE - 1)) do
+  if now - state.checkedAt < EXCLUSION_CHECK_MS then return end
+  for _, family in ipairs(call('ZRANGE', families, 0, EXCLUSION_BATCH_SIZE - 1)) do
     local head = headOf(family) or family
     state.checkedAt = now
     call('ZADD', families, digits(now), family)
@@ -79,7 +79,7 @@ local function checkFamilies()
 end
 
 -- Gives the duplicates a new primary, after theirs has ended without an outcome.
-local function replaceSurvivor(group, gone)
+local function replacePrimary(group, gone)
   if group.waiting then
     local from, to = setOf(gone), setOf(group.waiting)
     -- Only the smaller set moves, or each of many revoked primaries would copy a large one.
@@ -88,20 +88,20 @@ local function replaceSurvivor(group, gone)
     for at = 1, #moved, 2 do call('ZADD', to, moved[at + 1], moved[at]) end
     return call('UNLINK', from)
   end
-  local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
-  if not heir[1] then return end
-  local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
-  local eta = group.includesScheduled and etaOf(readMessage(entryOf(heir[1]).text).headers) or 0
+  local successor = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
+  if not successor[1] then return end
+  local score = rankOf(tonumber(call('ZSCORE', order, successor[1]))) * RANK + tonumber(successor[2])
+  local eta = group.includesScheduled and etaOf(readMessage(entryOf(successor[1]).text).headers) or 0
   local dueAt = not gone.eta and gone.dueAt or now
   group.waiting = {
-    mark = heir[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = gone.merged,
+    mark = successor[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = gone.merged,
   }
 end
 
 local function loseRunning(group)
   local gone = group.running
   group.running = nil
-  replaceSurvivor(group, gone)
+  replacePrimary(group, gone)
 end
 
 local function merge(survivor, mark)
@@ -179,7 +179,7 @@ local function leaveGroup(entry)
   local waiting, survivor = group.waiting, group.running
   if waiting and waiting.mark == entry.mark then
     group.waiting = nil
-    replaceSurvivor(group, waiting)
+    replacePrimary(group, waiting)
   elseif survivor and survivor.mark == entry.mark then
     loseRunning(group)
   else
@@ -228,7 +228,7 @@ end
 -- Returns the entry id of the next duplicate whose outcome is known, and the number of its set. Also returns nil if too
 -- much must be cleaned up first. `ended` then still exists.
 local function nextMerged()
-  while clearsLeft > 0 do
+  while cleanupBudget > 0 do
     local number = call('LINDEX', ended, '0')
     if not number then return end
     local set = setOf({merged = number})
@@ -241,7 +241,7 @@ local function nextMerged()
       call('LPOP', ended)
       call('HDEL', outcomes, number)
     end
-    clearsLeft = clearsLeft - 1
+    cleanupBudget = cleanupBudget - 1
   end
   lines.hasWorkLeft = true
 end

@@ -51,7 +51,7 @@ export function contentsOnRabbit(
         return { merged: 0, isFull: false, ...count, parked: inRedis };
       },
     },
-    // The leading operator publishes the messages in this list to RabbitMQ (`LeftMessages`).
+    // The leading operator publishes the messages in this list to RabbitMQ (`Republisher`).
     dead: deadLettersIn(client, keys.deadLetters(queue), () => ({ list: keys.toRepublish, bell: undefined, routingKey: queue })),
   };
 }

@@ -37,7 +37,7 @@ export interface RabbitOperatorBrokerOptions {
   readonly resultPrefix?: string | undefined;
   /** The management API, if the connection names it. */
   readonly management?: ManagementOptions | undefined;
-  /** See `InquiryOptions`. */
+  /** See `TaskHolderQueryOptions`. */
   readonly settleMs?: number;
 }
 

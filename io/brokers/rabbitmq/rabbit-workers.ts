@@ -27,7 +27,7 @@ export interface RabbitWorkersOptions {
   readonly client: Redis;
   /** The key prefix in that Redis. */
   readonly prefix: string;
-  /** See `InquiryOptions`. */
+  /** See `TaskHolderQueryOptions`. */
   readonly settleMs?: number | undefined;
 }
 

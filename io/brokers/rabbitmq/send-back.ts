@@ -36,7 +36,7 @@ export async function republishPending({ transport, client, keys }: RepublishPor
   }
 }
 
-/** Runs `sendBack` for the operator, on demand and periodically. */
+/** Runs `republishPending` for the operator, on demand and periodically. */
 export class Republisher {
   readonly #ports: RepublishPorts;
   #latest: Promise<unknown> = Promise.resolve();
@@ -46,7 +46,7 @@ export class Republisher {
     this.#ports = ports;
   }
 
-  /** Runs `sendBack`, one call at a time, because two calls would publish the same messages. */
+  /** Runs `republishPending`, one call at a time, because two calls would publish the same messages. */
   send(): Promise<number> {
     this.#triedAtMs = processTimers.nowMs();
     const sending = this.#latest.then(() => republishPending(this.#ports));

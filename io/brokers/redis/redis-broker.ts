@@ -54,7 +54,7 @@ export interface RedisBrokerOptions {
    */
   readonly lists?: QueueLists;
   readonly told?: PriorityLists | undefined;
-  /** See `RedisInquiryOptions`. */
+  /** See `RedisTaskHolderQueryOptions`. */
   readonly settleMs?: number;
 }
 

@@ -10,7 +10,7 @@ export interface RedisTaskHolderQueryOptions {
   readonly client: Redis;
   /** The connection's `keyPrefix`, `''` for none. */
   readonly prefix: string;
-  /** See `InquiryOptions`. */
+  /** See `TaskHolderQueryOptions`. */
   readonly settleMs?: number | undefined;
 }
 

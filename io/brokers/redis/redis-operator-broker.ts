@@ -41,7 +41,7 @@ export interface RedisOperatorBrokerOptions {
   readonly told?: PriorityLists | undefined;
   /** Opens a client that is used only for a subscription. */
   readonly openSubscriber: () => Redis;
-  /** See `RedisInquiryOptions`. */
+  /** See `RedisTaskHolderQueryOptions`. */
   readonly settleMs?: number;
   /** The UID of the connection's namespace. Messages of live Celery workers in other clusters are left alone. */
   readonly cluster?: string | undefined;

@@ -40,7 +40,7 @@ function earlyAckedTasks({ podUid, early = [] }: WorkerLease, books: RedisDepths
   });
 }
 
-/** Parses the name of an unacked set: see `CeleryBook`. */
+/** Parses the name of an unacked set: see `UnackedSet`. */
 function podUidOf(name: string): string {
   return name.slice(name.lastIndexOf(':') + 1, name.lastIndexOf('.'));
 }

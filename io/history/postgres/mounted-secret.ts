@@ -8,7 +8,7 @@ export interface SecretFiles {
   readonly historyCaFile?: string | undefined;
 }
 
-/** Returns the URL for a new connection. Falls back to `first` if the Secret has no valid URL. */
+/** Returns the URL for a new connection. Falls back to `initialUrl` if the Secret has no valid URL. */
 export function currentPostgresUrl(initialUrl: string, { historyUrlFile, historyCaFile }: SecretFiles): string {
   const url = readUrlFile(historyUrlFile) ?? initialUrl;
   const parsed = URL.parse(url);

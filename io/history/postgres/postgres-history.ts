@@ -95,7 +95,7 @@ export class PostgresHistory {
     ]);
   }
 
-  /** Deletes at most `most` of the runs that ended before this time, the oldest first. Returns how many. */
+  /** Deletes at most `limit` of the runs that ended before this time, the oldest first. Returns how many. */
   async dropBefore(endedAtMs: number, limit: number): Promise<number> {
     return (await this.#openPool.query(deleteOld, [endedAtMs, limit])).rowCount ?? 0;
   }

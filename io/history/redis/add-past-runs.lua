@@ -8,7 +8,7 @@
 -- for each run its uid, end time (ms), summary, details, shape or '', step times, and its member in the set to copy or
 -- ''.
 local runs, summaries, details, times, shapes, uncopied = unpack(KEYS)
-local mostDropped = 99 + (#ARGV - 4) / 7
+local maxDropped = 99 + (#ARGV - 4) / 7
 local function forgetUncopied(run)
   local at = redis.call('ZSCORE', runs, run)
   if at then redis.call('SREM', uncopied, run .. string.format(' %.0f', tonumber(at))) end
@@ -16,7 +16,7 @@ end
 local function dropOldest(order, most, hashes)
   local excess = redis.call('ZCARD', order) - most
   if excess <= 0 then return end
-  local oldest = redis.call('ZRANGE', order, 0, math.min(excess, mostDropped) - 1)
+  local oldest = redis.call('ZRANGE', order, 0, math.min(excess, maxDropped) - 1)
   if order == runs and redis.call('EXISTS', uncopied) == 1 then
     for _, each in ipairs(oldest) do forgetUncopied(each) end
   end

@@ -27,7 +27,7 @@ function keyPrefixes(prefix: string): readonly string[] {
     .map((keyPrefix) => keyPrefix + resultKeyPrefix);
 }
 
-/** Reads results by id, each truncated to `mostBytes`. Throws `BrokerUnavailable`. */
+/** Reads results by id, each truncated to `maxBytes`. Throws `BrokerUnavailable`. */
 export async function readStoredResults(
   { client, prefix }: ResultStoreLocation,
   ids: readonly string[],

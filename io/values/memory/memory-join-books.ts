@@ -1,4 +1,4 @@
-// An in-memory `JoinBooks` for local runs and tests: adds up the result sizes of a join's members, and reads retained
+// An in-memory `JoinCounter` for local runs and tests: adds up the result sizes of a join's members, and reads retained
 // results from the in-memory run store.
 import type { JsonText } from '#core/base/json-text.ts';
 import { slotOfField } from '#core/workflow/state/kept-field.ts';

@@ -1,4 +1,4 @@
-// The `JoinBooks` in Redis: lets workers add up the result sizes of a join's members (such as a chord's header), and
+// The `JoinCounter` in Redis: lets workers add up the result sizes of a join's members (such as a chord's header), and
 // read the results that a run retains.
 import type { Redis } from 'ioredis';
 import type { JsonText } from '#core/base/json-text.ts';

@@ -44,7 +44,7 @@ export interface AcceptedCanvas {
   readonly wanted: KubeObject;
   /**
    * The packed canvas, if it is offloaded because it has hidden arguments or does not fit in the Workflow.
-   * `plannedWorkflow` then needs it.
+   * `planWorkflow` then needs it.
    */
   readonly apart?: string;
   /** Whether the canvas is too large for the Workflow object. */

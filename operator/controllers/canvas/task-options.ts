@@ -29,7 +29,7 @@ export interface ReadWithOptions<T> {
 
 /**
  * Parses canvases with the task options that the workers of a broker declare. While a worker has not replied, a canvas
- * with an undeclared task waits. Each task makes canvases wait once, for at most `patienceMs`.
+ * with an undeclared task waits. Each task makes canvases wait once, for at most `workerReplyTimeoutMs`.
  */
 export class DeclaredTaskOptions {
   readonly #nowMs: () => number;

@@ -75,7 +75,7 @@ interface PoolOutlook {
 type Deps = Pick<ControllerDeps, 'reflectors' | 'connections' | 'depths' | 'stuckPools' | 'probedPools' | 'config'> & {
   readonly taskTimes: Pick<TaskTimes, 'meanOf'>;
   readonly lastTasks: Pick<LastTaskTimes, 'atMsOf'>;
-  /** The fraction of each queue's messages that is due, as `UnsortedQueues` estimates it. */
+  /** The fraction of each queue's messages that is due, as `EtaSampler` estimates it. */
   readonly dueFractions?: ReadonlyMap<string, number>;
 };
 

@@ -28,7 +28,7 @@ export class PoolAutoscaler {
     };
     const verdict = decideReplicas(spec, observation, this.#history, nowMs);
     // Observed work counts even if the verdict cannot be applied, because the scale-down delays start from it. The
-    // first history is kept only in `noteApplied`, because it starts from the current number of pods, which may be
+    // first history is kept only in `recordApplied`, because it starts from the current number of pods, which may be
     // stale until a write succeeds.
     if (this.#history !== undefined) this.#history = verdict.history;
     return verdict;

@@ -56,7 +56,7 @@ export class UsedRoutes implements Routes {
     );
   }
 
-  /** Like `noteQueue`, for a WorkerPool. */
+  /** Like `onQueueChange`, for a WorkerPool. */
   onPoolChange(versions: readonly WorkerPool[]): boolean {
     const isUsed = (name: string): boolean =>
       this.#isUsed(name, this.#reflectors.taskQueues.get(`${this.#namespace}/${name}`));

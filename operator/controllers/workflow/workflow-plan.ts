@@ -41,7 +41,7 @@ export function withOutlinedSpec(workflow: Workflow): Workflow {
 
 /**
  * Parses and plans a Workflow and computes its digest. The error is the message for a condition. `offloaded` is the
- * packed canvas, if the Workflow `isKeptApart`.
+ * packed canvas, if the Workflow `hasOffloadedCanvas`.
  */
 export function planWorkflow(workflow: Workflow, offloaded?: string): Result<PlannedWorkflow, string> {
   const template = unresolvedTemplateOf(workflow.spec);

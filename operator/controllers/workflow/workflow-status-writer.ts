@@ -208,7 +208,7 @@ function nextRequeue(current: WorkflowStatus | undefined, due: StatusDue, nowMs:
 
 /**
  * The fields to remove, as `null`. A status without a revision does not come from a run, so it keeps what the run
- * wrote. If it ends the Workflow, it removes `ofLiveRun`.
+ * wrote. If it ends the Workflow, it removes `liveRunFields`.
  */
 function removedFields(current: WorkflowStatus | undefined, next: WorkflowStatus): object {
   if (current === undefined || (next.rev === undefined && next.finishedAt === undefined)) return {};

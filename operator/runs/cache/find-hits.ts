@@ -64,7 +64,7 @@ interface Found {
   readonly entries: readonly CacheEntry[];
 }
 
-/** Consumes the replies to `questionsOf`. A chunk or batch is a hit only if all its items are. */
+/** Consumes the replies to `lookupsOf`. A chunk or batch is a hit only if all its items are. */
 async function resultOf(
   { view }: CachingRun,
   { step, items }: CallWithKey,

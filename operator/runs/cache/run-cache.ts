@@ -29,7 +29,7 @@ interface SentCall extends KeyedCall {
   readonly attempt: number;
 }
 
-/** Each pass of the run calls `survey`, `withHits`, `sendable`, `settle` and `takeFindings`, in this order. */
+/** Each pass of the run calls `indexCallsInFlight`, `withHits`, `sendable`, `settle` and `takeFindings`, in this order. */
 export class RunCache implements CacheObservations {
   readonly hitsFrom = new Map<number, string>();
   readonly otherImages = new Map<number, string>();

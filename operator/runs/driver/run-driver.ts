@@ -134,7 +134,7 @@ export class RunDriver {
 
   /**
    * Lets the run publish in all rounds up to `round` (default: the current one). Call it once the status names the
-   * run's home and round, so that other operators can find it. Idempotent. Without `notesRounds`, every round may
+   * run's home and round, so that other operators can find it. Idempotent. Without `recordsRoundsInStatus`, every round may
    * publish.
    */
   release(round?: number): void {

@@ -1,4 +1,4 @@
-// One run's reservation in the operator's memory budget for fetching and publishing large results (`WorkRoom`). A run
+// One run's reservation in the operator's memory budget for fetching and publishing large results (`WorkBudget`). A run
 // that waits for a reservation holds none, so runs cannot deadlock.
 import { limits } from '#core/base/limits.ts';
 import type { WorkBudget, BudgetRequester } from './work-room.ts';

@@ -1,4 +1,4 @@
-// An evictable in-memory cache of the results and failures that one run has stored in Redis, by slot. `HeldRoom` makes
+// An evictable in-memory cache of the results and failures that one run has stored in Redis, by slot. `RetainedBudget` makes
 // it evict texts when the operator's memory limits are exceeded.
 import type { RetainedTextLookup } from '#core/workflow/state/run-state.ts';
 import type { RetainedText } from '#core/workflow/state/left-texts.ts';

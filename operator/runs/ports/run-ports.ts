@@ -74,7 +74,7 @@ export interface RunPorts {
   readonly sweepIntervalMs?: number;
   /**
    * Approximate limit on the characters of results that this engine's runs have received and not processed yet.
-   * Default: `limits.seenBytes`.
+   * Default: `limits.unprocessedResultBytes`.
    */
   readonly unprocessedResultBytes?: number;
   /** Limits the memory that runs use in this operator. Default: unlimited. */

@@ -29,7 +29,7 @@ export function requestedChange(
 
 /**
  * The outcome of a pass that begins a round with `retryItems`, if one is requested. It takes precedence over
- * `askedChange`.
+ * `requestedChange`.
  */
 export function requestedItemRound(settings: RunSettings, memory: RunStateCache): PassOutcome | undefined {
   if (settings.retryItems !== true || !mayTryAgain(settings, memory.view, memory.head)) return undefined;

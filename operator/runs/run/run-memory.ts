@@ -47,7 +47,7 @@ interface Before extends Pick<StoredRun, 'maps'> {
 }
 
 /**
- * Between `learn` and `settle` this copy is ahead of the store: `view` shows what was decided, and `remembered` what
+ * Between `applyDecision` and `settle` this copy is ahead of the store: `view` shows what was decided, and `remembered` what
  * was acknowledged.
  */
 export class RunStateCache {
@@ -139,7 +139,7 @@ export class RunStateCache {
     this.#evaluation = this.#evaluated();
   }
 
-  /** Decides what follows from the observations. Call `learn` to apply the decision. */
+  /** Decides what follows from the observations. Call `applyDecision` to apply the decision. */
   decide(seen: readonly Observation[], run48: string, retryOf: QueueRetry, groupsOf?: GroupsOf): Decision {
     const { run, payloadLimits } = this.#context;
     const areFailuresMany = this.#failureLength > limits.fullFailuresBytes;

@@ -111,7 +111,7 @@ function addListed(
   list.add(route.queue, priority, 1);
 }
 
-/** Counts the due attempts of one routing class (`dueWay`) that the evaluation does not list individually. */
+/** Counts the due attempts of one routing class (`routingClassOf`) that the evaluation does not list individually. */
 function addUnlisted(
   list: DueAttemptList,
   view: RunView,

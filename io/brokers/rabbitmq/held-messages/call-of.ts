@@ -24,7 +24,7 @@ interface Envelope {
   readonly headers?: Readonly<Record<string, unknown>> | null;
 }
 
-/** The same as `call_of` in the launcher's `record_entries.py`. A text without an id is known by `otherwise`. */
+/** The same as `call_of` in the launcher's `record_entries.py`. A text without an id is known by `fallbackId`. */
 export function callOf(text: string, fallbackId: string): Call {
   const { body, headers: given } = envelopeIn(text);
   const headers = given ?? {};

@@ -58,8 +58,8 @@ end
 
 local function stateIn(text)
   if not text then return {} end
-  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+  local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
 end
 
 local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end

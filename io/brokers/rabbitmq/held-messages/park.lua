@@ -27,21 +27,21 @@
 -- acknowledgement.
 local DOUBTED_SECONDS, ACKNOWLEDGED_SECONDS = '86400', '10'
 -- Maximum number of parked messages with the same id with which a possible copy is compared.
-local COMPARED_NAMESAKES = 8
+local MAX_COMPARED_ENTRIES = 8
 -- A full Redis parks so much of a queue at a time, so that its tasks go on like those of a queue without rules by key.
 local MAX_BYTES_WHEN_FULL = 256 * 1024
 local SHUT = {verdict = 'Shut', againMs = 250}
 
 local queue = request.queue
 local rule = redis.call('HGET', prefix .. 'RULES_KEY', queue)
-local function noteOf(name) return prefix .. 'PARKED_KEY' .. name end
+local function parkedMarkerOf(name) return prefix .. 'PARKED_KEY' .. name end
 
 -- A full Redis refuses this write, which changes nothing. It must come first, since Redis refuses no write after a
 -- removal in the same script.
-local isRefused = type(redis.pcall('SET', noteOf(''), '', 'XX')) == 'table'
-local isShut = isRefused and not (isRedisFull(noteOf('')) and useReserve(noteOf(''), ADMISSION_SHARE))
-for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', noteOf(name), ACKNOWLEDGED_SECONDS) end
-for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', noteOf(name), '', 'EX', DOUBTED_SECONDS) end
+local isRefused = type(redis.pcall('SET', parkedMarkerOf(''), '', 'XX')) == 'table'
+local isShut = isRefused and not (isRedisFull(parkedMarkerOf('')) and useReserve(parkedMarkerOf(''), ADMISSION_SHARE))
+for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', parkedMarkerOf(name), ACKNOWLEDGED_SECONDS) end
+for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', parkedMarkerOf(name), '', 'EX', DOUBTED_SECONDS) end
 
 local lines = openLines(prefix, queue, rule, serverTime())
 local parker, caller = redis.call('GET', lines.parkerKey), request.parker or ''
@@ -73,8 +73,8 @@ local function isParkedAs(entry, message, text)
 end
 
 -- A publisher that repeats a message marks it as redelivered, and may do so long after the first one was acknowledged.
-local function isInLine(message, text)
-  for _, mark in ipairs(lines.marksOf(message.id, COMPARED_NAMESAKES)) do
+local function isAlreadyParked(message, text)
+  for _, mark in ipairs(lines.marksOf(message.id, MAX_COMPARED_ENTRIES)) do
     if isParkedAs(lines.entryOf(mark), message, text) then return true end
   end
 end
@@ -85,7 +85,7 @@ local function refusalOf(message, text)
     local copies = copiesOf(message)
     return copies > (message.knownCopies or 0) and {verdict = 'Unsure', copies = copies} or nil
   end
-  if redis.call('EXISTS', noteOf(message.call)) == 1 or isInLine(message, text) then return {verdict = 'Copy'} end
+  if redis.call('EXISTS', parkedMarkerOf(message.call)) == 1 or isAlreadyParked(message, text) then return {verdict = 'Copy'} end
   local state = stateIn(redis.call('GET', keyOf(message)))
   return refusalOfCopy(message, state, keeperOf(state))
 end
@@ -101,7 +101,7 @@ local function park(message, text)
     -- count as a copy then.
     if lines.state.bytes == bytes then return end
   end
-  redis.call('SET', noteOf(message.call), '', 'EX', DOUBTED_SECONDS)
+  redis.call('SET', parkedMarkerOf(message.call), '', 'EX', DOUBTED_SECONDS)
   if message.isAgain then noteCopyBegun(message) end
 end
 

@@ -85,7 +85,7 @@ local function enter(message, entry)
   taken[message.queue] = (taken[message.queue] or 0) + 1
 end
 
-local function takePlain(message, entry)
+local function claimFastPath(message, entry)
   local ofOlder = older.verdictOf(message)
   if ofOlder then return {verdict = ofOlder} end
   enter(message, entry)
@@ -94,19 +94,19 @@ local function takePlain(message, entry)
   return mayRun
 end
 
-local function takeWithCare(message, entry)
+local function claimWithChecks(message, entry)
   local state = stateIn(redis.call('GET', keyOf(message)))
   -- A message that was requeued through Redis is already in the in-flight record, and has its permit.
-  local isInBook = redis.call('HEXISTS', book, message.tag) == 1
-  if isInBook then allowBoundedWrites(book) else admit(book) end
-  local isRepeated = isInBook and state.isHeld and isOwn(state, message)
-  if not isInBook and isParked(message.queue) then return {verdict = 'Park'} end
+  local isRecorded = redis.call('HEXISTS', book, message.tag) == 1
+  if isRecorded then allowBoundedWrites(book) else admit(book) end
+  local isRepeated = isRecorded and state.isHeld and isOwn(state, message)
+  if not isRecorded and isParked(message.queue) then return {verdict = 'Park'} end
   if not isRepeated then
     if isSecondSending(message) then return {verdict = 'Ended'} end
     local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
-      or (not isInBook and refusalOfQueue(message.queue))
+      or (not isRecorded and refusalOfQueue(message.queue))
     if refusal then return refusal end
-    if not isInBook then enter(message, entry) end
+    if not isRecorded then enter(message, entry) end
     noteHeld(message)
     if message.isAgain then noteCopyBegun(message) end
   end
@@ -115,13 +115,13 @@ local function takeWithCare(message, entry)
     recordDiscard(revokesOf(true), entry, message.queue)
     return {verdict = 'Withdrawn'}
   end
-  if not (isInBook or hasExpired(entry, request.nowMs)) then noteStarts(rules, message.queue, serverTime(), book, {message.tag}) end
+  if not (isRecorded or hasExpired(entry, request.nowMs)) then noteStarts(rules, message.queue, serverTime(), book, {message.tag}) end
   return mayRun
 end
 
 -- Copies of a parked message were dropped when it was parked. The call is recorded for copies that arrive later, and
 -- for `keep.lua`.
-local function noteLined(message)
+local function recordFromKeyQueue(message)
   allowBoundedWrites(book)
   if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end
   return mayRun
@@ -132,9 +132,9 @@ for at, message in ipairs(request.messages) do
   if not message.tag then
     answers[at] = isParked(message.queue) and {verdict = 'Park'} or refusalOfQueue(message.queue) or mayRun
   elseif message.isLined then
-    answers[at] = noteLined(message)
+    answers[at] = recordFromKeyQueue(message)
   else
-    answers[at] = (isPlain(message, ARGV[at + 2]) and takePlain or takeWithCare)(message, ARGV[at + 2])
+    answers[at] = (isPlain(message, ARGV[at + 2]) and claimFastPath or claimWithChecks)(message, ARGV[at + 2])
   end
 end
 for queue, count in pairs(taken) do countTaken(rules, queue, count) end

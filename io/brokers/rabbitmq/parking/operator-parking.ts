@@ -31,7 +31,7 @@ export class OperatorParking {
     this.#options = options;
   }
 
-  /** See `OperatorBroker.tendLines`. */
+  /** See `OperatorBroker.maintainKeyQueues`. */
   async maintain(queue: string): ReturnType<OperatorBroker['maintainKeyQueues']> {
     const { books } = this.#options;
     const sent = await unparkBatch(this.#options, queue);

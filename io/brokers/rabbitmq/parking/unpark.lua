@@ -13,7 +13,7 @@
 --   oldest come last.
 -- - Again: an earlier call has returned them too.
 
-local MOST, MOST_BYTES = 500, 2 * 1024 * 1024
+local MOST, BATCH_BYTES = 500, 2 * 1024 * 1024
 -- How long a queue is watched. A worker may requeue a message from a per-key queue long after those were deleted.
 local WATCHED_SECONDS = 7 * 86400
 
@@ -50,7 +50,7 @@ if call('EXISTS', sending) == 1 then return {'Again', unpack(call('LRANGE', send
 local answer, bytes = {'First'}, 0
 if call('SISMEMBER', prefix .. 'LINED_QUEUES_KEY', queue) == 1 then return answer end
 for _, list in ipairs(listsOf(queue)) do
-  while #answer <= MOST and bytes < MOST_BYTES do
+  while #answer <= MOST and bytes < BATCH_BYTES do
     local text = redis.pcall('RPOP', list)
     if type(text) ~= 'string' then break end
     call('RPUSH', sending, text)

@@ -7,14 +7,14 @@
 --   (empty while all sets are empty), the number of messages, and their tags unless there are too many.
 
 -- Maximum number of tags that one call reads. More would block all other clients for too long.
-local MOST_TAGS = 20000
+local MAX_TAGS = 20000
 -- If Celery workers hold more messages than this, they are not counted.
-local MOST_HELD = 500000
+local MAX_IN_FLIGHT = 500000
 -- How many messages of workers outside of WorkerPools are read to learn their queues, and how many of those may be
 -- large.
-local OTHERS_READ, LONG_OTHERS_READ, LONG_BYTES = 1000, 8, 4096
+local MAX_EXTERNAL_READS, MAX_LARGE_EXTERNAL_READS, LARGE_MESSAGE_BYTES = 1000, 8, 4096
 
-local function readBooks(names, tagsLeft)
+local function readUnackedSets(names, tagsLeft)
   local books = add('books', {})
   for _, name in ipairs(names) do
     local count = redis.call('HLEN', prefix .. 'unacked:' .. name)
@@ -35,9 +35,9 @@ local function queueIn(entry)
   return isText and name
 end
 
-local function readSharedBook(book)
+local function readSharedRecord(book)
   local taken, others = add('taken', {}), add('servedElsewhere', {})
-  local counts, owners, known, unread, longUnread = {}, {}, {}, OTHERS_READ, LONG_OTHERS_READ
+  local counts, owners, known, unread, longUnread = {}, {}, {}, MAX_EXTERNAL_READS, MAX_LARGE_EXTERNAL_READS
   for _, tag in ipairs(redis.call('HKEYS', book)) do
     local owner = string.match(tag, '^arp:([^:]+:.+):[^:]*$')
     if owner then
@@ -45,7 +45,7 @@ local function readSharedBook(book)
       counts[owner] = (counts[owner] or 0) + 1
     elseif unread > 0 and string.sub(tag, 1, 4) ~= 'arp:' then
       unread = unread - 1
-      local isLong = redis.call('HSTRLEN', book, tag) > LONG_BYTES
+      local isLong = redis.call('HSTRLEN', book, tag) > LARGE_MESSAGE_BYTES
       if isLong then longUnread = longUnread - 1 end
       local queue = (not isLong or longUnread >= 0) and queueIn(redis.call('HGET', book, tag))
       if queue and not known[queue] then known[queue], others[#others + 1] = true, queue end
@@ -71,9 +71,9 @@ local function readHeld()
     add('taken', {})
     return
   end
-  local tagsLeft = MOST_TAGS - redis.call('HLEN', prefix .. 'unacked')
+  local tagsLeft = MAX_TAGS - redis.call('HLEN', prefix .. 'unacked')
   for _, name in ipairs(names) do held = held + redis.call('HLEN', prefix .. 'unacked:' .. name) end
-  if tagsLeft < 0 or held > MOST_HELD then return end
-  readBooks(names, tagsLeft)
-  readSharedBook(prefix .. 'unacked')
+  if tagsLeft < 0 or held > MAX_IN_FLIGHT then return end
+  readUnackedSets(names, tagsLeft)
+  readSharedRecord(prefix .. 'unacked')
 end

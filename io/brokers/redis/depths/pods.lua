@@ -22,13 +22,13 @@ local function readPods(uids)
   local starts = getAll(keysOf(function(uid) return 'arp:i:' .. uid end))
   local texts = getAll(keysOf(function(uid, at) return 'arp:w:' .. uid .. '.' .. (starts[at] or '') end))
   local rests = keysOf(function(uid) return 'arp:rest:' .. uid end)
-  local isAnyResting = anyOf(rests)
+  local isAnyCordoned = anyOf(rests)
   for at, uid in ipairs(uids) do
     if starts[at] and texts[at] then append(leases, uid, texts[at]) end
-    local restMs = isAnyResting and redis.call('PTTL', rests[at]) or 0
+    local cordonMs = isAnyCordoned and redis.call('PTTL', rests[at]) or 0
     -- A worker that records its tasks in batches may have a task that this reading lacks, even if it no longer reports.
     -- So it does not count as cordoned yet.
-    local isResting = restMs > 0 and redis.call('EXISTS', prefix .. 'BATCHING_KEY' .. uid .. '.' .. (starts[at] or '')) == 0
-    if isResting then append(resting, uid, restMs) end
+    local isResting = cordonMs > 0 and redis.call('EXISTS', prefix .. 'BATCHING_KEY' .. uid .. '.' .. (starts[at] or '')) == 0
+    if isResting then append(resting, uid, cordonMs) end
   end
 end

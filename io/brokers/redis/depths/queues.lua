@@ -5,14 +5,14 @@
 -- - takenEver: how many messages workers have claimed from each queue so far.
 -- - lists: (queue, list) for each lower-priority list that has messages.
 -- - dead: (queue, number of dead letters) for each queue that has any.
--- - lines: (queue, `LinesDepth` as JSON) for each queue that has per-key queues.
+-- - lines: (queue, `KeyQueuesDepth` as JSON) for each queue that has per-key queues.
 
 --include ../../key-lines/open-lines.lua
 
 local linedQueues, isLined = redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY'), {}
 for _, queue in ipairs(linedQueues) do isLined[queue] = true end
 
-local function readLines(queue, unsorted)
+local function readKeyQueues(queue, unsorted)
   local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
   -- The per-key queues are only read here, so it does not matter under which rules their messages were parked.
   lines.isOpen = true
@@ -50,7 +50,7 @@ local function readQueues(queues)
       if k > 2 and count > 0 then append(lists, queue, keys[k]) end
     end
     if isLined[queue] then
-      local depth = readLines(queue, waiting[q])
+      local depth = readKeyQueues(queue, waiting[q])
       waiting[q] = waiting[q] + depth.parked
       append(lines, queue, cjson.encode(depth))
     end

@@ -4,12 +4,12 @@
 -- suspect.
 
 -- A busy worker that frees slots must renew that role within this time. After that another worker may take it over.
-local MAKE_ROOM_MS = 10000
+local FREE_SLOTS_TTL_MS = 10000
 -- Maximum number of messages in one list that are skipped to reach those behind them.
-local MOST_SKIPPED = 100
+local MAX_SKIPPED = 100
 -- Skipping makes the server copy messages. To limit that cost, the list is closed to busy workers for one millisecond
 -- per this many bytes.
-local SKIPPED_BYTES_A_MS, LONGEST_CLOSED_MS = 16384, 10000
+local SKIPPED_BYTES_PER_MS, MAX_CLOSED_MS = 16384, 10000
 
 -- A message counts as a suspect only while the death that it names is under investigation.
 local function suspicionIn(text)
@@ -19,15 +19,15 @@ local function suspicionIn(text)
   if death and redis.call('HEXISTS', worker.deaths, death) == 1 then return death, tonumber(atOnce) end
 end
 
-local function makesRoomFor(death)
+local function mustFreeSlotsFor(death)
   local key = worker.deaths .. ':' .. death
-  local set = redis.pcall('SET', key, worker.tagHead, 'NX', 'PX', MAKE_ROOM_MS)
+  local set = redis.pcall('SET', key, worker.tagHead, 'NX', 'PX', FREE_SLOTS_TTL_MS)
   if set and set.ok then return true end
-  return redis.call('GET', key) == worker.tagHead and redis.call('PEXPIRE', key, MAKE_ROOM_MS) == 1
+  return redis.call('GET', key) == worker.tagHead and redis.call('PEXPIRE', key, FREE_SLOTS_TTL_MS) == 1
 end
 
 local function closeToBusyWorkers(list, death, copiedBytes)
-  local forMs = math.min(math.floor(copiedBytes / SKIPPED_BYTES_A_MS), LONGEST_CLOSED_MS)
+  local forMs = math.min(math.floor(copiedBytes / SKIPPED_BYTES_PER_MS), MAX_CLOSED_MS)
   if death and forMs > 0 then redis.pcall('SET', worker.deaths .. ':in:' .. list.key, death, 'PX', forMs) end
 end
 
@@ -43,7 +43,7 @@ local function mayRun(list, text)
   if atWork + taken >= math.min(room, atOnce or room) then
     list.skipped = list.skipped or {}
     table.insert(list.skipped, text)
-    list.isClosed = #list.skipped >= MOST_SKIPPED
+    list.isClosed = #list.skipped >= MAX_SKIPPED
     return false
   end
   if death then
@@ -77,7 +77,7 @@ local function takeSuspectsFirst(list, takeFrom)
   if death and atWork + taken < atOnce then
     room = math.min(room, atOnce)
     takeFrom(list, math.huge)
-  elseif death and taken == 0 and makesRoomFor(death) then
+  elseif death and taken == 0 and mustFreeSlotsFor(death) then
     most, facts.leavesSome, facts.makesRoom = 0, true, true
   end
 end

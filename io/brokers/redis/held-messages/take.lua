@@ -92,7 +92,7 @@ local function areListsEmpty()
   return #keys <= 1000 and redis.pcall('EXISTS', unpack(keys)) == 0
 end
 local isIdle = #request.queues > 1 and atWork == 0 and #(request.ended or {}) == 0 and areListsEmpty()
-local function lookIntoLists(queue)
+local function scanLists(queue)
   local name, keys = queue.name, {}
   look(queue, 1, worker.lists .. name .. request.steps[1])
   -- Behind a backlog, only a suspect could be reached in a less urgent list.
@@ -107,7 +107,7 @@ end
 local time = hasRules and redis.call('TIME')
 -- Adds a queue's per-key queues in place of all its lists, at the priority step of their next message. Returns whether
 -- that step comes after `step`.
-local function placeLines(queue, step)
+local function addKeyQueuesAsList(queue, step)
   local lines = queue.lines
   local rank, s = lines.nextRank(), 1
   if not rank then return end
@@ -118,15 +118,15 @@ local function placeLines(queue, step)
   table.insert(listsByStep[s], {key = lines.base, lines = lines, queue = queue, left = math.huge, number = number, step = s})
   return true
 end
-local function lookIntoLines(queue)
+local function scanKeyQueues(queue)
   queue.lines = openLines(worker.lists, queue.name, queue.rule, time)
   queue.lines.tend(request.steps, book .. '\n' .. worker.tagHead)
-  placeLines(queue, 0)
+  addKeyQueuesAsList(queue, 0)
 end
 for q, name in ipairs(request.queues) do
   local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
   queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
-  if hasKeyRules(queue.rule) then lookIntoLines(queue) elseif not isIdle then lookIntoLists(queue) end
+  if hasKeyRules(queue.rule) then scanKeyQueues(queue) elseif not isIdle then scanLists(queue) end
   queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.lines and queue.lines.hasRate)
 end
 time = time or (isAnyFilled and redis.call('TIME'))
@@ -134,7 +134,7 @@ revokes.nowMs = mayBeRevoked and time and time[1] * 1000 + time[2] / 1000
 -- If the in-flight record has another type, the script fails here, before it has claimed anything.
 if isAnyFilled then redis.call('HLEN', book) end
 
-local function roomLeft()
+local function freeSlots()
   if worker.mostBytes and bytes >= worker.mostBytes then return 0 end
   return math.min(most - taken, room - atWork - taken)
 end
@@ -145,10 +145,10 @@ local function startsLeft(queue)
 end
 
 -- How many more messages may come from this list.
-local function wanted(list) return math.min(list.left, roomLeft(), startsLeft(list.queue)) end
+local function wanted(list) return math.min(list.left, freeSlots(), startsLeft(list.queue)) end
 
 local entries = {}
-local function enterInBook()
+local function recordInFlight()
   if #entries == 0 then return end
   redis.call('HSET', book, unpack(entries))
   -- Redis searches a small sorted set from its start, so the latest tag is inserted first. Scores are whole seconds,
@@ -180,7 +180,7 @@ end
 -- A message that will be discarded need not wait until the limits of its queue allow a task, unless the queue is paused.
 local function mayDiscardNext(list)
   local queue = list.queue
-  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or roomLeft() <= 0 then return false end
+  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or freeSlots() <= 0 then return false end
   -- The text of the rules (`rulesText`) starts with 1 if the queue is paused. A queue without rules has no limit to
   -- bypass.
   if not queue.rule or string.sub(queue.rule, 1, 1) == '1' then return false end
@@ -206,19 +206,19 @@ local function take(list, text, tag, isMerged)
   answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
   taken, bytes = taken + 1, bytes + #text
   -- Lua can pass only a few thousand arguments in one call.
-  if at >= 998 then enterInBook() end
+  if at >= 998 then recordInFlight() end
 end
 
 --include suspects.lua
 
 -- Each duplicate carries a copy of a result, which may be large.
-local MOST_MERGED_BYTES = 4 * 1024 * 1024
+local MAX_DUPLICATE_BYTES = 4 * 1024 * 1024
 
-local function takeFromLines(list, share)
+local function takeFromKeyQueues(list, share)
   local before = taken
   local function mayRunHere(text) return not hasDeaths or mayRun(list, text) end
   if mayBeRevoked or list.queue.hasRate then list.lines.isDiscarded = function(text) return discardReason(list.queue, text) end end
-  while not list.isClosed and taken - before < share and roomLeft() > 0 do
+  while not list.isClosed and taken - before < share and freeSlots() > 0 do
     local tag = nextTag(list.queue)
     local text, key = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
     if not text then break end
@@ -226,15 +226,15 @@ local function takeFromLines(list, share)
     if worker.wantsKeys then note('keys', key or false) end
     take(list, text, tag, not key)
     -- Other queues may have something more urgent than the next message here.
-    if #queues > 1 and roomLeft() > 0 and placeLines(list.queue, list.step) then list.isClosed = true end
-    if not key and bytes > MOST_MERGED_BYTES then list.isClosed = true end
+    if #queues > 1 and freeSlots() > 0 and addKeyQueuesAsList(list.queue, list.step) then list.isClosed = true end
+    if not key and bytes > MAX_DUPLICATE_BYTES then list.isClosed = true end
   end
   return taken - before
 end
 
 -- Claims up to `share` messages from a list, and returns how many.
 local function takeFrom(list, share)
-  if list.lines then return takeFromLines(list, share) end
+  if list.lines then return takeFromKeyQueues(list, share) end
   local before = taken
   while not list.isClosed do
     local count = math.min(wanted(list), share - (taken - before), worker.mostBytes and 1 or math.huge)
@@ -268,7 +268,7 @@ if isAnyFilled then
     end
   end
   if hasDeaths then eachList(putBackSkipped) end
-  enterInBook()
+  recordInFlight()
 end
 -- Register the unacked set again, since the operator deletes the empty set of a worker that has not reported.
 if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlisting)) end

@@ -4,8 +4,8 @@
 --include answer.lua
 local _, due = keysOf(queue)
 local dueAt, anchor = tonumber(ARGV[3]), ARGV[4]
-local isInPlace = tonumber(redis.call('ZSCORE', due, anchor)) == dueAt
-local passed = isInPlace and redis.call('ZRANK', due, anchor) + 1 or redis.call('ZCOUNT', due, '-inf', '(' .. ARGV[3])
+local isCursorValid = tonumber(redis.call('ZSCORE', due, anchor)) == dueAt
+local passed = isCursorValid and redis.call('ZRANK', due, anchor) + 1 or redis.call('ZCOUNT', due, '-inf', '(' .. ARGV[3])
 local length, marks, texts, bytes = redis.call('ZCARD', due), redis.call('ZRANGE', due, passed, passed + PAGE / 2 - 1), {}, 0
 for at, each in ipairs(marks) do
   if bytes > pageBytes then break end
