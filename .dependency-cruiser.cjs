@@ -4,7 +4,7 @@ const rule = (name, from, to, comment) => ({ name, severity: 'error', comment, f
 /** The folders of a large part, from the ground up. The files beside them stand on all of them. */
 const rooms = {
   'core/workflow': ['state', 'evaluate', 'values', 'decide', 'publish', 'recovery', 'status', 'retention'],
-  'operator/runs': ['memory', 'ports', 'window', 'recovery', 'cache', 'run', 'stopping', 'driver', 'missing-messages'],
+  'operator/engine': ['memory', 'ports', 'window', 'recovery', 'cache', 'run', 'stopping', 'driver', 'missing-messages'],
 };
 
 /** A folder knows nothing of those above it, nor of the files beside it. */
@@ -103,7 +103,7 @@ module.exports = {
     ),
     rule(
       'shells-know-no-adapter',
-      { path: '^(operator/runs|worker-image/(runtime|control))/' },
+      { path: '^(operator/engine|worker-image/(runtime|control))/' },
       { path: '^io/(kube|[^/]+/redis)/' },
       'Shells take ports and clock as arguments.',
     ),

@@ -1,9 +1,9 @@
 // Entry point of the `arpeggio` command. The rest of the program is imported only after stdout has been reserved,
 // because that may re-execute the process.
-import { keepStdoutForResult } from './own-stdout.ts';
+import { keepStdoutForResult } from './reserve-stdout.ts';
 
 const argv = process.argv.slice(2);
 keepStdoutForResult(argv);
-const { dispatchCommand: performCommand } = await import('./perform-command.ts');
+const { dispatchCommand: performCommand } = await import('./dispatch-command.ts');
 // `process.exit` could cut off output that a pipe has not read yet.
 process.exitCode = await performCommand(argv);

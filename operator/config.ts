@@ -1,8 +1,8 @@
 // Parses and validates the operator's configuration from the `ARPEGGIO_*` environment variables that the Helm chart
 // sets.
-import { attemptRetention } from '#core/attempts/fold/kept-limits.ts';
+import { attemptRetention } from '#core/attempts/aggregate/retention-limits.ts';
 import { defined } from '#core/base/defined.ts';
-import { validateIdentityLocation } from '#core/connection/identity-places.ts';
+import { validateIdentityLocation } from '#core/connection/identity-locations.ts';
 import { identitySourceOf, type IdentitySource } from '#core/connection/pod-identity.ts';
 import { traceRatioOf } from '#core/telemetry/trace.ts';
 import { defaultPayloadLimits, type PayloadLimits } from '#core/base/payload-limits.ts';

@@ -1,35 +1,35 @@
 // Everything that the operator runs while it is the leader. `runTerm` creates the connections, engines, controllers and
 // background jobs when leadership is won, and shuts all of them down when it is lost.
-import { forceGc } from '#io/process/garbage.ts';
+import { forceGc } from '#io/process/force-gc.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { SmallRunCounts } from '#core/telemetry/cluster-gauges.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
-import { ConnectionFindings } from './connections/connection-board.ts';
+import { ConnectionFindings } from './connections/connection-findings.ts';
 import { mayShareIn } from './connections/connection-claims.ts';
 import { ConnectionRegistry } from './connections/connection-registry.ts';
 import { runController, type ControllerLoop } from './control/controller.ts';
 import type { ControllerDeps, ControllerSetup } from './controllers/controller-deps.ts';
-import { openCosts } from './cost/open-costs.ts';
-import { Depths } from './depths/depths.ts';
-import { LiveCapacity } from './depths/live-capacity.ts';
-import { StalledQueues } from './depths/stalled-queues.ts';
-import { EngineRegistry } from './engines/engine-registry.ts';
-import { RunHistory } from './history/run-history.ts';
+import { openCosts } from './reporting/cost/open-costs.ts';
+import { Depths } from './maintenance/depths/depths.ts';
+import { LiveCapacity } from './maintenance/depths/live-capacity.ts';
+import { StalledQueues } from './maintenance/depths/stalled-queues.ts';
+import { EngineRegistry } from './engine/registry/engine-registry.ts';
+import { RunHistory } from './reporting/history/run-history.ts';
 import type { JobDeps } from './maintenance/job.ts';
 import { jobs } from './maintenance/jobs.ts';
 import { RememberedQueues } from './maintenance/remembered-queues.ts';
 import { runJobs } from './maintenance/run-jobs.ts';
-import { CanvasRunRegistry } from './objectless/objectless-runs.ts';
+import { CanvasRunRegistry } from './sent-canvases/canvas-runs/canvas-run-registry.ts';
 import { QueueImages } from './observed/queue-images.ts';
-import { ProbedPools } from './observed/asked-pools.ts';
-import { CanvasQueueLimits } from './observed/canvas-holds.ts';
+import { ProbedPools } from './observed/probed-pools.ts';
+import { CanvasQueueLimits } from './observed/canvas-queue-limits.ts';
 import { DeletedNamespaces } from './observed/deleted-namespaces.ts';
 import { aheadGroup } from './observed/object-groups.ts';
-import { queuesOf } from './observed/routed-queue.ts';
+import { queuesOf } from './observed/task-queues.ts';
 import { StuckPools } from './observed/stuck-pools.ts';
-import { memoryLimitsFor, payloadsWithin } from './runs/memory/memory-shares.ts';
-import { RunsMemory } from './runs/memory/runs-memory.ts';
-import type { Partition } from './shares/share.ts';
+import { memoryLimitsFor, payloadsWithin } from './engine/memory/memory-limits.ts';
+import { RunsMemory } from './engine/memory/runs-memory.ts';
+import type { Partition } from './partitions/partition.ts';
 
 export interface TermOptions extends Pick<
   ControllerDeps,

@@ -7,11 +7,11 @@ import { mayPatchLease, type LeaseLocation } from '#io/kube/lease-object.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { processTimers, abortableSleep } from '#io/process-timers.ts';
 import type { Config } from './config.ts';
-import { leaseTimes, runLeaderElection } from './control/leader-gate.ts';
+import { leaseTimes, runLeaderElection } from './control/leader-election.ts';
 import type { Reflectors } from './observed/reflectors.ts';
-import { runPartitioned, type PartitioningOptions } from './shares/divide-work.ts';
-import { LocalPartition, type WatchCache } from './shares/own-share.ts';
-import { allNamespaces, type Partition } from './shares/share.ts';
+import { runPartitioned, type PartitioningOptions } from './partitions/run-partitioned.ts';
+import { LocalPartition, type WatchCache } from './partitions/local-partition.ts';
+import { allNamespaces, type Partition } from './partitions/partition.ts';
 
 export interface LeadingOptions extends Pick<PartitioningOptions, 'connected'> {
   readonly client: KubeClient;

@@ -3,8 +3,8 @@
 import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logUnhandledErrors, stopOnSignal } from '#io/process/setup.ts';
-import { scheduleStartupGc } from '#io/process/garbage.ts';
-import { useNewestTimeZoneData } from '#io/process/time-zone-edition.ts';
+import { scheduleStartupGc } from '#io/process/force-gc.ts';
+import { useNewestTimeZoneData } from '#io/process/time-zone-data.ts';
 import { exitIfAskedForVersion, version } from '#io/process/version.ts';
 import { parseConfig } from './config.ts';
 import { controllerSetups } from './controllers/controller-setups.ts';

@@ -1,7 +1,7 @@
 // The operator's Prometheus endpoint. Gauges are computed from the watched objects at each scrape, and the series of
 // deleted objects are removed afterwards.
 import { setClusterGauges, type SetGauge } from '#core/telemetry/cluster-gauges.ts';
-import { initSeries, type InitSeries } from '#core/telemetry/foreseen-series.ts';
+import { initSeries, type InitSeries } from '#core/telemetry/initial-series.ts';
 import { setRedisGauges } from '#core/telemetry/redis-gauges.ts';
 import { setScheduleGauges } from '#core/telemetry/schedule-gauges.ts';
 import { setTroubleGauges } from '#core/telemetry/trouble-gauges.ts';

@@ -7,12 +7,12 @@ import { renewKeys } from '#io/redis/renew-keys.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { OpenConnection } from './connections/connection-state.ts';
 import { openConnection } from './connections/open-connection.ts';
-import { readFromBroker, type DepthReader } from './depths/depth-reader.ts';
-import { engineOnRedis } from './engines/engine-on-redis.ts';
-import { resultsOnRedis } from './engines/results-on-redis.ts';
-import { retentionOnRedis } from './engines/retention-on-redis.ts';
-import type { RunHistoryOptions } from './history/run-history.ts';
-import { canvasRunStoreOnRedis } from './objectless/store-on-redis.ts';
+import { readFromBroker, type DepthReader } from './maintenance/depths/depth-reader.ts';
+import { engineOnRedis } from './engine/registry/engine-on-redis.ts';
+import { resultsOnRedis } from './engine/registry/results-on-redis.ts';
+import { retentionOnRedis } from './engine/registry/retention-on-redis.ts';
+import type { RunHistoryOptions } from './reporting/history/run-history.ts';
+import { canvasRunStoreOnRedis } from './sent-canvases/canvas-runs/store-on-redis.ts';
 
 /** The IO dependencies of one leadership term. */
 export interface TermPorts {

@@ -6,7 +6,7 @@ import { decodeValue } from '#worker/tasks/typed-value.ts';
 import { unknownOption } from './call-options.ts';
 import { ResultUnavailable, TaskFailed, TimeoutError } from './result-errors.ts';
 import type { ResultSnapshot, Results } from './transport.ts';
-import { waitForResult } from './wait-for-end.ts';
+import { waitForResult } from './wait-for-result.ts';
 
 /** A consistent snapshot of `state` and `info`. */
 export interface Progress {

@@ -3,7 +3,7 @@
 import { AsyncResult } from './async-result.ts';
 import { Client } from './client.ts';
 import { ResultUnavailable, TaskFailed, TimeoutError } from './result-errors.ts';
-import { shareInstanceOf } from './same-in-every-copy.ts';
+import { shareInstanceOf } from './dual-package-instanceof.ts';
 
 const classes = { AsyncResult, Client, ResultUnavailable, TaskFailed, TimeoutError };
 for (const [name, kind] of Object.entries(classes)) shareInstanceOf(kind, name);

@@ -6,7 +6,7 @@ import { parseConnection, type Connection } from '#core/connection/connection.ts
 import { identitySourceOf, type IdentitySource } from '#core/connection/pod-identity.ts';
 import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
 import { valueVolumePath } from '#core/connection/value-volume.ts';
-import { keepLogsModes, type KeepLogsMode } from '#core/logs/kept-log.ts';
+import { keepLogsModes, type KeepLogsMode } from '#core/logs/stored-log.ts';
 import { traceRatioOf } from '#core/telemetry/trace.ts';
 import type { ThreadLimits } from './runtime/thread-slot.ts';
 import { readConnectionFiles } from './mounted-connection.ts';

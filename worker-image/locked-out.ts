@@ -2,7 +2,7 @@
 // forever.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
-import { isCredentialError } from '#io/refused-account.ts';
+import { isCredentialError } from '#io/credential-rotation.ts';
 
 /**
  * Calls `onLockedOut` when a client has been rejected for `limits.lockedOutMs`. The kubelet no longer updates the Secret of

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { connectionKeys, parseConnection, type Connection } from '#core/connection/connection.ts';
 import { isSameServer, type RedisAddress } from '#core/connection/redis-address.ts';
-import type { ReloadCredentials } from '#io/refused-account.ts';
+import type { ReloadCredentials } from '#io/credential-rotation.ts';
 
 /** The keys of the Secret that is mounted at `folder`. */
 export function readConnectionFiles(folder: string): Record<string, string> {

@@ -3,7 +3,7 @@
 import { elements, entries } from '#core/base/json-span.ts';
 import type { Argument, MapStep, TaskStep } from '#core/canvas/plan.ts';
 import { mapAt } from '#core/workflow/values/value.ts';
-import type { ManifestStep } from './written-steps.ts';
+import type { ManifestStep } from './manifest-steps.ts';
 
 /** What the engine prepends to the `args` of a step (`core/workflow/publish/call.ts`). */
 export type PrependedArgument = 'Nothing' | 'Result' | 'Results' | 'Item' | 'Batch' | 'Unpacked' | 'Outcome' | 'Failure';

@@ -1,14 +1,14 @@
 // Implements `arpeggio check --app`: verifies that the tasks that manifests name exist in the user's Celery app, accept
 // the arguments that they would get, and are routed to the expected queues.
 import type { Finding } from '../manifest/finding.ts';
-import type { AppInspection, CallToCheck } from './app-answer.ts';
+import type { AppInspection, CallToCheck } from './inspect-app.ts';
 import { callShapesOf } from './call-shapes.ts';
 import type { CheckResult } from './check-manifests.ts';
 import { formatTaskNames, nearestTask } from './check-tasks.ts';
 import { checkUniqueRoutes, checkUniqueTasks } from './check-unique.ts';
-import { signatureMismatchFinding } from './misfit-finding.ts';
+import { signatureMismatchFinding } from './signature-mismatch.ts';
 import { StepQueues } from './step-queues.ts';
-import { manifestSteps, type ManifestStep } from './written-steps.ts';
+import { manifestSteps, type ManifestStep } from './manifest-steps.ts';
 
 export interface CheckAppOptions {
   /** Imports the app, and runs none of its tasks. */

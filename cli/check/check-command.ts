@@ -1,7 +1,7 @@
 // The `arpeggio check` command: validates manifest files without a cluster, prints errors and warnings, and draws each
 // valid Workflow as a graph.
 import { pluralize } from '#core/why/why.ts';
-import type { CheckCommand } from '../command.ts';
+import type { CheckCommand } from '../parse-command.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { graphOf, formatElementRow } from '#core/canvas/graph-element.ts';
 import { renderMermaid } from '../graph/mermaid.ts';
@@ -11,11 +11,11 @@ import { titleOf, type Manifest } from '../manifest/manifest.ts';
 import { parseManifests } from '../manifest/parse-manifests.ts';
 import { positionIn } from '../manifest/position.ts';
 import { readSource } from '../manifest/read-source.ts';
-import { describeParameter } from '../local/given-values.ts';
-import { splitTaskSources } from '../local/python/python-choice.ts';
+import { describeParameter } from '../local/template-parameters.ts';
+import { splitTaskSources } from '../local/python/select-python.ts';
 import { readTaskNames } from '../local/task-modules.ts';
 import type { Terminal } from '../show/terminal.ts';
-import { inspectApp } from './app-answer.ts';
+import { inspectApp } from './inspect-app.ts';
 import { checkApp } from './check-app.ts';
 import { formatNextTimes } from './check-schedule.ts';
 import { missingFromModules } from './check-tasks.ts';

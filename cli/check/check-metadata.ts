@@ -1,7 +1,7 @@
 // Part of `arpeggio check`: validates the `metadata` of an object (name, namespace, labels and annotations) by the
 // rules of the Kubernetes API server.
 import { isRawNumber } from '#core/base/json-text.ts';
-import { objectName } from '#core/resources/leaf.ts';
+import { objectName } from '#core/resources/scalar-schemas.ts';
 import { unknownField } from '#core/resources/spec-walk.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';

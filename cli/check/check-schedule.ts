@@ -2,8 +2,8 @@
 // run times.
 import { withoutEmptyKeys } from '#core/resources/empty-keys.ts';
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
-import { cronFields } from '#core/schedules/cron-line.ts';
-import { validateSchedule, sampleTimes, withRunTimes } from '#core/schedules/read-schedule.ts';
+import { cronFields } from '#core/schedules/cron-expression.ts';
+import { validateSchedule, sampleTimes, withRunTimes } from '#core/schedules/validate-schedule.ts';
 import { timingText, zonedText } from '#core/schedules/time-text.ts';
 import { timesIn, type Timetable } from '#core/schedules/timetable.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';

@@ -9,7 +9,7 @@ import { taskQueueSpecSchema } from '#core/resources/task-queue.ts';
 import { workerPoolSpecSchema } from '#core/resources/worker-pool.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
-import { findRuleViolations } from './check-rules.ts';
+import { findRuleViolations } from './check-crd-rules.ts';
 
 const schemas = {
   TaskQueue: taskQueueSpecSchema,

@@ -7,7 +7,7 @@ import type { Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 import type { CheckResult } from './check-manifests.ts';
 import { routedQueueOf } from './routed-queue.ts';
-import type { ManifestStep } from './written-steps.ts';
+import type { ManifestStep } from './manifest-steps.ts';
 
 interface Namespace {
   readonly table: RouteTable;

@@ -10,7 +10,7 @@ import { taskQueueName } from '#core/from-celery/task-queue-name.ts';
 import { stampsAnnotation, translateCanvas } from '#core/from-celery/translate-canvas.ts';
 import { translateRoutes } from '#core/from-celery/translate-routes.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import type { FromCeleryCommand } from '../command.ts';
+import type { FromCeleryCommand } from '../parse-command.ts';
 import { exitCodes, Unusable, type ExitCode } from '../exit-code.ts';
 import { fieldsOf, type SourceFile } from '../manifest/manifest.ts';
 import { maxCanvasFileBytes } from '../manifest/file-sizes.ts';

@@ -4,7 +4,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { apiVersionOf, type Resource } from '#io/kube/resource.ts';
 import { Unusable } from '../exit-code.ts';
 import { formatYaml } from '../manifest/yaml-text.ts';
-import { textOption, type Invocation } from './call.ts';
+import { textOption, type Invocation } from './invocation.ts';
 
 const formats = ['json', 'yaml', 'name', 'wide'] as const;
 type Format = (typeof formats)[number];

@@ -4,12 +4,12 @@ import { Command, CommanderError, type OptionValues } from 'commander';
 import { plainLine } from '#core/base/plain-text.ts';
 import { openTerminal, type Terminal } from '../show/terminal.ts';
 import { version } from '../version.ts';
-import type { Invocation } from './call.ts';
+import type { Invocation } from './invocation.ts';
 import { clusterOptions, toCommanderSyntax, kubectlFlagsIn, rareOptionsHelp, collectRepeated } from './cluster-options.ts';
 import { openCluster } from './cluster.ts';
-import { complete, completionScript } from './complete.ts';
-import { formatCommandError } from './failure-text.ts';
-import { pluginExitCodes } from './outcome.ts';
+import { complete, completionScript } from './shell-completion.ts';
+import { formatCommandError } from './format-error.ts';
+import { pluginExitCodes } from './plugin-exit-codes.ts';
 import type { Subcommand } from './subcommand.ts';
 import { subcommands } from './subcommands.ts';
 

@@ -1,4 +1,4 @@
-import type { CommandHandler } from './call.ts';
+import type { CommandHandler } from './invocation.ts';
 
 /**
  * The definition of a `kubectl arpeggio` subcommand. Its implementation is imported only when it is invoked, to keep

@@ -100,7 +100,7 @@ const controlCommands: readonly Subcommand[] = [
       outputFlag,
     ],
     names: 'workflow',
-    load: async () => (await import('./runs/steer.ts')).retryRuns,
+    load: async () => (await import('./runs/control-commands.ts')).retryRuns,
   },
   {
     usage: 'resubmit [name]',
@@ -120,27 +120,27 @@ const controlCommands: readonly Subcommand[] = [
     summary: 'end runs: what waits is withdrawn, what runs is asked to stop',
     options: [...followFlags, outputFlag],
     names: 'workflow',
-    load: async () => (await import('./runs/steer.ts')).cancelRuns,
+    load: async () => (await import('./runs/control-commands.ts')).cancelRuns,
   },
   {
     usage: 'suspend [names...]',
     summary: 'send nothing more of a run; pause queue/NAME or pool/NAME',
     options: [],
     names: 'workflow',
-    load: async () => (await import('./runs/steer.ts')).suspendObjects,
+    load: async () => (await import('./runs/control-commands.ts')).suspendObjects,
   },
   {
     usage: 'resume [names...]',
     summary: 'let a suspended run or a paused queue/NAME or pool/NAME go on',
     options: followFlags,
     names: 'workflow',
-    load: async () => (await import('./runs/steer.ts')).resumeObjects,
+    load: async () => (await import('./runs/control-commands.ts')).resumeObjects,
   },
   {
     usage: 'promote [names...]',
     summary: 'create the Workflow of a canvas that runs in Redis without one',
     options: [],
-    load: async () => (await import('./runs/steer.ts')).promoteRuns,
+    load: async () => (await import('./runs/control-commands.ts')).promoteRuns,
   },
 ];
 

@@ -3,14 +3,14 @@
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
-import { withRunTimes } from '#core/schedules/read-schedule.ts';
+import { withRunTimes } from '#core/schedules/validate-schedule.ts';
 import type { CheckResult, CheckedWorkflow } from '../check/check-manifests.ts';
 import type { CheckedSchedule } from '../check/check-schedule.ts';
 import { templateCallOf, templateSourceOf, templateOf } from '../check/check-templates.ts';
 import { Unusable } from '../exit-code.ts';
 import type { Manifest } from '../manifest/manifest.ts';
-import { resolveScheduledTime, type ScheduledRunTimes, type ScheduledTimeSelector } from './firing.ts';
-import { assertNoParameters, applyParameters, type ParameterValues } from './given-values.ts';
+import { resolveScheduledTime, type ScheduledRunTimes, type ScheduledTimeSelector } from './scheduled-time.ts';
+import { assertNoParameters, applyParameters, type ParameterValues } from './template-parameters.ts';
 
 export interface WorkflowSelector {
   readonly file: string;

@@ -3,7 +3,7 @@
 import type { Plan, PlanStep } from '#core/canvas/plan.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { isOver, type ElementState } from '#core/workflow/evaluate/element-state.ts';
-import { mapInstancesOf } from '#core/workflow/state/begun-map.ts';
+import { mapInstancesOf } from '#core/workflow/state/map-instance.ts';
 import { forEachSlotOf } from '#core/workflow/state/layout.ts';
 import { stateOfAll } from '#core/workflow/status/step-rows.ts';
 

@@ -2,7 +2,7 @@
 import { defined } from '#core/base/defined.ts';
 import { defaultConnectionName } from '#core/resources/task-queue.ts';
 import { buildRouteTable, resolveQueue, type RoutedQueue } from '#core/routing/route-table.ts';
-import type { Route, Router } from '#operator/runs/ports/route.ts';
+import type { Route, Router } from '#operator/engine/ports/route.ts';
 
 /** The queue for tasks that name no queue and match no route. */
 export const fallbackQueue = 'default';

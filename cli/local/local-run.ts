@@ -1,7 +1,7 @@
 // Starts one Workflow on the in-process engine, and exposes its status, result and failures to `arpeggio run` and the
 // test APIs.
 import { randomUUID } from 'node:crypto';
-import { nthIn } from '#core/workflow/state/begun-map.ts';
+import { nthIn } from '#core/workflow/state/map-instance.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { planOf } from '#core/canvas/compile.ts';
@@ -11,17 +11,17 @@ import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
-import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
-import { reportOf } from '#operator/runs/driver/run-report.ts';
-import { runSettingsOf } from '#operator/runs/ports/run-settings-of.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
+import { reportOf } from '#operator/engine/driver/run-report.ts';
+import { runSettingsOf } from '#operator/engine/ports/run-settings-of.ts';
 import type { CheckedWorkflow } from '../check/check-manifests.ts';
 import type { FailureRow } from '../show/failure-rows.ts';
 import { localFailures } from './local-failures.ts';
 import { elementRows, type ElementRow } from './element-rows.ts';
 import type { LocalEngine } from './local-engine.ts';
 import type { LocalQueues } from './local-queues.ts';
-import { resolveRunResult } from './whole-result.ts';
+import { resolveRunResult } from './resolve-result.ts';
 
 export interface LocalRunOptions {
   readonly local: LocalEngine;

@@ -2,10 +2,10 @@
 // only if that language has tasks.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as after } from 'node:timers/promises';
-import { formatDuration } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { mappedTask } from '#core/celery/map-call.ts';
-import { decodeMessage } from '#worker/runtime/inflate.ts';
+import { decodeMessage } from '#worker/runtime/decode-message.ts';
 import type { TaskWorker } from '#worker/runtime/worker.ts';
 import { isMap } from '#worker/tasks/run-map.ts';
 import { Unusable } from '../exit-code.ts';
@@ -13,7 +13,7 @@ import type { LocalCache } from './local-cache.ts';
 import { openLocalEngine, type LocalEngine } from './local-engine.ts';
 import { openLocalWorker } from './local-worker.ts';
 import { stepMemberKey, type ParsedPulledRun } from './pulled-run.ts';
-import type { PythonTarget } from './python/python-choice.ts';
+import type { PythonTarget } from './python/select-python.ts';
 import { PythonTasks, type PythonTasksOptions } from './python/python-tasks.ts';
 import { ReplayRunner } from './replay-runner.ts';
 import type { TaskModules } from './task-modules.ts';

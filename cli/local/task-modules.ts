@@ -7,7 +7,7 @@ import { errorText } from '#core/base/error-text.ts';
 import { InlineRunner } from '#worker/runtime/inline-runner.ts';
 import type { CallRunner, TaskInfos } from '#worker/runtime/call-runner.ts';
 import { openIsolatedRunner } from '#worker/runtime/isolated-runner.ts';
-import type { BackgroundError } from '#worker/tasks/left-error.ts';
+import type { BackgroundError } from '#worker/tasks/background-error.ts';
 import { loadTasks } from '#worker/tasks/load-tasks.ts';
 import { captureOutput, type OutputStream } from './captured-output.ts';
 import { Unusable } from '../exit-code.ts';

@@ -5,7 +5,7 @@ import { canonicalJson } from '#core/base/json-text.ts';
 import { fieldNameOfKey } from './key-text.ts';
 import { oddCharacterWarning, readPlain, readTagged, type Scalar } from './scalar.ts';
 import { parseDocument } from './yaml/parser.ts';
-import { Refused } from './yaml/refused.ts';
+import { Refused } from './yaml/yaml-error.ts';
 import type { SyntaxAlias, SyntaxMapping, SyntaxNode, SyntaxScalar } from './yaml/syntax-node.ts';
 import { valueOf, type MappingEntry, type MappingNode, type ScalarNode, type YamlNode } from './yaml-node.ts';
 

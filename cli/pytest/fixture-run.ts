@@ -14,13 +14,13 @@ import { openLocalEngine, type LocalEngine } from '../local/local-engine.ts';
 import { LocalQueues } from '../local/local-queues.ts';
 import { LocalRun } from '../local/local-run.ts';
 import type { RequestHandlers } from '../local/python/link-server.ts';
-import { createStoreHandlers } from '../local/python/store-answers.ts';
+import { createStoreHandlers } from '../local/python/store-handlers.ts';
 import { queueNamesIn } from '../local/queue-names.ts';
 import { fieldsOf } from '../manifest/manifest.ts';
 import { EngineRun } from '../testing/engine-run.ts';
 import { testSweepIntervalMs, silentLog, defaultTestConcurrency, defaultStartTime } from '../testing/test-defaults.ts';
-import { msOf } from '../testing/test-scope.ts';
-import { readWorkflow, type TestedWorkflow } from '../testing/tested-workflow.ts';
+import { msOf } from '../testing/virtual-sleep.ts';
+import { readWorkflow, type TestedWorkflow } from '../testing/read-test-workflow.ts';
 import { VirtualClock } from '../testing/virtual-clock.ts';
 import { TestWorker } from './test-worker.ts';
 

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { openLinkServer } from '../local/python/link-server.ts';
-import { createFixtureHandlers } from './fixture-answers.ts';
+import { createFixtureHandlers } from './fixture-handlers.ts';
 
 /**
  * Entry point of the engine process that the pytest fixture starts (`python/arpeggio_cli/engine.py`). It serves the

@@ -1,9 +1,9 @@
 // Shows the progress of a run as plain lines, one for each state change. Used when the output is not an interactive
 // terminal.
 import { plainLine } from '#core/base/plain-text.ts';
-import { formatDuration } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
-import { describeCacheUse } from '#core/cache/cache-words.ts';
+import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
 import { formatLogLine, type LogEntry } from './log-line.ts';
 import type { RunDisplay, RunSnapshot } from './run-display.ts';
 import { isEnded, markOf, type ShownState } from './shown-state.ts';

@@ -1,6 +1,6 @@
 // Wraps stdout and stderr for the CLI, and detects the terminal's size and whether it supports colours and redrawing.
 import { styleText } from 'node:util';
-import { resultWriter } from '../own-stdout.ts';
+import { resultWriter } from '../reserve-stdout.ts';
 
 type Format = Parameters<typeof styleText>[0];
 

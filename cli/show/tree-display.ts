@@ -1,6 +1,6 @@
 // Shows the progress of a run on an interactive terminal, as a tree of its elements that is redrawn in place.
 import { formatElementRow, type GraphElement } from '#core/canvas/graph-element.ts';
-import { describeCacheUse } from '#core/cache/cache-words.ts';
+import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
 import { fittingRows, type TreeRow } from '../graph/tree-rows.ts';
 import { LiveArea } from './live-area.ts';
 import { formatLogLine, type LogEntry } from './log-line.ts';

@@ -2,7 +2,7 @@
 // clock from timer to timer, and waits after each for the engine and the tasks to become idle.
 import { decodeValue } from '#worker/tasks/typed-value.ts';
 import type { LocalRun } from '../local/local-run.ts';
-import { msOf } from './test-scope.ts';
+import { msOf } from './virtual-sleep.ts';
 import type { RecordingRunner } from './recording-runner.ts';
 import type { TestClock, TestedCall, TestedFailure, TestedHandler, TestedRun } from './tested-run.ts';
 import { yieldToEventLoop, type VirtualClock } from './virtual-clock.ts';

@@ -6,13 +6,13 @@ import { InlineRunner } from '#worker/runtime/inline-runner.ts';
 import type { CallRunner, CallSupport } from '#worker/runtime/call-runner.ts';
 import type { CallArguments, TaskCall } from '#worker/tasks/call.ts';
 import { copyOf } from '#worker/tasks/copy-value.ts';
-import type { BackgroundError } from '#worker/tasks/left-error.ts';
+import type { BackgroundError } from '#worker/tasks/background-error.ts';
 import type { Registry } from '#worker/tasks/registry.ts';
 import { isHardStop } from '#worker/tasks/stop-error.ts';
 import { decodeStoredValue } from '#worker/tasks/tensors.ts';
 import { routeUncaughtErrors } from '#worker/tasks/uncaught.ts';
 import { decodeValue } from '#worker/tasks/typed-value.ts';
-import { withinCall } from './test-scope.ts';
+import { withinCall } from './virtual-sleep.ts';
 import type { TestedCall } from './tested-run.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 

@@ -10,7 +10,7 @@ import { registryOf } from '#worker/tasks/registry.ts';
 import { EngineRun } from './engine-run.ts';
 import { RecordingRunner } from './recording-runner.ts';
 import { testSweepIntervalMs, silentLog, defaultTestConcurrency, defaultStartTime } from './test-defaults.ts';
-import { readWorkflow } from './tested-workflow.ts';
+import { readWorkflow } from './read-test-workflow.ts';
 import type { GivenWorkflow, TestedRun, TestOptions } from './tested-run.ts';
 import { VirtualClock } from './virtual-clock.ts';
 import { contentsOf } from './cache-contents.ts';

@@ -4,7 +4,7 @@
  */
 export { runWorkflow, startWorkflow } from './run-workflow.ts';
 export { newCache } from './test-cache.ts';
-export { sleep } from './test-scope.ts';
+export { sleep } from './virtual-sleep.ts';
 export type {
   GivenWorkflow,
   Task,

@@ -1,6 +1,6 @@
 // A fake clock for tests of workflows. Its time advances only on request, so countdowns, retries and deadlines take no
 // real time.
-import type { Clock } from '#operator/runs/ports/run-ports.ts';
+import type { Clock } from '#operator/engine/ports/run-ports.ts';
 
 interface Timer {
   readonly atMs: number;

@@ -3,7 +3,7 @@
 import { celeryException, exceptionRepr } from '../celery/exception.ts';
 import { describePoison } from '../celery/poison.ts';
 import type { Outcome } from '../execution/outcome.ts';
-import { eventLimits, type AttemptEvent } from './attempt-note.ts';
+import { eventLimits, type AttemptEvent } from './attempt-event.ts';
 
 export type AttemptEnd = Pick<AttemptEvent, 'attempt' | 'error' | 'untilMs'>;
 

@@ -1,6 +1,6 @@
 // Lazy, zero-copy access to the values inside JSON text. Used to read canvases from Celery clients, which can be tens
 // of megabytes, without parsing the arguments of their tasks.
-import { isParseable } from './count-values.ts';
+import { isParseable } from './count-json-values.ts';
 import { endOfString, endOfValue, skipSpace, unquote } from './json-span.ts';
 import { parseJson, type JsonText } from './json-text.ts';
 import { parsePythonJson } from './python-json.ts';

@@ -1,6 +1,6 @@
 // Parses and writes Python's dialect of JSON, which also allows the literals `NaN`, `Infinity` and `-Infinity`. Python
 // workers can put them in arguments and results, and `JSON.parse` rejects them.
-import { countJsonValues } from './count-values.ts';
+import { countJsonValues } from './count-json-values.ts';
 import { rawNumber, stringifyJson, type JsonText } from './json-text.ts';
 
 /**

@@ -5,12 +5,12 @@ import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
-import { TextsLeft } from '#core/workflow/state/left-texts.ts';
+import { TextsLeft } from '#core/workflow/state/unfetched-texts.ts';
 import { isCachedAt, isOfOtherImageAt } from '#core/workflow/state/slots.ts';
 import { failureOfValue } from '#core/workflow/values/value-failure.ts';
 import { itemsOfMember, mapAt } from '#core/workflow/values/value.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { describeOtherImageHits } from './cache-words.ts';
+import { describeOtherImageHits } from './describe-cache-use.ts';
 import { usesCache } from './uses-cache.ts';
 
 /** What the operator that drives a run has observed about its cached tasks. The maps are keyed by step index. */

@@ -1,8 +1,8 @@
 // Resolves `dependsOn` among the members of a group or chord header into a dependency graph (DAG) of step indexes, for
 // the plan compiler.
-import { topologicalSort } from '#core/base/parents-first.ts';
+import { topologicalSort } from '#core/base/topological-sort.ts';
 import type { Element } from './element.ts';
-import { elementsIn } from './inner-elements.ts';
+import { elementsIn } from './traverse-elements.ts';
 import type { StepInput } from './plan.ts';
 
 /** How the members of a group wait for each other. All numbers are indexes of steps. */

@@ -3,7 +3,7 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import type { MaxFailures } from '#core/resources/max-failures.ts';
 import type { ResultReference } from '#core/resources/named-result.ts';
-import type { ByMember, SentMessage, SentRun } from './sent.ts';
+import type { ByMember, SentMessage, SentRun } from './sent-options.ts';
 
 /**
  * An argument as its author wrote it: JSON text, or fragments of it with references to the results of named steps in

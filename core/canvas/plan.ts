@@ -6,7 +6,7 @@ import type { ResultExpiry } from '#core/celery/result-expiry.ts';
 import type { Condition } from '#core/expressions/condition.ts';
 import type { ResultReference } from '#core/resources/named-result.ts';
 import type { FailureLimit, MapSource, TaskOptions } from './element.ts';
-import { memberMessage, type SentMessage, type SentRun, type TemplateCaller } from './sent.ts';
+import { memberMessage, type SentMessage, type SentRun, type TemplateCaller } from './sent-options.ts';
 
 /**
  * The version of the rules that compile canvases into plans. It is stored in the head of every run, and an operator

@@ -1,6 +1,6 @@
 import { parseCondition } from '#core/expressions/condition.ts';
 import type { Canvas, Element, MapElement, TaskElement } from './element.ts';
-import { elementsIn } from './inner-elements.ts';
+import { elementsIn } from './traverse-elements.ts';
 
 /** The names of all steps whose results arguments, maps or conditions of the canvas use. */
 export function referredNames(canvas: Canvas): ReadonlySet<string> {

@@ -7,7 +7,7 @@ import { decodeBase64 } from './base64.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
 import { arpeggioSoftwareIdent } from './event.ts';
 import { encodeFanoutMessage } from './fanout-message.ts';
-import { revokeUniqueCommand } from './running-survivor.ts';
+import { revokeUniqueCommand } from './running-primary.ts';
 
 /** Celery's fanout exchange for remote control. Its channel in Redis is `/<db>.<exchange>`. */
 export const controlExchange = 'celery.pidbox';

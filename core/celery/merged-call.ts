@@ -1,7 +1,7 @@
 /*
  * The message headers of deduplication (`unique`). Of several equal calls, the primary runs, and its duplicates are
  * merged into it and get its outcome. The Lua script that dispatches messages to workers adds these headers
- * (`io/brokers/key-lines/`).
+ * (`io/brokers/keyed-queues/`).
  */
 
 /**

@@ -83,7 +83,7 @@ export function markRequeued(raw: string): string | undefined {
 /**
  * Header of a message from a per-key queue that a worker has moved to the back of its queue. The value is the delivery
  * tag under which the worker held it. Without the header, the message would return to the front of its per-key queue
- * (`io/brokers/key-lines/sort.lua`).
+ * (`io/brokers/keyed-queues/park-by-key.lua`).
  */
 export const yieldedHeader = 'arpeggio_yielded';
 

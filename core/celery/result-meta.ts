@@ -7,9 +7,9 @@ import { nullText, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { isPythonJson, parsePythonJson } from '../base/python-json.ts';
 import { ok, type Result } from '../base/result.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
-import { addedField, clearedField, decodeCleared, type Clearable } from './stand-ins.ts';
+import { addedField, clearedField, decodeCleared, type Clearable } from './continuation-placeholders.ts';
 import { copyMark } from './result-copy.ts';
-import { mergedIntoField } from './running-survivor.ts';
+import { mergedIntoField } from './running-primary.ts';
 import { isUnreadableYetUnfinished, explainUnreadableResult } from './unreadable-result.ts';
 
 /** The prefix that Celery's Redis backend puts before a task's id, both for the key and for the pub/sub channel. */

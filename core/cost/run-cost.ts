@@ -1,6 +1,6 @@
 // The accumulated cost of one run, in slot and GPU time per step: how new charges are added, how it is encoded for
 // Redis, and how it is shown in `status.cost`.
-import { truncateText } from '../base/cut-text.ts';
+import { truncateText } from '../base/truncate.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { jsonIn } from '../base/json-fields.ts';
 import { plainLine } from '../base/plain-text.ts';

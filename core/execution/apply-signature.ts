@@ -18,7 +18,7 @@ import {
   appendListOptions,
   withOptions,
   type Option,
-} from './composite.ts';
+} from './composite-signatures.ts';
 import { messageDraftOf, type SuccessorInput } from './task-draft.ts';
 
 /** The messages that a signature becomes, and the result tuple that its parent lists among its children. */

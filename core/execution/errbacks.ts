@@ -6,7 +6,7 @@ import { encodeException } from '../celery/exception.ts';
 import { decodeSignature, type Signature } from '../celery/signature.ts';
 import type { TaskMessage, TaskMessageDraft } from '../celery/task-message.ts';
 import { groupTuple, taskTuple } from './apply-signature.ts';
-import { withOptions } from './composite.ts';
+import { withOptions } from './composite-signatures.ts';
 import type { RaisedError } from './outcome.ts';
 import type { SettleContext } from './settle-context.ts';
 import { messageDraftOf } from './task-draft.ts';

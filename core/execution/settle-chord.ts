@@ -6,7 +6,7 @@ import type { DecodeError } from '../celery/decode-error.ts';
 import { decodeSignature, decodeString, signature, type Signature } from '../celery/signature.ts';
 import type { TaskMessage } from '../celery/task-message.ts';
 import { applyDecodedSignature } from './apply-signature.ts';
-import { errbacksOf, unreachableTasksIn } from './never-run.ts';
+import { errbacksOf, unreachableTasksIn } from './unreachable-tasks.ts';
 import type { RaisedError } from './outcome.ts';
 import { failTask, noEffects, celeryError, type ChordPart, type TaskEffects } from './settle.ts';
 import type { SettleContext } from './settle-context.ts';

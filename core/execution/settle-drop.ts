@@ -2,7 +2,7 @@
 import { encodeCarrier, carrierTask } from '../celery/carrier.ts';
 import { decodeSignature, decodeSignatures } from '../celery/signature.ts';
 import { keyHeader, type TaskMessage } from '../celery/task-message.ts';
-import { errbacksOf, unreachableTasksOf } from './never-run.ts';
+import { errbacksOf, unreachableTasksOf } from './unreachable-tasks.ts';
 import { settle, type ChordPart, type TaskEffects } from './settle.ts';
 import type { SettleContext } from './settle-context.ts';
 

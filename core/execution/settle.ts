@@ -1,6 +1,6 @@
 // Decides what a worker does after a task has ended: which results to store, which callbacks, errbacks, chain steps or
 // retries to publish, and what to report to a chord. These are pure functions that mirror Celery's worker;
-// `worker-image/runtime/perform.ts` applies the effects.
+// `worker-image/runtime/apply-effects.ts` applies the effects.
 import { isoOf } from '../base/iso-date.ts';
 import { nullText, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
@@ -23,11 +23,11 @@ import {
 } from '../celery/task-message.ts';
 import { applySignature, groupTuple, taskTuple, type AppliedSignature, type ChordHeader } from './apply-signature.ts';
 import { errbackDrafts } from './errbacks.ts';
-import { failedDeadLetterOf, type DeadLetterCause } from './failed-letter.ts';
-import { unreachableTasksOf, type UnreachableTask } from './never-run.ts';
+import { failedDeadLetterOf, type DeadLetterCause } from './failed-dead-letter.ts';
+import { unreachableTasksOf, type UnreachableTask } from './unreachable-tasks.ts';
 import type { EndOutcome, Outcome, Poisonous, RaisedError } from './outcome.ts';
 import type { SettleContext } from './settle-context.ts';
-import { resultsUnderBothIds } from './under-both-ids.ts';
+import { resultsUnderBothIds } from './client-id-results.ts';
 
 /** The effects of a task's end, in the order in which the worker applies them. */
 export interface TaskEffects {

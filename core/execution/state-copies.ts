@@ -7,7 +7,7 @@ import { nullText } from '../base/json-text.ts';
 import { isLongerThan } from '../base/utf8-length.ts';
 import { celeryException, encodeException } from '../celery/exception.ts';
 import { decodeResultMeta, encodeResultMeta, isFinalResult, type ResultMeta } from '../celery/result-meta.ts';
-import { MAX_COPIED_STATE_BYTES, mergedIntoOf } from '../celery/running-survivor.ts';
+import { MAX_COPIED_STATE_BYTES, mergedIntoOf } from '../celery/running-primary.ts';
 
 /** A task, and what the result store has under its id. */
 interface Stored {

@@ -4,9 +4,9 @@ import { Environment, type ParseResult } from '@marcbachmann/cel-js';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { describeEvaluationError, describeValueType, describeParseError } from './evaluation-failure.ts';
-import { syntaxHintFor } from './foreign-words.ts';
+import { syntaxHintFor } from './syntax-hints.ts';
 import { budgetExceeded, meterExpression, type Meter } from './meter.ts';
-import { collectReferences, type ExpressionReferences, type Vocabulary } from './survey.ts';
+import { collectReferences, type ExpressionReferences, type Vocabulary } from './expression-references.ts';
 import type { SyntaxNode } from './syntax.ts';
 
 /**

@@ -2,7 +2,7 @@
 // `task_default_*` settings. Used to derive TaskQueues and routes from an existing app.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { settingOf, textSettingOf } from './celery-settings.ts';
-import type { TranslationWarnings } from './notes.ts';
+import type { TranslationWarnings } from './translation-warnings.ts';
 import { celeryDefaultQueue } from './task-queue-name.ts';
 import { isFields, excerpt, type Fields } from './wire-signature.ts';
 

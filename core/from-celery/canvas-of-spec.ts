@@ -3,14 +3,14 @@
 // other than it shows.
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import type { BodyCall } from '#core/canvas/sent.ts';
+import type { BodyCall } from '#core/canvas/sent-options.ts';
 import type { Canvas, Element, TaskElement } from '#core/canvas/element.ts';
-import { elementsIn, tasksIn, withTasks } from '#core/canvas/inner-elements.ts';
-import { decodeSentCanvas } from '#core/canvas/sent-text.ts';
+import { elementsIn, tasksIn, withTasks } from '#core/canvas/traverse-elements.ts';
+import { decodeSentCanvas } from '#core/canvas/sent-canvas-codec.ts';
 import { runFields, type WorkflowSpec } from '#core/resources/workflow.ts';
 import { redactHiddenSteps } from './hidden-arguments.ts';
-import { stepsToSpec, type ShowValue } from './shown-spec.ts';
-import { isSameInSpec, specValuesWithinBudget } from './shown-value.ts';
+import { stepsToSpec, type ShowValue } from './canvas-to-spec.ts';
+import { isSameInSpec, specValuesWithinBudget } from './spec-value.ts';
 
 /** Returns the stored canvas if it matches the spec. The error is a clause such as "is damaged". */
 export function decodeCanvasMatchingSpec(spec: WorkflowSpec, text: string): Result<Canvas, string> {

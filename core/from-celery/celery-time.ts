@@ -1,7 +1,7 @@
 // Parses the numbers, durations and datetimes in the options of Celery signatures.
 import { msOf } from '#core/base/iso-date.ts';
 import { isRawNumber, plainNumber, stringifyJson } from '#core/base/json-text.ts';
-import type { TranslationWarnings } from './notes.ts';
+import type { TranslationWarnings } from './translation-warnings.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { isFields, excerpt } from './wire-signature.ts';
 

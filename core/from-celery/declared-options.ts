@@ -5,7 +5,7 @@ import { defined } from '#core/base/defined.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { readAppQueues, type AppQueues } from './app-queues.ts';
 import { settingOf } from './celery-settings.ts';
-import { TranslationWarnings } from './notes.ts';
+import { TranslationWarnings } from './translation-warnings.ts';
 import { routeEntryFor, readRoutes, type CeleryRoutes } from './read-routes.ts';
 import { destinationOf } from './route-destination.ts';
 import { celeryDefaultQueue } from './task-queue-name.ts';

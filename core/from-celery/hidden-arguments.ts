@@ -3,10 +3,10 @@
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import type { Element, MapElement, Steps, TaskElement } from '#core/canvas/element.ts';
-import { tasksIn, withChildren } from '#core/canvas/inner-elements.ts';
-import type { SentMessage } from '#core/canvas/sent.ts';
+import { tasksIn, withChildren } from '#core/canvas/traverse-elements.ts';
+import type { SentMessage } from '#core/canvas/sent-options.ts';
 import { reprHeaders, type ReprHeader } from '#core/celery/client-headers.ts';
-import { notShown } from './shown-spec.ts';
+import { notShown } from './canvas-to-spec.ts';
 
 const hiddenValue = stringifyJson(notShown);
 const hiddenList = stringifyJson([notShown]);

@@ -3,10 +3,10 @@
 import { defined } from '#core/base/defined.ts';
 import { JsonPart } from '#core/base/json-part.ts';
 import type { Element } from '#core/canvas/element.ts';
-import { tasksIn } from '#core/canvas/inner-elements.ts';
+import { tasksIn } from '#core/canvas/traverse-elements.ts';
 import { mapLimitNames, mapTask } from './map-task.ts';
-import { readCompositeLimits } from './read-bounds.ts';
-import { mergedOptions } from './sent-message.ts';
+import { readCompositeLimits } from './read-limits.ts';
+import { mergedOptions } from './message-options.ts';
 import { stepTask } from './step-task.ts';
 import { translateMap } from './translate-map.ts';
 import { noHandlers, nothingInherited, translateTaskSignature, type Inherited, type SignatureScope, type TranslationContext } from './translate-task.ts';

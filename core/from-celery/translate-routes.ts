@@ -4,7 +4,7 @@ import { fail, ok, type Result } from '#core/base/result.ts';
 import { globsOverlap, isGlob, literalPrefixLength } from '#core/routing/glob.ts';
 import { queueNameIn, readAppQueues, type AppQueues } from './app-queues.ts';
 import { hasSetting, hiddenValue, settingOf } from './celery-settings.ts';
-import { TranslationWarnings } from './notes.ts';
+import { TranslationWarnings } from './translation-warnings.ts';
 import { readRoutes, type CeleryRoutes, type RouteEntry } from './read-routes.ts';
 import { destinationOf } from './route-destination.ts';
 import { taskQueuesOfApp, type TranslatedQueue } from './task-queues-of-app.ts';

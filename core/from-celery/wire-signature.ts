@@ -1,6 +1,6 @@
 // Reads one level of a serialized Celery signature, leaving its arguments and options as unparsed JSON. The translation
 // of sent canvases builds on these helpers.
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import type { JsonPart } from '#core/base/json-part.ts';
 import { isRawNumber } from '#core/base/json-text.ts';
 import { Untranslatable } from './untranslatable.ts';

@@ -3,8 +3,8 @@
 import { JsonPart } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
-import { tasksIn } from '#core/canvas/inner-elements.ts';
-import type { TranslationWarnings } from './notes.ts';
+import { tasksIn } from '#core/canvas/traverse-elements.ts';
+import type { TranslationWarnings } from './translation-warnings.ts';
 import { excerpt } from './wire-signature.ts';
 
 const advice = 'send the canvas to arpeggio.run if that matters';

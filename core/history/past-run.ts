@@ -1,17 +1,17 @@
 // Builds, encodes and parses the history record of an ended run: a summary for lists, and details for the view of a
 // single run. The operator stores both in Redis, and the data API serves them as a PastWorkflow.
-import { truncateText } from '../base/cut-text.ts';
+import { truncateText } from '../base/truncate.ts';
 import { defined } from '../base/defined.ts';
 import { fieldsOf, jsonIn, type Fields } from '../base/json-fields.ts';
 import { parseJson, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { run48Of } from '../base/task-id.ts';
-import { routingRepresentativesOf } from '../canvas/alike.ts';
+import { routingRepresentativesOf } from '../canvas/routing-representatives.ts';
 import type { PastFailure, PastStep, PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
 import { runUidOf } from '../resources/run-uid.ts';
 import type { WorkflowStatus } from '../resources/workflow-status.ts';
 import type { Workflow } from '../resources/workflow.ts';
 import type { RunView } from '../workflow/evaluate/run-view.ts';
-import { mapInstancesOf } from '../workflow/state/begun-map.ts';
+import { mapInstancesOf } from '../workflow/state/map-instance.ts';
 import { slotOf } from '../workflow/state/layout.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
 import { stepDurations } from './step-durations.ts';

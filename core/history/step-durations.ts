@@ -1,7 +1,7 @@
 // Computes how long each step of an ended run took, and how many cache hits it had, for the run's history record.
 import { defined } from '../base/defined.ts';
 import { usesCache } from '../cache/uses-cache.ts';
-import { outermostOf } from '../canvas/needs.ts';
+import { outermostOf } from '../canvas/prerequisites.ts';
 import type { PlanStep } from '../canvas/plan.ts';
 import type { PastStep } from '../resources/queue-contents/past-workflow.ts';
 import { isOver } from '../workflow/evaluate/element-state.ts';

@@ -1,6 +1,6 @@
 // Records when the steps of a successful run became due and how long they took. The forecast reads these timings from
 // earlier runs, so that pools with `startAhead` can start pods before the work arrives.
-import { outermostOf } from '../canvas/needs.ts';
+import { outermostOf } from '../canvas/prerequisites.ts';
 import type { Plan, PlanStep } from '../canvas/plan.ts';
 import type { RunView } from '../workflow/evaluate/run-view.ts';
 import { forEachTaskSlot } from '../workflow/state/layout.ts';

@@ -2,7 +2,7 @@
 // of the WorkerPool.
 import { timeOf } from '../attempts/show/task-object.ts';
 import { msOf } from '../base/iso-date.ts';
-import { logLimits } from './kept-log.ts';
+import { logLimits } from './stored-log.ts';
 
 /** The annotation that holds the template. */
 export const logUrlAnnotation = 'arpeggio.dev/log-url';

@@ -2,7 +2,7 @@
 // tasks and dead letters. These objects are computed from Redis on request, and are not stored in the cluster.
 import { isoOf, msOf } from '../base/iso-date.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
-import { entryNameOf, entryUidOf, type EntryRef } from './content-name.ts';
+import { entryNameOf, entryUidOf, type EntryRef } from './entry-name.ts';
 
 /** The part that all objects of the data API have in common. */
 export interface ApiObject<Kind extends string = string> {

@@ -4,7 +4,7 @@ import type { TaskStep } from '../canvas/plan.ts';
 import { displayState, type TaskSlot } from '../workflow/status/step-rows.ts';
 import type { RunIdentity } from '../workflow/publish/message.ts';
 import type { RunView } from '../workflow/evaluate/run-view.ts';
-import { mapInstanceAt, mapInstancesOf, memberAt, positionsOf } from '../workflow/state/begun-map.ts';
+import { mapInstanceAt, mapInstancesOf, memberAt, positionsOf } from '../workflow/state/map-instance.ts';
 import { memberOffset } from '../workflow/state/expanded-map.ts';
 import { slotStateAt } from '../workflow/state/slots.ts';
 import { isSelected, type Requirement } from './selector.ts';

@@ -1,6 +1,6 @@
 // Extracts the fields that the data API shows of a raw Celery message: task name, id, arguments, priority and times.
 // Tolerates malformed and truncated messages.
-import { shorten } from '../base/cut-text.ts';
+import { shorten } from '../base/truncate.ts';
 import { fieldsOf, stringOf } from '../base/json-fields.ts';
 import { decodeTaskMessage, type Inflate } from '../celery/decode-task-message.ts';
 import { realTaskNameOf } from '../celery/large-value.ts';

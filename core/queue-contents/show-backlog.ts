@@ -6,7 +6,7 @@ import type { Stray } from '../resources/queue-contents/stray.ts';
 import type { TaskQueue } from '../resources/task-queue.ts';
 import type { ApiObject } from './api-object.ts';
 import type { Column } from './table.ts';
-import { keyCell } from './waiting/waiting-words.ts';
+import { keyCell } from './waiting/waiting-messages.ts';
 
 export type Backlog = ApiObject<'Backlog'> & BacklogFields;
 export type KeyBacklog = ApiObject<'KeyBacklog'> & BacklogFields;

@@ -1,7 +1,7 @@
 // Converts an entry of a queue's dead letter list in Redis into a DeadLetter object of the data API, and defines its
 // columns in `kubectl get`.
 import { apiObject, type ApiObject } from './api-object.ts';
-import type { EntryRef } from './content-name.ts';
+import type { EntryRef } from './entry-name.ts';
 import { parseDeadLetterEntry, type ListEntry } from './list-entry.ts';
 import { messageFactsOf, type MessageFacts, type ArgumentDisplayOptions } from './message-facts.ts';
 import { ageText, type Column } from './table.ts';

@@ -9,7 +9,7 @@ import type { Column } from './table.ts';
 import { expectedWaitSeconds, type QueueWithRate } from './waiting/expected-wait.ts';
 import type { NameCount } from './waiting/name-counts.ts';
 import { showParked, type ParkedFacts } from './waiting/parked-facts.ts';
-import { aheadText, waitText } from './waiting/waiting-words.ts';
+import { aheadText, waitText } from './waiting/waiting-messages.ts';
 
 export type QueuedTask = ApiObject<'QueuedTask'> & QueuedTaskFields;
 

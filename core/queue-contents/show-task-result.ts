@@ -1,6 +1,6 @@
 // Converts an entry of Celery's result backend into a TaskResult object of the data API, and defines its columns in
 // `kubectl get`.
-import { shorten } from '../base/cut-text.ts';
+import { shorten } from '../base/truncate.ts';
 import { defined } from '../base/defined.ts';
 import { isoOf } from '../base/iso-date.ts';
 import { decodeResultMeta, formatExceptionArguments, statusOf, type StoredResult } from '../celery/result-meta.ts';

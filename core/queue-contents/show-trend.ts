@@ -4,7 +4,7 @@ import { isoOf } from '../base/iso-date.ts';
 import type { ObjectMetadata } from '../resources/object-metadata.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { Measure, Sample } from '../trends/measures.ts';
-import { minuteMs } from '../trends/trend-text.ts';
+import { minuteMs } from '../trends/trend-codec.ts';
 import type { ApiObject } from './api-object.ts';
 import type { Column } from './table.ts';
 

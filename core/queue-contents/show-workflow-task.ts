@@ -1,8 +1,8 @@
 // Converts the state of one task of a run into a WorkflowTask object of the data API, with its times, error and result,
 // and defines its columns in `kubectl get`.
-import { shorten } from '../base/cut-text.ts';
+import { shorten } from '../base/truncate.ts';
 import { defined } from '../base/defined.ts';
-import { formatDuration } from '../base/duration-text.ts';
+import { formatDuration } from '../base/format-duration.ts';
 import { isoOf, msOf } from '../base/iso-date.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { encodeTaskId } from '../base/task-id.ts';
@@ -11,13 +11,13 @@ import type { StoredResult } from '../celery/result-meta.ts';
 import { decodeString } from '../celery/signature.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { MapItemView, WorkflowTaskFields } from '../resources/queue-contents/workflow-task.ts';
-import { positionsOf } from '../workflow/state/begun-map.ts';
+import { positionsOf } from '../workflow/state/map-instance.ts';
 import { decodeFailure, readFailure, type Failure } from '../workflow/state/failure.ts';
 import { hasEnded, readSlot, tickMs, type Slot } from '../workflow/state/slots.ts';
 import { itemPathOf } from '../workflow/status/item-path.ts';
 import { taskStatusFieldsOf, type TaskSlot } from '../workflow/status/step-rows.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
-import { workerFieldsOf } from '../workflow/status/whereabouts.ts';
+import { workerFieldsOf } from '../workflow/status/task-locations.ts';
 import { validLabels, type ApiObject } from './api-object.ts';
 import type { ShownRun } from './find-tasks.ts';
 import type { Column } from './table.ts';

@@ -1,6 +1,6 @@
 // Renders a list of data API objects as a Kubernetes `Table` (`meta.k8s.io/v1`), the format that `kubectl get` requests
 // and prints.
-import { formatDuration } from '../base/duration-text.ts';
+import { formatDuration } from '../base/format-duration.ts';
 import { msOf } from '../base/iso-date.ts';
 import { plainLine } from '../base/plain-text.ts';
 

@@ -1,11 +1,11 @@
 // The schema of a WorkerPool's beat status, which lists the periodic tasks of its Celery app. Also builds that status
 // from the cursors that the beat pod stores in Redis, one for each schedule entry.
 import { z } from 'zod';
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { count, timestamp } from './leaf.ts';
+import { count, timestamp } from './scalar-schemas.ts';
 
 /** Maximum number of entries that the status lists, which is about 60 kB. */
 export const maxBeatEntries = 200;

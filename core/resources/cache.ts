@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { positiveDuration } from './leaf.ts';
+import { positiveDuration } from './scalar-schemas.ts';
 
 /** The schema of a task's `cache` field: for how long, and under which version, its results are reused. */
 export const cacheSchema = z.strictObject(

@@ -1,8 +1,8 @@
 // Validates `dependsOn` in a Workflow spec: each name must be that of another member of the same group, and the
 // dependencies must not form a cycle.
 import { nearestWord } from '#core/base/nearest-word.ts';
-import { topologicalSort } from '#core/base/parents-first.ts';
-import type { TreePosition } from './place-in-workflow.ts';
+import { topologicalSort } from '#core/base/topological-sort.ts';
+import type { TreePosition } from './tree-position.ts';
 import { hasMaxProblems, addProblem, type Fields, type SpecWalk } from './spec-walk.ts';
 
 const maxListedNames = 10;

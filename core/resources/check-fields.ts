@@ -12,7 +12,7 @@ import { findNamedResults, nameOfResult, namedResultKey, resultReferenceOf } fro
 import { retryDefaults } from './retry-defaults.ts';
 import { retrySchema } from './retry.ts';
 import { addProblem, unknownField, type Fields, type SpecWalk } from './spec-walk.ts';
-import type { TreePosition } from './place-in-workflow.ts';
+import type { TreePosition } from './tree-position.ts';
 import { dataFields, taskFields } from './task-fields.ts';
 import { usedTemplateSchema } from './templates/template-reference.ts';
 import { runFields } from './workflow.ts';

@@ -1,6 +1,6 @@
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { addProblem, type SpecWalk } from './spec-walk.ts';
-import { relationOf, type Reference } from './place-in-workflow.ts';
+import { relationOf, type Reference } from './tree-position.ts';
 
 const maxListedNames = 10;
 

@@ -1,6 +1,6 @@
 // The schemas of `status.conditions` and `status.observedGeneration`, which all of Arpeggio's resources share.
 import { z } from 'zod';
-import { timestamp } from './leaf.ts';
+import { timestamp } from './scalar-schemas.ts';
 
 export const maxConditionMessageLength = 32_768;
 

@@ -2,7 +2,7 @@
 // each step.
 import { z } from 'zod';
 import { costLimits } from '../cost/cost-limits.ts';
-import { count } from './leaf.ts';
+import { count } from './scalar-schemas.ts';
 
 const seconds = (description: string) => z.number().min(0).describe(description);
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
-import { positiveDuration } from './leaf.ts';
+import { positiveDuration } from './scalar-schemas.ts';
 
 /** The schema of a TaskQueue's `deadLetters` field: which dead letters it retains, how many, and for how long. */
 export const deadLettersSchema = z

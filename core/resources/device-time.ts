@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { count, timestamp } from './leaf.ts';
+import { count, timestamp } from './scalar-schemas.ts';
 
 /**
  * The schema of the status in which a WorkerPool with an accelerator reports the busy and idle time of its GPUs or

@@ -2,7 +2,7 @@
 // Workflow's spec. The CRD and the operator's validation are both derived from them.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
-import { elementName, taskName } from './leaf.ts';
+import { elementName, taskName } from './scalar-schemas.ts';
 import { mapLeaves, type MapRange } from './map.ts';
 import { maxFailuresSchema, describeMaxFailures, type MaxFailures } from './max-failures.ts';
 import type { StepSignature } from './signature.ts';

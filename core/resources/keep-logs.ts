@@ -1,7 +1,7 @@
 // The schema of the `keepLogs` field, which selects the task attempts whose logs are stored in Redis and so outlive
 // their pod.
 import { z } from 'zod';
-import { keepLogsModes } from '../logs/kept-log.ts';
+import { keepLogsModes } from '../logs/stored-log.ts';
 
 export const keepLogsSchema = z
   .enum(keepLogsModes)

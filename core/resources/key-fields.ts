@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { keyPathShape } from '../traffic/key-rules.ts';
 import { DEFAULT_MAX_DELAY_FACTOR, DEFAULT_MAX_PARKED } from './key-defaults.ts';
-import { count, positiveDuration, taskName } from './leaf.ts';
+import { count, positiveDuration, taskName } from './scalar-schemas.ts';
 
 const onePath = keyPathShape.source.slice(1, -1);
 

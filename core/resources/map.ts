@@ -2,7 +2,7 @@
 // range.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
-import { taskName } from './leaf.ts';
+import { taskName } from './scalar-schemas.ts';
 import { mapFailuresSchema, describeMaxFailures } from './max-failures.ts';
 import { isNamedResult } from './named-result.ts';
 import { itemTaskFields } from './task-fields.ts';

@@ -25,7 +25,7 @@ import { signatureSchema } from './signature.ts';
 import { withoutEmptyKeys } from './empty-keys.ts';
 import type { SpecProblem } from './spec-problem.ts';
 import { asFields, asList, checkKeys, hasMaxProblems, addProblem, startSpecWalk, type Fields, type SpecWalk } from './spec-walk.ts';
-import { handlerOrder, runPosition, childPosition, type TreePosition } from './place-in-workflow.ts';
+import { handlerOrder, runPosition, childPosition, type TreePosition } from './tree-position.ts';
 import { runFields, type WorkflowSpec } from './workflow.ts';
 
 const elementKeys = Object.keys(elementSchema.shape);

@@ -1,7 +1,7 @@
 // The schemas of the container settings in a WorkerPool's spec: resources, environment variables and user ID of the
 // worker, and its sidecars and init containers.
 import { z } from 'zod';
-import { objectName, quantity } from './leaf.ts';
+import { objectName, quantity } from './scalar-schemas.ts';
 import { environmentSourcesSchema } from './pod-volumes.ts';
 import { fieldReferenceSchema } from './pod-volume-sources.ts';
 

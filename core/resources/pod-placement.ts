@@ -1,7 +1,7 @@
 // The schemas of the scheduling settings in a WorkerPool's spec: affinity, topology spread and resource claims, with
 // the same field names as in a PodSpec. Rules about other pods can match only pods in the pool's namespace.
 import { z } from 'zod';
-import { objectName } from './leaf.ts';
+import { objectName } from './scalar-schemas.ts';
 
 
 export const labelKey = () => z.string().min(1).max(317);

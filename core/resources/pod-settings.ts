@@ -2,7 +2,7 @@
 // allow-list, never a PodSpec or a patch: whatever a user sets here, the pods meet the Pod Security level `restricted`
 // and use only objects in their own namespace.
 import { z } from 'zod';
-import { quantity, objectName } from './leaf.ts';
+import { quantity, objectName } from './scalar-schemas.ts';
 import { containerSettings, sideContainersSchema } from './pod-containers.ts';
 import { labelKey, labelValue, placementSettings } from './pod-placement.ts';
 import { livenessProbeSchema, portsSchema } from './pod-ports-and-probe.ts';

@@ -1,7 +1,7 @@
 // The schemas of the volume sources that a WorkerPool may mount, such as a PersistentVolumeClaim, a ConfigMap or a
 // Secret. They are a subset of the sources in a PodSpec.
 import { z } from 'zod';
-import { objectName, quantity } from './leaf.ts';
+import { objectName, quantity } from './scalar-schemas.ts';
 
 
 const filesSchema = z

@@ -1,7 +1,7 @@
 // The schemas of `volumes` and `envFrom` in a WorkerPool's spec. They accept only the volume types that the Pod
 // Security level `restricted` allows, from the namespace of the pool.
 import { z } from 'zod';
-import { objectName } from './leaf.ts';
+import { objectName } from './scalar-schemas.ts';
 import { optional, volumeSources as sources } from './pod-volume-sources.ts';
 
 

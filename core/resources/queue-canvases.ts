@@ -2,7 +2,7 @@
 // how many run at once, and says who drives them and when they get a Workflow.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
-import { limitedDuration } from './leaf.ts';
+import { limitedDuration } from './scalar-schemas.ts';
 
 /** The defaults of `canvases`. They are not written into stored specs. */
 export const canvasDefaults = {

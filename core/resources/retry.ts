@@ -1,7 +1,7 @@
 // The schemas of the `retry` policy of a task: how often it is retried, with what backoff, and after which errors.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
-import { objectName, positiveDuration, limitedDuration } from './leaf.ts';
+import { objectName, positiveDuration, limitedDuration } from './scalar-schemas.ts';
 
 const exceptionName = () =>
   z

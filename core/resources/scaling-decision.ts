@@ -1,7 +1,7 @@
 // The schema of `status.lastDecision` of a WorkerPool: the number of pods that the autoscaler chose, its reason and its
 // inputs.
 import { z } from 'zod';
-import { count, timestamp } from './leaf.ts';
+import { count, timestamp } from './scalar-schemas.ts';
 
 export const scalingDecisionSchema = z.strictObject({
   replicas: count().describe('The number of pods that was decided on.'),

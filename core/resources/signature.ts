@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { taskName } from './leaf.ts';
+import { taskName } from './scalar-schemas.ts';
 import { taskFields } from './task-fields.ts';
 import type { cacheSchema } from './cache.ts';
 

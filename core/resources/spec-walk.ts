@@ -3,7 +3,7 @@
 import { isRawNumber } from '#core/base/json-text.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import type { SpecProblem } from './spec-problem.ts';
-import type { Reference, TreePosition } from './place-in-workflow.ts';
+import type { Reference, TreePosition } from './tree-position.ts';
 import { runFields } from './workflow.ts';
 
 /** Validation stops after this many problems. */

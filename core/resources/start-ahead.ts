@@ -1,7 +1,7 @@
 // The schemas for predictive scaling of a WorkerPool. With `autoscaling.startAhead`, the operator starts pods before
 // expected work arrives. The status shows how long pods take to start, and the predictions (`guesses`) that have pods.
 import { z } from 'zod';
-import { maxHoursRule, count, duration, timestamp } from './leaf.ts';
+import { maxHoursRule, count, duration, timestamp } from './scalar-schemas.ts';
 
 /** Maximum number of predictions in a pool's status, which is about 40 kB. */
 export const maxPredictions = 100;

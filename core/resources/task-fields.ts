@@ -1,7 +1,7 @@
 // The schemas of the fields of a task call in a Workflow's spec: arguments, queue, priority, delays, retries and time
 // limits. Elements, maps and handlers each combine a subset of them.
 import { z } from 'zod';
-import { instant, objectName, positiveDuration, limitedDuration, durationOrInstant } from './leaf.ts';
+import { instant, objectName, positiveDuration, limitedDuration, durationOrInstant } from './scalar-schemas.ts';
 import { retrySchema } from './retry.ts';
 import { cacheSchema } from './cache.ts';
 

@@ -6,7 +6,7 @@ import { conditionsSchema, observedGeneration } from './condition.ts';
 import { deadLettersSchema } from './dead-letters.ts';
 import { keyedStatusFields, maxParkedSchema, perKeySchema, rateLimit, uniqueSchema } from './key-fields.ts';
 import { largeValuesSchema } from './large-values.ts';
-import { count, objectName, timestamp } from './leaf.ts';
+import { count, objectName, timestamp } from './scalar-schemas.ts';
 import { queueArgumentsSchema } from './queue-arguments.ts';
 import { canvasesSchema } from './queue-canvases.ts';
 import { queueName } from './queue-name.ts';

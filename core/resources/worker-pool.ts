@@ -9,7 +9,7 @@ import { threadLimits } from './child-limits.ts';
 import { conditionsSchema, observedGeneration } from './condition.ts';
 import { deviceTimeSchema } from './device-time.ts';
 import { keepLogsSchema } from './keep-logs.ts';
-import { maxHoursRule, count, duration, objectName } from './leaf.ts';
+import { maxHoursRule, count, duration, objectName } from './scalar-schemas.ts';
 import type { ObjectMetadata } from './object-metadata.ts';
 import { portRules } from './pod-ports-and-probe.ts';
 import { podSettings } from './pod-settings.ts';

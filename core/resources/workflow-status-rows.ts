@@ -2,8 +2,8 @@
 // handlers.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
-import { count, timestamp } from './leaf.ts';
-import { taskLocationFields } from './whereabouts.ts';
+import { count, timestamp } from './scalar-schemas.ts';
+import { taskLocationFields } from './task-location-fields.ts';
 
 
 export const stateNameSchema = () =>

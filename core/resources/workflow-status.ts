@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { conditionsSchema, observedGeneration } from './condition.ts';
 import { statusCostSchema } from './cost.ts';
-import { count, timestamp } from './leaf.ts';
-import { unresponsiveWorkerSchema } from './silent-worker-schema.ts';
+import { count, timestamp } from './scalar-schemas.ts';
+import { unresponsiveWorkerSchema } from './unresponsive-worker-schema.ts';
 import {
   handlerStatusSchema,
   notStoppedSchema,

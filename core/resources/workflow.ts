@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { maxRound } from '#core/base/task-id.ts';
 import type { apiVersion } from './api-group.ts';
 import { maxHandlers, type Element, type stepFields } from './element.ts';
-import { objectName, positiveDuration, limitedDuration } from './leaf.ts';
+import { objectName, positiveDuration, limitedDuration } from './scalar-schemas.ts';
 import type { ObjectMetadata } from './object-metadata.ts';
 import { signatureSchema } from './signature.ts';
 import { usedTemplateSchema } from './templates/template-reference.ts';

@@ -1,7 +1,7 @@
 // Computes the demand of a keyed queue (`perKey` or `unique`) for the autoscaler. Only tasks that can start soon count,
 // so that a pool does not scale up for tasks that are blocked by the limits of their key.
 import type { KeyRules } from '../traffic/key-rules.ts';
-import type { QueueLoad } from './share-demand.ts';
+import type { QueueLoad } from './divide-demand.ts';
 
 /** The counts of a queue's per-key queues, from a reading of its depth. */
 export interface KeyQueuesLoad {

@@ -1,7 +1,7 @@
 // Limits the demand of a queue to the tasks that its rate and concurrency limits allow to start within the next
 // seconds, so that a pool does not scale up for throttled tasks.
 import { startsWithin, type TrafficRules } from '../traffic/traffic-rules.ts';
-import type { QueueLoad } from './share-demand.ts';
+import type { QueueLoad } from './divide-demand.ts';
 
 /** How far ahead tasks count as demand. A new pod needs some seconds to start. */
 export const SOON_MS = 10_000;

@@ -1,7 +1,7 @@
 // Computes the next time at which a cron expression matches in a time zone, including the times that daylight saving
 // changes skip or repeat.
 import { isoOf } from '#core/base/iso-date.ts';
-import type { CronExpression } from './cron-line.ts';
+import type { CronExpression } from './cron-expression.ts';
 import type { TimeZone } from './time-zone.ts';
 
 const minuteMs = 60_000;

@@ -1,7 +1,7 @@
 // The decision of the CronWorkflow controller, as a pure function: which run to start now, which scheduled times to
 // skip, which runs to cancel, and when to check again. Every time after `status.cursor` is eventually either started or
 // counted as skipped.
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
@@ -12,7 +12,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { backfillStep } from './backfill.ts';
 import { findDueRuns, type DueRuns } from './due-runs.ts';
 import { overlappingRunsOf, withEndedRuns } from './ended-runs.ts';
-import { skipPassedTimes } from './passed-times.ts';
+import { skipPassedTimes } from './skip-passed-times.ts';
 import type { ScheduledRunRequest, ScheduleDecision, ScheduleFacts, ScheduleState } from './schedule-decision.ts';
 import { withHealth } from './schedule-health.ts';
 import type { ScheduledRunIdentity } from './scheduled-run.ts';

@@ -1,6 +1,6 @@
 // Finds the scheduled times of a CronWorkflow that are due, and applies `jitter`, `missed` and `startingDeadline` to
 // decide which of them still get a run and which are skipped.
-import { hashFraction } from '#core/base/chance.ts';
+import { hashFraction } from '#core/base/hash-fraction.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';

@@ -1,6 +1,6 @@
 // Records in the status of a CronWorkflow how its runs ended. Also determines which of its Workflows still count as
 // running for `overlap`, and which exceed the history limits and are to be deleted.
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { ActiveRun, CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { scheduleDefaults, scheduleLimits } from '#core/resources/schedules/schedule-limits.ts';

@@ -7,7 +7,7 @@ import type { SpecProblem } from '#core/resources/spec-problem.ts';
 import { resolveTemplate, type TemplateSource } from '#core/resources/templates/resolve-template.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
-import { underWorkflowPath, withRunTimes } from './read-schedule.ts';
+import { underWorkflowPath, withRunTimes } from './validate-schedule.ts';
 import type { RunTimes } from './run-times.ts';
 
 type RunSpec = Result<WorkflowSpec, readonly SpecProblem[]>;

@@ -5,7 +5,7 @@ import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow
 import type { CronWorkflowReason } from '#core/resources/schedules/schedule-reasons.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { OwnedRuns } from './ended-runs.ts';
-import type { ValidatedSchedule } from './read-schedule.ts';
+import type { ValidatedSchedule } from './validate-schedule.ts';
 import type { ScheduledRunIdentity } from './scheduled-run.ts';
 
 /** The reason and the message of the condition Ready. */

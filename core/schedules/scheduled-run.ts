@@ -1,6 +1,6 @@
 // Links a Workflow to the CronWorkflow and the scheduled time for which it was created, through its name, labels and
 // annotations. Also has the check that prevents a scheduled time from running twice.
-import { hashFraction } from '#core/base/chance.ts';
+import { hashFraction } from '#core/base/hash-fraction.ts';
 import { defined } from '#core/base/defined.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';

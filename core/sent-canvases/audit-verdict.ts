@@ -1,7 +1,7 @@
 // Decides what the operator's audit does with a live worker-driven run: conclude it, leave it to its workers, or take
 // it over into the engine. A takeover is always safe, and only costs more.
-import type { AttemptEvent } from '#core/attempts/attempt-note.ts';
-import { endsStep, isAttemptActive } from '#core/workflow/decide/observe-note.ts';
+import type { AttemptEvent } from '#core/attempts/attempt-event.ts';
+import { endsStep, isAttemptActive } from '#core/workflow/decide/observe-attempt-event.ts';
 import { isRecordComplete, sentAtMsOf, type RecordedStep, type RunRecord } from './run-record.ts';
 
 export interface AuditContext {

@@ -2,7 +2,7 @@
 // into Celery's own `chain` and `chord` fields, and so can be driven by workers.
 import { limits } from '#core/base/limits.ts';
 import type { Canvas, Element, TaskElement } from '#core/canvas/element.ts';
-import { elementsIn } from '#core/canvas/inner-elements.ts';
+import { elementsIn } from '#core/canvas/traverse-elements.ts';
 
 /** A task with its index in the plan of the run. */
 export interface PlannedTask {

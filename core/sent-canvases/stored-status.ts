@@ -14,7 +14,7 @@ import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';
 import { ticksSince, type Slots } from '#core/workflow/state/slots.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
-import type { WorkersBySlot } from '#core/workflow/status/whereabouts.ts';
+import type { WorkersBySlot } from '#core/workflow/status/task-locations.ts';
 
 /** What a status shows in addition to the state slots. Each map is keyed by slot. */
 export interface RunDetails {

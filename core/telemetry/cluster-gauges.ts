@@ -5,7 +5,7 @@ import type { Condition } from '../resources/condition.ts';
 import type { TaskQueue } from '../resources/task-queue.ts';
 import type { WorkerPool } from '../resources/worker-pool.ts';
 import type { Workflow } from '../resources/workflow.ts';
-import { typicalStartMs } from '../scaling/pod-start.ts';
+import { typicalStartMs } from '../scaling/pod-start-time.ts';
 import type { LabelsOf, MetricOf } from './metrics.ts';
 
 /** Sets one gauge. An undefined value means unknown, and the series is omitted. */

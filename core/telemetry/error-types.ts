@@ -5,8 +5,8 @@ import type { RunView } from '../workflow/evaluate/run-view.ts';
 import type { SlotRecord } from '../workflow/state/advance.ts';
 import { decodeFailure } from '../workflow/state/failure.ts';
 import { slotOf } from '../workflow/state/layout.ts';
-import type { RetainedText } from '../workflow/state/left-texts.ts';
-import { displayError } from '../workflow/state/shown-error.ts';
+import type { RetainedText } from '../workflow/state/unfetched-texts.ts';
+import { displayError } from '../workflow/state/display-error.ts';
 import { taskOutcomeOf } from './telemetry.ts';
 
 /** OpenTelemetry's `error.type` for an error whose class is not known. */

@@ -1,6 +1,6 @@
 // Limits the cardinality of the Prometheus label `task` in each namespace, because one task name costs about forty
 // series. At the limit, a new name replaces one that has been unused for an hour, or else is reported as `(other)`.
-import { otherTasks } from '../attempts/fold/kept-limits.ts';
+import { otherTasks } from '../attempts/aggregate/retention-limits.ts';
 
 const evictAfterMs = 3_600_000;
 

@@ -1,9 +1,9 @@
 // The interface through which the operator's code reports events for metrics, such as a task that ended or a pool that
 // was scaled, without depending on Prometheus. Also has a no-op implementation.
-import type { EndedAttempt } from '../attempts/fold/recorded-attempt.ts';
+import type { EndedAttempt } from '../attempts/aggregate/recorded-attempt.ts';
 import type { Charges } from '../cost/charges.ts';
 import type { WorkflowStatus } from '../resources/workflow-status.ts';
-import type { PredictionOutcome } from '../scaling/ahead/guess.ts';
+import type { PredictionOutcome } from '../scaling/ahead/prediction.ts';
 import type { SlotState } from '../workflow/state/slots.ts';
 
 /** The Kubernetes object to which an event belongs. */

@@ -1,7 +1,7 @@
 /*
  * The headers that deduplication (`unique`) ignores when it compares calls. Any other header belongs to the application
  * and may select a tenant, so calls that differ in it never share an outcome
- * (`io/brokers/key-lines/application-headers.lua`).
+ * (`io/brokers/keyed-queues/application-headers.lua`).
  */
 
 /** Celery's message protocol, and the fields of its request that applications copy into the headers of other tasks. */

@@ -1,7 +1,7 @@
 // Part of `kubectl arpeggio why`: appends to the explanation of a queue an estimate of when its last waiting task will
 // start.
 import { secondsToDrain } from '../queue-contents/waiting/expected-wait.ts';
-import { waitText } from '../queue-contents/waiting/waiting-words.ts';
+import { waitText } from '../queue-contents/waiting/waiting-messages.ts';
 import { isBlockingCause, waitingIn, type ObservedQueue, type Why } from './why.ts';
 
 /** Adds the estimate only if workers are taking tasks from the queue. */

@@ -1,8 +1,8 @@
 // Part of `kubectl arpeggio why`: finds the problems of a pool's Celery beat in the pool's status. The beat may not be
 // sending, an entry may fail to be sent, its task may keep failing, or runs may have been missed.
 import type { BeatEntry, BeatFailing, BeatStatus } from '#core/resources/beat-status.ts';
-import { pluginCommand, shellQuote } from './commands.ts';
-import { rootCauseInMessage, troubleOf } from './root.ts';
+import { pluginCommand, shellQuote } from './suggested-commands.ts';
+import { rootCauseInMessage, troubleOf } from './root-cause.ts';
 import { conditionOf, pluralize, type ObservedPool, type Trouble } from './why.ts';
 
 const maxEntries = 10;

@@ -2,7 +2,7 @@
 // that failed in the same way are merged into one finding.
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { scheduleLabel } from '#core/schedules/scheduled-run.ts';
-import { troubleOf } from './root.ts';
+import { troubleOf } from './root-cause.ts';
 import type { Finding, Subject } from './troubles.ts';
 import { failingRoot } from './why-schedule.ts';
 import type { Why } from './why.ts';

@@ -1,7 +1,7 @@
 // Part of `kubectl arpeggio why`: explains when the per-key limits (`perKey`) or the deduplication (`unique`) of a
 // TaskQueue hold tasks back, in which case more pods would not help.
 import type { Parked } from '../resources/queue-contents/parked.ts';
-import { pluginCommand, shellQuote } from './commands.ts';
+import { pluginCommand, shellQuote } from './suggested-commands.ts';
 import { pluralize, type Cause, type ObservedQueue, type Why } from './why.ts';
 
 /**

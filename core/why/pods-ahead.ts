@@ -1,6 +1,6 @@
 // Part of `kubectl arpeggio why`: mentions the pods that `startAhead` has started or kept for expected work in the
 // explanation of a WorkerPool or a Workflow.
-import { describePredictions } from '../scaling/ahead/guess-text.ts';
+import { describePredictions } from '../scaling/ahead/prediction-text.ts';
 import type { ObservedPool, WhyContext, Why } from './why.ts';
 
 /** Appends the predictions for which a pool has pods. */

@@ -1,8 +1,8 @@
 // Part of `kubectl arpeggio why`: explains when the `maxInFlight` or `rateLimit` of a TaskQueue is what holds its tasks
 // back, and gives the command that raises the limit.
 import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
-import { patchCommand } from './commands.ts';
-import { seesNoNeedToScale } from './pool-room.ts';
+import { patchCommand } from './suggested-commands.ts';
+import { seesNoNeedToScale } from './pool-capacity.ts';
 import { pluralize, type Cause, type ObservedPool, type ObservedQueue } from './why.ts';
 
 /** The largest `maxInFlight` that a TaskQueue may have. */

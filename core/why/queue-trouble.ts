@@ -1,7 +1,7 @@
 // Part of `kubectl arpeggio why`: the faults of a TaskQueue's infrastructure. Its connection may be broken, its store
 // for large values may be unavailable, or tasks may be stranded where the queue was before it moved.
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
-import { describeCommand, patchCommand } from './commands.ts';
+import { describeCommand, patchCommand } from './suggested-commands.ts';
 import { leftBehindText } from './left-behind.ts';
 import { conditionOf, type Cause, type ObservedQueue } from './why.ts';
 

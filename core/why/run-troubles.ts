@@ -3,10 +3,10 @@
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { queueBlockersOf } from './cause.ts';
-import { queuesByName } from './look-up.ts';
-import { rootCauseInMessage, troubleOf } from './root.ts';
-import { isRunBlocked } from './shown-cause.ts';
+import { queueBlockersOf } from './queue-cause.ts';
+import { queuesByName } from './object-indexes.ts';
+import { rootCauseInMessage, troubleOf } from './root-cause.ts';
+import { isRunBlocked } from './cause-in-status.ts';
 import { rootCauseOf } from './why-queue.ts';
 import { whyWorkflow } from './why-workflow.ts';
 import type { ObservedRun, WhyContext, Trouble } from './why.ts';

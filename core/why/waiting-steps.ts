@@ -1,7 +1,7 @@
 // Part of `kubectl arpeggio why`: determines for each due step of a run whether it is running or waiting in its queue,
 // and why it waits, by comparing the run's status with the counts of the queue.
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { queueBlockersOf, queueCauseOf, poolFaultsOfQueue, unknownCauseOf } from './cause.ts';
+import { queueBlockersOf, queueCauseOf, poolFaultsOfQueue, unknownCauseOf } from './queue-cause.ts';
 import { queueNamed } from './why-routing.ts';
 import { isBlockingCause, waitingIn, type Cause, type ObservedQueue, type WhyContext } from './why.ts';
 

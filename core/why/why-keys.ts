@@ -1,9 +1,9 @@
 // Part of `kubectl arpeggio why`: describes the busiest keys of a keyed queue, and warns when its rules do not work as
 // intended. That covers missing or unreadable keys, a reached `maxParked`, and possible deadlocks between tasks.
-import { keyText, numberText } from '../queue-contents/waiting/waiting-words.ts';
+import { keyText, numberText } from '../queue-contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '../resources/queue-contents/backlog.ts';
 import type { BusyKey, KeyCycle } from '../resources/queue-contents/parked.ts';
-import { editCommand, jsonPatchCommand } from './commands.ts';
+import { editCommand, jsonPatchCommand } from './suggested-commands.ts';
 import { unreadableKeyAdvice } from './key-waits.ts';
 import { conditionOf, tasksWait, type ObservedQueue, type Why } from './why.ts';
 

@@ -1,14 +1,14 @@
 // Implements `kubectl arpeggio why` for a WorkerPool: explains why it has the pods that it has, or none, and lists its
 // problems.
 import { beatTroubles, missedRuns } from './beat-trouble.ts';
-import { queueCauseOf } from './cause.ts';
-import { describeCommand, doctorCommand } from './commands.ts';
-import { queuesByName } from './look-up.ts';
+import { queueCauseOf } from './queue-cause.ts';
+import { describeCommand, doctorCommand } from './suggested-commands.ts';
+import { queuesByName } from './object-indexes.ts';
 import { withPredictions } from './pods-ahead.ts';
-import { slotsText, startingPodsCause } from './pool-room.ts';
-import { deliberateStops, faultCauses, tooOldWorkers } from './pool-stop.ts';
-import { troubleOf } from './root.ts';
-import { combineWhys, warningsOf, combineSeriousTroubles } from './together.ts';
+import { slotsText, startingPodsCause } from './pool-capacity.ts';
+import { deliberateStops, faultCauses, tooOldWorkers } from './pool-blockers.ts';
+import { troubleOf } from './root-cause.ts';
+import { combineWhys, warningsOf, combineSeriousTroubles } from './combine-explanations.ts';
 import { withCause, conditionOf, pluralize, tasksWait, waitingIn } from './why.ts';
 import type { Cause, ObservedPool, WhyContext, Trouble, Why } from './why.ts';
 

@@ -2,12 +2,12 @@
 // problems of the queue and its connection.
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import { withBacklogWait } from './backlog-wait.ts';
-import { canvasLimitCause } from './canvas-bound.ts';
-import { queueBlockersOf, queueCauseOf, poolFaultsOfQueue } from './cause.ts';
-import { describeCommand, doctorCommand } from './commands.ts';
+import { canvasLimitCause } from './canvas-limit.ts';
+import { queueBlockersOf, queueCauseOf, poolFaultsOfQueue } from './queue-cause.ts';
+import { describeCommand, doctorCommand } from './suggested-commands.ts';
 import { leftBehindCause, valueStoreProblem } from './queue-trouble.ts';
-import { connectionRoot, troubleOf } from './root.ts';
-import { combineWhys, warningsOf, combineSeriousTroubles } from './together.ts';
+import { connectionRoot, troubleOf } from './root-cause.ts';
+import { combineWhys, warningsOf, combineSeriousTroubles } from './combine-explanations.ts';
 import { ignoreHeaderCommand, missingKeyWarning } from './why-keys.ts';
 import { withCause, conditionOf, pluralize, tasksWait, waitingIn } from './why.ts';
 import type { Cause, CauseName, ObservedQueue, WhyContext, Trouble, Why } from './why.ts';

@@ -1,7 +1,7 @@
 // Part of `kubectl arpeggio why`: suggests the command that fixes a routing error, when no TaskQueue accepts a task or
 // several claim it equally.
 import { matchesGlob } from '#core/routing/glob.ts';
-import { appendCommand, createQueueCommand, patchCommand } from './commands.ts';
+import { appendCommand, createQueueCommand, patchCommand } from './suggested-commands.ts';
 import type { ObservedQueue, WhyContext } from './why.ts';
 
 /** Returns the command for a task that no TaskQueue accepts. Parses the message of `resolveQueue`. */

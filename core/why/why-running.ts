@@ -2,11 +2,11 @@
 // worker, a timer, a limit or another run), and mentions tasks that have already failed.
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { pluginCommand } from './commands.ts';
+import { pluginCommand } from './suggested-commands.ts';
 import { withPodsAhead } from './pods-ahead.ts';
 import { valueStoreProblem } from './queue-trouble.ts';
-import { causeInMessage, isRunBlocked } from './shown-cause.ts';
-import { unresponsiveWorkerCause } from './silent-worker.ts';
+import { causeInMessage, isRunBlocked } from './cause-in-status.ts';
+import { unresponsiveWorkerCause } from './unresponsive-worker.ts';
 import { sameCallCause, stepActivitiesOf, type StepSummary, type StepActivity } from './waiting-steps.ts';
 import { queueNamed } from './why-routing.ts';
 import { withCause, pluralize, isBlockingCause, type Cause, type WhyContext, type Why } from './why.ts';

@@ -3,11 +3,11 @@
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { skipReasons, type SkipReason } from '#core/resources/schedules/schedule-reasons.ts';
-import { describeCommand, doctorCommand, editCommand, patchCommand, pluginCommand } from './commands.ts';
-import { runsByName } from './look-up.ts';
-import { rootCauseInMessage, troubleOf } from './root.ts';
+import { describeCommand, doctorCommand, editCommand, patchCommand, pluginCommand } from './suggested-commands.ts';
+import { runsByName } from './object-indexes.ts';
+import { rootCauseInMessage, troubleOf } from './root-cause.ts';
 import { runTroubles } from './run-troubles.ts';
-import { combineWhys, combineSeriousTroubles } from './together.ts';
+import { combineWhys, combineSeriousTroubles } from './combine-explanations.ts';
 import {
   conditionOf,
   pluralize,

@@ -1,8 +1,8 @@
 // Implements `kubectl arpeggio why` for a stray queue: one in which tasks wait although it has no TaskQueue, often
 // because a sender misspelled its name.
-import { numberText } from '../queue-contents/waiting/waiting-words.ts';
+import { numberText } from '../queue-contents/waiting/waiting-messages.ts';
 import type { Stray } from '../resources/queue-contents/stray.ts';
-import { shellQuote } from './commands.ts';
+import { shellQuote } from './suggested-commands.ts';
 import type { Why } from './why.ts';
 
 /** A stray queue does not count as a problem, because workers outside Arpeggio may serve it. */

@@ -1,9 +1,9 @@
 // Implements `kubectl arpeggio why` for a WorkflowTemplate: says whether Workflows can be created from it, or why it is
 // invalid.
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { doctorCommand, editCommand } from './commands.ts';
-import { templateRoot, troubleOf } from './root.ts';
-import { combineSeriousTroubles } from './together.ts';
+import { doctorCommand, editCommand } from './suggested-commands.ts';
+import { templateRoot, troubleOf } from './root-cause.ts';
+import { combineSeriousTroubles } from './combine-explanations.ts';
 import { conditionOf, type ObjectIdentity, type Trouble, type Why } from './why.ts';
 
 export interface ObservedTemplate extends Pick<WorkflowTemplate, 'status'> {

@@ -3,7 +3,7 @@
 import type { TaskAttemptFields, TaskAttemptState } from '../resources/queue-contents/task-attempt.ts';
 import type { TaskResultFields } from '../resources/queue-contents/task-result.ts';
 import { adviceFor } from './attempt-advice.ts';
-import { shellQuote } from './commands.ts';
+import { shellQuote } from './suggested-commands.ts';
 import type { Why } from './why.ts';
 
 const stateTexts: Readonly<Record<TaskAttemptState, string>> = {

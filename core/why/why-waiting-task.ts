@@ -1,10 +1,10 @@
 // Implements `kubectl arpeggio why` for a task that waits in a queue: gives its position, and explains why the queue is
 // not faster or why the task's key blocks it.
-import { positionText } from '../queue-contents/waiting/waiting-words.ts';
+import { positionText } from '../queue-contents/waiting/waiting-messages.ts';
 import type { QueuedTaskFields } from '../resources/queue-contents/queued-task.ts';
 import { parkedCauseOf, adviceForParked } from './key-waits.ts';
-import { queuesByName } from './look-up.ts';
-import { combineWhys } from './together.ts';
+import { queuesByName } from './object-indexes.ts';
+import { combineWhys } from './combine-explanations.ts';
 import { whyQueue } from './why-queue.ts';
 import { whyStray } from './why-stray.ts';
 import { isBlockingCause, type WhyContext, type Why } from './why.ts';

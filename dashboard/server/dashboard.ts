@@ -8,14 +8,14 @@ import type { CredentialSource } from '#io/kube/credentials.ts';
 import { Forwarder } from '#io/kube/forwarder.ts';
 import { openHealthServer } from '#io/process/health.ts';
 import { processTimers } from '#io/process-timers.ts';
-import { Authorizer } from './callers/rights.ts';
-import { Authenticator } from './callers/sign-in.ts';
+import { Authorizer } from './callers/authorizer.ts';
+import { Authenticator } from './callers/authenticator.ts';
 import { ClusterRows } from './changes/cluster-rows.ts';
 import type { DashboardConfig } from './config.ts';
-import { loadStaticFiles } from './serving/page-files.ts';
+import { loadStaticFiles } from './serving/static-files.ts';
 import { respond } from './serving/respond.ts';
 import type { ServerContext } from './serving/routes.ts';
-import { StreamLimiter } from './serving/stream-places.ts';
+import { StreamLimiter } from './serving/stream-limiter.ts';
 
 export interface DashboardOptions {
   readonly kubeConfig: CredentialSource;

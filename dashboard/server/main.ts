@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logUnhandledErrors, stopOnSignal } from '#io/process/setup.ts';
-import { scheduleStartupGc } from '#io/process/garbage.ts';
+import { scheduleStartupGc } from '#io/process/force-gc.ts';
 import { exitIfAskedForVersion } from '#io/process/version.ts';
 import { parseDashboardConfig } from './config.ts';
 import { startDashboard } from './dashboard.ts';

@@ -1,10 +1,10 @@
 // Searches the stored history of ended task attempts in Redis: by time and predicate, by task id, or for a traceback.
 // Attempts are stored in size-limited ring buffers, so old ones may be missing.
-import { failureGroupOf, isFailure } from '#core/attempts/fold/failure-groups.ts';
-import { attemptName, latestAttemptsOf, unpackAttempts, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
-import { entrySpanMs } from '#core/attempts/fold/time-steps.ts';
-import { otherTasks } from '#core/attempts/fold/kept-limits.ts';
-import type { AttemptStatsStore } from './kept-attempts.ts';
+import { failureGroupOf, isFailure } from '#core/attempts/aggregate/failure-groups.ts';
+import { attemptName, latestAttemptsOf, unpackAttempts, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import { entrySpanMs } from '#core/attempts/aggregate/time-buckets.ts';
+import { otherTasks } from '#core/attempts/aggregate/retention-limits.ts';
+import type { AttemptStatsStore } from './attempt-stats-store.ts';
 
 export type AttemptRing = 'succeeded' | 'others';
 

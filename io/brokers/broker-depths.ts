@@ -1,7 +1,7 @@
 // Types for one reading of a broker: queue depths, in-flight messages, worker leases and traffic rules. The operator
 // polls these to scale WorkerPools and to write the status of TaskQueues.
 import type { WorkReport } from '#core/scaling/task-time.ts';
-import type { KeyQueuesReading } from './key-lines/key-lines.ts';
+import type { KeyQueuesReading } from './keyed-queues/key-queues.ts';
 import type { ScheduleReading } from './schedule.ts';
 
 /** Counts the messages of one queue that one worker process has claimed and not yet acknowledged. */

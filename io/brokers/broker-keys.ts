@@ -51,7 +51,7 @@ export class BrokerKeys {
     return `${this.#prefix}arp:rest:${podUid}`;
   }
 
-  /** Only with RabbitMQ. Exists while this Celery worker may run tasks that it has not recorded yet (`record.lua`). */
+  /** Only with RabbitMQ. Exists while this Celery worker may run tasks that it has not recorded yet (`record-batch.lua`). */
   batching(incarnation: string): string {
     return `${this.#prefix}arp:batching:${incarnation}`;
   }
@@ -125,12 +125,12 @@ export class BrokerKeys {
     return `${this.#prefix}arp:back`;
   }
 
-  /** With RabbitMQ: which worker holds a call, or that its task has ended (`rabbitmq/held-messages/calls.lua`). */
+  /** With RabbitMQ: which worker holds a call, or that its task has ended (`rabbitmq/in-flight/calls.lua`). */
   call(name: string): string {
     return `${this.#prefix}arp:call:${name}`;
   }
 
-  /** With RabbitMQ: exists while a copy of a parked call may still be delivered (`rabbitmq/held-messages/park.lua`). */
+  /** With RabbitMQ: exists while a copy of a parked call may still be delivered (`rabbitmq/in-flight/park.lua`). */
   parked(call: string): string {
     return `${this.#prefix}arp:parked:${call}`;
   }
@@ -208,7 +208,7 @@ export class BrokerKeys {
     return `${this.#prefix}arp:eta:`;
   }
 
-  /** The key prefix of a queue's per-key queues (`key-lines/open-lines.lua`). */
+  /** The key prefix of a queue's per-key queues (`keyed-queues/open-key-queues.lua`). */
   keyQueues(queue: string): string {
     return `${this.#prefix}arp:lines:${queue}$`;
   }

@@ -3,9 +3,9 @@
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
-import type { TaskHolders } from './census.ts';
+import type { TaskHolders } from './task-holders.ts';
 import type { Delivery } from './delivery.ts';
-import type { RunningPrimaries, PrimaryEnd } from './key-lines/key-lines.ts';
+import type { RunningPrimaries, PrimaryEnd } from './keyed-queues/key-queues.ts';
 import type { WorkerSchedule } from './schedule.ts';
 
 /** A message to be sent to a queue. */

@@ -4,8 +4,8 @@ import type { Redis } from 'ioredis';
 import { declaredAttributeNames, readDeclaredOptions, type DeclaredOptions } from '#core/from-celery/declared-options.ts';
 import { writeBounded } from '../redis/full-redis.ts';
 import type { BrokerKeys } from './broker-keys.ts';
-import { withBrokerErrors } from './redis/answered.ts';
-import type { WorkerInspector } from './worker-replies.ts';
+import { withBrokerErrors } from './redis/broker-errors.ts';
+import type { WorkerInspector } from './worker-inspector.ts';
 
 export interface DeclaredTasksReply {
   /** The options of each task that a worker has ever reported. */

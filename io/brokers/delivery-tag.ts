@@ -3,7 +3,7 @@
 
 /**
  * The worker and queue of a claimed message, as its tag in the in-flight record names them
- * (`redis/held-messages/take.lua`).
+ * (`redis/in-flight/claim.lua`).
  */
 export interface TagParts {
   readonly podUid: string;

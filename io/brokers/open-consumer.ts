@@ -1,7 +1,7 @@
 // Connects a worker process to its broker. It chooses the Redis or the RabbitMQ consumer from the settings.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { CeleryEvent } from '#core/celery/event.ts';
-import type { ReloadCredentials } from '../refused-account.ts';
+import type { ReloadCredentials } from '../credential-rotation.ts';
 import type { Consumer } from './broker.ts';
 import { openAmqp } from './rabbitmq/amqp-transport.ts';
 import { openRabbitConsumer } from './rabbitmq/rabbit-consumer.ts';

@@ -8,11 +8,11 @@ import type { ServerFailure } from '../server-failure.ts';
 import type { Broker } from './broker.ts';
 import type { BrokerDepths, DepthsRequest } from './broker-depths.ts';
 import type { CanvasBroker } from './canvas-broker.ts';
-import type { KeyQueuesReading } from './key-lines/key-lines.ts';
+import type { KeyQueuesReading } from './keyed-queues/key-queues.ts';
 import type { OutboxEntry } from './outbox-entry.ts';
 import type { OtherQueues, QueueContents } from './queue-contents.ts';
 import type { OperatorSchedule } from './schedule.ts';
-import type { StoreTaskLocations } from './task-places.ts';
+import type { StoreTaskLocations } from './task-locations.ts';
 import type { Drop } from './waiting-search.ts';
 
 export interface QueueDeclaration {

@@ -3,12 +3,12 @@
 // a reference.
 import { createHash, randomUUID } from 'node:crypto';
 import { inflateRawSync } from 'node:zlib';
-import { isParseable } from '#core/base/count-values.ts';
+import { isParseable } from '#core/base/count-json-values.ts';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Canvas } from '#core/canvas/element.ts';
 import { normalise } from '#core/canvas/normalise.ts';
-import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-text.ts';
+import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-canvas-codec.ts';
 import { decodeCanvasMatchingSpec } from '#core/from-celery/canvas-of-spec.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { deflate } from './deflate.ts';

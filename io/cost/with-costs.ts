@@ -3,7 +3,7 @@
 import { isCostWorthShowing, mayShowCost, showRunCost } from '#core/cost/run-cost.ts';
 import { runIdOfSummary, type PastSummary } from '#core/history/past-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import type { CostStore } from './kept-costs.ts';
+import type { CostStore } from './cost-store.ts';
 
 /** A run's last attempt events are charged within this time after its end. */
 export const costSettlesWithinMs = 3_000;

@@ -5,11 +5,11 @@ import { type Dispatcher, request as send } from 'undici';
 import { errorText } from '#core/base/error-text.ts';
 import { parseWarningHeader } from '#core/base/http-warnings.ts';
 import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
-import { CallLimiter } from './call-turns.ts';
+import { CallLimiter } from './call-limiter.ts';
 import type { Credentials, CredentialSource, Route } from './credentials.ts';
 import { errorOfResponse, isKubeError, KubeError } from './kube-error.ts';
 import { KubeconfigError } from './kubeconfig/kubeconfig-error.ts';
-import { type PoolName, ConnectionPools, sameRoute, sharedCallLimit } from './lanes.ts';
+import { type PoolName, ConnectionPools, sameRoute, sharedCallLimit } from './connection-pools.ts';
 
 export interface KubeRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';

@@ -4,7 +4,7 @@ import { type Dispatcher, request as send } from 'undici';
 import { errorText } from '#core/base/error-text.ts';
 import type { CredentialSource, Route } from './credentials.ts';
 import { KubeError } from './kube-error.ts';
-import { ConnectionPools, sameRoute } from './lanes.ts';
+import { ConnectionPools, sameRoute } from './connection-pools.ts';
 
 /** A user's request, to be made with that user's token. */
 export interface ForwardedRequest {

@@ -13,7 +13,7 @@ import { keyOf, nameOf, type KubeObject } from './object.ts';
 import { type Change, ObjectStore } from './object-store.ts';
 import type { Resource } from './resource.ts';
 import { WatchLag } from './watch-lag.ts';
-import { startWatchdog } from './watch-silence.ts';
+import { startWatchdog } from './watch-watchdog.ts';
 import { watchObjects, type WatchEvent } from './watch.ts';
 
 export interface ReflectorOptions<T extends KubeObject> {

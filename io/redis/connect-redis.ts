@@ -3,7 +3,7 @@
 import { Redis, type RedisOptions } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { redisOptionsFor } from './address-settings.ts';
-import { limitReplySize } from './bound-replies.ts';
+import { limitReplySize } from './limit-reply-size.ts';
 import type { AddressGuard } from './guarded-connector.ts';
 
 export interface ConnectRedisOptions {

@@ -3,7 +3,7 @@
 import { Redis } from 'ioredis';
 import { errorText } from '#core/base/error-text.ts';
 import type { SentinelHost, Sentinels } from '#core/connection/sentinels.ts';
-import { limitReplySize } from './bound-replies.ts';
+import { limitReplySize } from './limit-reply-size.ts';
 import type { AddressGuard } from './guarded-connector.ts';
 import { describeRedisFailure, NoMaster, type RedisFailure } from './redis-failure.ts';
 import { serverSettings } from './server-settings.ts';

@@ -2,9 +2,9 @@
 // `connect-redis.ts` opens the kind that does not reconnect.
 import { Redis } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
-import { isCredentialError, type ReloadCredentials } from '../refused-account.ts';
+import { isCredentialError, type ReloadCredentials } from '../credential-rotation.ts';
 import { demotedMasterError, redisOptionsFor } from './address-settings.ts';
-import { limitReplySize } from './bound-replies.ts';
+import { limitReplySize } from './limit-reply-size.ts';
 import { serverSettings } from './server-settings.ts';
 
 const MAX_RETRY_DELAY_MS = 1_000;

@@ -3,7 +3,7 @@ import type { Redis } from 'ioredis';
 import { BrokerKeys, ORPHANED_SECONDS } from '../brokers/broker-keys.ts';
 import { expireQueuesLua } from '../brokers/lua-scripts.ts';
 import { RunKeys } from '../runs/run-keys.ts';
-import { claimKey, claimUseKey } from './claim.ts';
+import { claimKey, claimUseKey } from './database-claim.ts';
 import { readMemory } from './read-memory.ts';
 import { redisScript } from './redis-script.ts';
 

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
-import { trustedCaOptions } from '../trusted-authorities.ts';
+import { trustedCaOptions } from '../trusted-cas.ts';
 
 /** The TLS options for connecting to a Redis server. `ca`: PEM of a CA to trust in addition to the public ones. */
 export function tlsSettings(

@@ -4,7 +4,7 @@
 import type { DirectRoutes, DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import type { RecordMeta, RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
-import type { CanvasRunRequest, RunListCursor, RunListQuery } from '../objectless/run-queries.ts';
+import type { CanvasRunRequest, RunListCursor, RunListQuery } from '../canvas-runs/run-queries.ts';
 
 /** The position of a run among those that wait for capacity in the engine. */
 export interface BacklogEntry {

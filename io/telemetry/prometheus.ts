@@ -1,13 +1,13 @@
 // The operator's Prometheus metrics: implements `Telemetry` with counters and histograms, and renders them for a scrape
 // together with gauges that are computed at that moment.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
-import type { EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
-import { countedOutcomeOf, countedOutcomes } from '#core/attempts/fold/tally.ts';
+import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import { countedOutcomeOf, countedOutcomes } from '#core/attempts/aggregate/tally.ts';
 import { costParts, type Charges, type CostPart } from '#core/cost/charges.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { PredictionOutcome } from '#core/scaling/ahead/guess.ts';
+import type { PredictionOutcome } from '#core/scaling/ahead/prediction.ts';
 import type { SetGauge } from '#core/telemetry/cluster-gauges.ts';
-import { cacheCalls, cacheEntries, type InitSeries } from '#core/telemetry/foreseen-series.ts';
+import { cacheCalls, cacheEntries, type InitSeries } from '#core/telemetry/initial-series.ts';
 import { metrics, type LabelsOf, type MetricLabel, type MetricOf } from '#core/telemetry/metrics.ts';
 import { TaskLabels } from '#core/telemetry/task-labels.ts';
 import type { CacheUsage, NamespacedName, TaskOutcome, Telemetry } from '#core/telemetry/telemetry.ts';

@@ -10,8 +10,8 @@ import {
   samplesIn,
   type MinuteOfObjects,
   type PageAddition,
-} from '#core/trends/trend-text.ts';
-import { withBrokerErrors } from '../brokers/redis/answered.ts';
+} from '#core/trends/trend-codec.ts';
+import { withBrokerErrors } from '../brokers/redis/broker-errors.ts';
 import { redisScript } from '../redis/redis-script.ts';
 
 /**

@@ -5,11 +5,11 @@ import type { Timers } from '#core/base/timers.ts';
 import type { Connection } from '#core/connection/connection.ts';
 import type { IdentitySource } from '#core/connection/pod-identity.ts';
 import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
-import { IndexedValueStore, ValueIndex } from './redis/value-books.ts';
+import { IndexedValueStore, ValueIndex } from './redis/value-index.ts';
 import { S3ValueStore } from './s3/s3-value-store.ts';
-import { TemporaryCredentials } from './s3/temporary-keys.ts';
+import { TemporaryCredentials } from './s3/temporary-credentials.ts';
 import type { ValueStore } from './value-store.ts';
-import { withVolumeErrorReports } from './volume/reported-volume.ts';
+import { withVolumeErrorReports } from './volume/report-volume-errors.ts';
 import { sweepVolume } from './volume/volume-sweep.ts';
 import { VolumeValueStore } from './volume/volume-value-store.ts';
 

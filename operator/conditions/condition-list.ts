@@ -1,6 +1,6 @@
 // Merges newly computed conditions into the `status.conditions` of an object, following the Kubernetes conventions for
 // `lastTransitionTime` and `observedGeneration`.
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { plainText } from '#core/base/plain-text.ts';
 import { maxConditionMessageLength, type Condition } from '#core/resources/condition.ts';
 

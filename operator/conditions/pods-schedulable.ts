@@ -2,7 +2,7 @@
 // message gives the cause and advice.
 import type { PodsSchedulableReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './condition-list.ts';
-import type { PodFacts } from './pool-pods.ts';
+import type { PodFacts } from './pod-facts.ts';
 
 /** Returns whether every pod of a pool has been scheduled to a node. */
 export function judgePodsSchedulable(pods: readonly PodFacts[]): Verdict {

@@ -1,15 +1,15 @@
 // Computes the `Ready` condition of a WorkerPool. It checks the pods for known problems, such as an exceeded quota, a
 // failed image pull or a crash loop, and reports the first one with advice.
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
-import { crashMessageOf } from '#core/why/last-words.ts';
+import { crashMessageOf } from '#core/why/crash-message.ts';
 import { pluralize } from '#core/why/why.ts';
 import type { Verdict } from './condition-list.ts';
-import type { PodFacts } from './pool-pods.ts';
+import type { PodFacts } from './pod-facts.ts';
 import type { PoolProblem, PoolReadyFacts } from './pool-ready-facts.ts';
-import { adviceForPermissionError } from './refused-file.ts';
-import { findImageProblem } from './unfit-image.ts';
+import { adviceForPermissionError } from './file-permission-advice.ts';
+import { findImageProblem } from './unusable-image.ts';
 
 type Check = (facts: PoolReadyFacts) => PoolProblem | undefined;
 

@@ -1,8 +1,8 @@
 // Decides whether a WorkerPool is stuck, meaning that it cannot run the pods that it requests. Other pools that serve
 // the same queues then scale up to do its share of the work.
-import { formatDuration } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import type { Verdict } from './condition-list.ts';
-import type { PodFacts } from './pool-pods.ts';
+import type { PodFacts } from './pod-facts.ts';
 import { judgePodsSchedulable } from './pods-schedulable.ts';
 import type { PoolReadyFacts } from './pool-ready-facts.ts';
 import { findPoolProblem } from './pool-ready.ts';

@@ -1,5 +1,5 @@
 // Computes the `ScalingLimited` condition of a WorkerPool from the autoscaler's decision.
-import type { ScalingLimit, ScalingSpec, ScalingVerdict } from '#core/scaling/decide.ts';
+import type { ScalingLimit, ScalingSpec, ScalingVerdict } from '#core/scaling/decide-replicas.ts';
 import type { ScaleInWait } from '#core/scaling/scale-in.ts';
 import type { Verdict } from './condition-list.ts';
 

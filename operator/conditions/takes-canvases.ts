@@ -3,7 +3,7 @@
 import { limits } from '#core/base/limits.ts';
 import type { CanvasLimitReason, TakesCanvasesReason } from '#core/resources/takes-canvases-reasons.ts';
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
-import type { CanvasQueueLimitState } from '../observed/canvas-holds.ts';
+import type { CanvasQueueLimitState } from '../observed/canvas-queue-limits.ts';
 import type { Verdict } from './condition-list.ts';
 
 const bytesPerMib = 2 ** 20;

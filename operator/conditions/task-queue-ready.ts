@@ -3,7 +3,7 @@
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import type { RouteConflict } from '#core/routing/route-conflicts.ts';
 import type { Verdict } from './condition-list.ts';
-import type { KeyRulesProblem } from './key-rules-kept.ts';
+import type { KeyRulesProblem } from './keyed-queue-problems.ts';
 
 /** The facts that decide whether a TaskQueue can be used. */
 export interface TaskQueueFacts {

@@ -2,8 +2,8 @@
 // jobs get connections here. Each is opened on first use and closed when it has been idle for a while.
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '#io/process-timers.ts';
-import type { Partition } from '../shares/share.ts';
-import { ConnectionSupervisor, type ConnectionSupervisorOptions } from './connection-keeper.ts';
+import type { Partition } from '../partitions/partition.ts';
+import { ConnectionSupervisor, type ConnectionSupervisorOptions } from './connection-supervisor.ts';
 import { connectionKeyOf, type ConnectionRef, type ConnectionState, type OpenConnection } from './connection-state.ts';
 
 /**

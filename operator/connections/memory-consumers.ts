@@ -5,15 +5,15 @@
 
 import { formatRedisServer } from '#core/connection/redis-address.ts';
 import { pluralize } from '#core/why/why.ts';
-import { attemptEventListKey } from '#io/attempts/attempt-record.ts';
+import { attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';
 import { historyKeys } from '#io/history/redis/history-keys.ts';
-import { logKeys } from '#io/logs/kept-logs.ts';
-import { canvasRunKey } from '#io/objectless/redis/redis-objectless-store.ts';
+import { logKeys } from '#io/logs/log-store.ts';
+import { canvasRunKey } from '#io/canvas-runs/redis/redis-canvas-run-store.ts';
 import { estimateKeyBytes } from '#io/redis/read-memory.ts';
 import type { MemoryConsumer } from '../conditions/redis-memory-available.ts';
-import type { DepthReading } from '../depths/depth-reading.ts';
+import type { DepthReading } from '../maintenance/depths/depth-reading.ts';
 import type { OpenConnection } from './connection-state.ts';
 
 interface KeyGroup extends Pick<MemoryConsumer, 'what' | 'remedy'> {

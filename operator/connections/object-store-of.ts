@@ -1,9 +1,9 @@
 // Creates the operator's S3 client for the object store that holds a connection's large values. The operator uses its
 // own cloud identity only for the locations that an administrator has listed in `identityPlaces`.
-import { isAllowedIdentityLocation } from '#core/connection/identity-places.ts';
+import { isAllowedIdentityLocation } from '#core/connection/identity-locations.ts';
 import type { ObjectStoreAddress } from '#core/connection/value-address.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
-import { TemporaryCredentials, type S3Credentials } from '#io/values/s3/temporary-keys.ts';
+import { TemporaryCredentials, type S3Credentials } from '#io/values/s3/temporary-credentials.ts';
 import { ValueStoreFailure } from '#io/values/value-store.ts';
 import type { Config } from '../config.ts';
 import type { OpenConnection } from './connection-state.ts';

@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { isSameServer, type RedisAddress } from '#core/connection/redis-address.ts';
 import { openOperatorBroker } from '#io/brokers/open.ts';
-import { coalesceWrites } from '#io/redis/gather-writes.ts';
+import { coalesceWrites } from '#io/redis/coalesce-writes.ts';
 import { connectRedis } from '#io/redis/connect-redis.ts';
 import { probeServer, type RedisServer } from '#io/redis/probe-server.ts';
 import { describeRedisFailure } from '#io/redis/redis-failure.ts';
@@ -18,7 +18,7 @@ import {
 } from './connection-claims.ts';
 import { ConnectionEvictions } from './connection-evictions.ts';
 import type { ConnectionFailure, ConnectionRef, OpenConnection } from './connection-state.ts';
-import { toConnectionFailure } from './failure-of-side.ts';
+import { toConnectionFailure } from './to-connection-failure.ts';
 import { openSubscriber } from './open-subscriber.ts';
 import type { ConnectionSecretSettings } from './secret-reader.ts';
 

@@ -7,7 +7,7 @@ import { processTimers } from '#io/process-timers.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { eventLoopSlice } from '#io/time-slice.ts';
-import { allNamespaces, type Partition } from '../shares/share.ts';
+import { allNamespaces, type Partition } from '../partitions/partition.ts';
 import { WorkQueue } from './work-queue.ts';
 
 /** When to reconcile the key again even if nothing changes. */

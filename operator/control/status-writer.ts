@@ -8,7 +8,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Resource } from '#io/kube/resource.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
-import { patchStatus } from '#io/kube/status.ts';
+import { patchStatus } from '#io/kube/patch-status.ts';
 import { processTimers } from '#io/process-timers.ts';
 import type { Requeue } from './controller.ts';
 

@@ -1,7 +1,7 @@
 // The work queue behind every controller, like client-go's: it deduplicates object keys, limits concurrency and retries
 // failures with exponential backoff. Namespaces are served round-robin, so a busy one cannot starve the others.
 import { backoffMs, type Backoff } from '#core/base/backoff.ts';
-import { NamespaceFairQueue } from '#core/base/namespace-turns.ts';
+import { NamespaceFairQueue } from '#core/base/namespace-fair-queue.ts';
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '#io/process-timers.ts';
 import type { TimeSlice } from '#io/time-slice.ts';

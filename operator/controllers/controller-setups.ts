@@ -1,12 +1,12 @@
 import { createBeatController } from './beat/beat-setup.ts';
-import { createCanvasQueueController } from './canvas/canvas-queue.ts';
-import { createCanvasResultController } from './canvas/canvas-result-setup.ts';
+import { createCanvasQueueController } from '../sent-canvases/intake/canvas-queue-controller.ts';
+import { createCanvasResultController } from '../sent-canvases/intake/canvas-result-setup.ts';
 import type { ControllerDeps, ControllerSetup } from './controller-deps.ts';
 import { createCronWorkflowController } from './cron-workflow/cron-workflow-setup.ts';
 import { createTaskQueueController } from './task-queue/task-queue.ts';
 import { createWorkerPoolController } from './worker-pool/worker-pool-setup.ts';
 import { createWorkflowTemplateController } from './workflow-template/workflow-template.ts';
-import { createRanAnnotationController } from './workflow/ran-notes.ts';
+import { createRanAnnotationController } from './workflow/ran-annotation-controller.ts';
 import { createWorkflowController } from './workflow/workflow-setup.ts';
 
 /** The factories of all controllers of the operator. The leader creates and starts each of them for its term. */

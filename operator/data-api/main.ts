@@ -3,7 +3,7 @@
 import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logUnhandledErrors, stopOnSignal } from '#io/process/setup.ts';
-import { scheduleStartupGc } from '#io/process/garbage.ts';
+import { scheduleStartupGc } from '#io/process/force-gc.ts';
 import { exitIfAskedForVersion, version } from '#io/process/version.ts';
 import { parseDataApiConfig } from './config.ts';
 import { startDataApi } from './data-api.ts';

@@ -12,7 +12,7 @@ import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { labelsOfPool, selectorOfPool } from '#core/resources/worker-labels.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { kueueQueueLabel } from '../observed/under-kueue.ts';
+import { kueueQueueLabel } from '../observed/kueue.ts';
 import type { Desired } from './desired.ts';
 import type { ConnectionMounts } from './connection-volume.ts';
 import { buildAffinity, buildResources, buildSpread, buildTolerations } from './placement.ts';

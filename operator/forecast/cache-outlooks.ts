@@ -3,12 +3,12 @@
 import type { CacheEntryMetadata } from '#core/cache/cache-entry.ts';
 import { argumentSourcesOf } from '#core/cache/call-sources.ts';
 import { isProducedByImages } from '#core/cache/entry-images.ts';
-import type { CacheOutlook } from '#core/scaling/ahead/expected-miss.ts';
+import type { CacheOutlook } from '#core/scaling/ahead/expected-cache-miss.ts';
 import { isDone, isOver } from '#core/workflow/evaluate/element-state.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { outermostOf } from '#core/canvas/needs.ts';
-import { keysOf, type CachedTask } from '../runs/cache/call-keys.ts';
-import type { RunsCache } from '../runs/ports/run-ports.ts';
+import { outermostOf } from '#core/canvas/prerequisites.ts';
+import { keysOf, type CachedTask } from '../engine/cache/call-keys.ts';
+import type { RunsCache } from '../engine/ports/run-ports.ts';
 
 /** Maximum number of unfinished cached steps that are looked up per run. */
 const maxSteps = 100;

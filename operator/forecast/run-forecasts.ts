@@ -1,15 +1,15 @@
 // Caches the forecast of each live run, for pools with `startAhead`. Computing a forecast scans all tasks of a run, so
 // it is repeated only when the run has changed or the forecast has expired.
-import { routingRepresentativesOf } from '#core/canvas/alike.ts';
+import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { stepTimesIn, type PastTimes } from '#core/history/expected-end.ts';
-import type { CacheOutlook } from '#core/scaling/ahead/expected-miss.ts';
+import type { CacheOutlook } from '#core/scaling/ahead/expected-cache-miss.ts';
 import { noForecast, queueKey, type Forecast } from '#core/scaling/ahead/expected-work.ts';
 import { forecastRun, type RunForecast } from '#core/scaling/ahead/forecast-run.ts';
 import { slotBytes, tickMs } from '#core/workflow/state/slots.ts';
-import type { RunHistory } from '../history/run-history.ts';
-import type { RunDriver } from '../runs/driver/run-driver.ts';
-import { isPaused } from '../runs/ports/paused-run.ts';
-import type { LiveRun } from '../runs/run/live-run.ts';
+import type { RunHistory } from '../reporting/history/run-history.ts';
+import type { RunDriver } from '../engine/driver/run-driver.ts';
+import { isPaused } from '../engine/ports/paused-run.ts';
+import type { LiveRun } from '../engine/run/live-run.ts';
 import { cacheOutlooksOf } from './cache-outlooks.ts';
 
 /** The maximum age of a cached forecast, after which a changed route or deadline shows in it. */

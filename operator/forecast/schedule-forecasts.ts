@@ -23,10 +23,10 @@ import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';
 import { defined } from '#core/base/defined.ts';
-import type { EngineRegistry } from '../engines/engine-registry.ts';
-import type { RunHistory } from '../history/run-history.ts';
+import type { EngineRegistry } from '../engine/registry/engine-registry.ts';
+import type { RunHistory } from '../reporting/history/run-history.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
-import { routedQueueOf } from '../observed/routed-queue.ts';
+import { routedQueueOf } from '../observed/task-queues.ts';
 import { cacheOutlooksOf } from './cache-outlooks.ts';
 
 /**

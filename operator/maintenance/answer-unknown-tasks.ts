@@ -1,10 +1,10 @@
 // Background job that replies to workers that claimed a task which they have not registered: may another worker of the
 // queue know it? This happens during a rollout, when new tasks arrive while old workers still run, and when pools with
 // different images share a queue.
-import { taskAvailabilityOf } from '#core/routing/where-known.ts';
-import type { TaskLocationReply } from '#io/brokers/task-places.ts';
+import { taskAvailabilityOf } from '#core/routing/task-availability.ts';
+import type { TaskLocationReply } from '#io/brokers/task-locations.ts';
 import type { UnknownTaskReport } from '#io/brokers/broker-depths.ts';
-import { workerGroupsOn } from '../observed/crews.ts';
+import { workerGroupsOn } from '../observed/worker-groups.ts';
 import type { Job } from './job.ts';
 
 /** Queries about the same task belong to one inquiry if they follow one another within this time. */

@@ -1,9 +1,9 @@
 // Background job that health-checks each connection's store for large values, so that wrong credentials are reported
 // before a result is lost.
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { ValueIndex } from '#io/values/redis/value-books.ts';
+import { ValueIndex } from '#io/values/redis/value-index.ts';
 import { objectStoreOf } from '../connections/object-store-of.ts';
 import type { Job } from './job.ts';
 

@@ -6,7 +6,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { droppedRunSeconds } from '#io/runs/run-keys.ts';
 import type { EndedRunStatus, RunRetention } from '#io/runs/redis/retention/run-retention.ts';
-import { ignoredResultsOf, ignoresResult, sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
+import { ignoredResultsOf, ignoresResult, sentCanvasOf } from '../sent-canvases/intake/canvas-workflow.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 

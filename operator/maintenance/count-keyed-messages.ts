@@ -1,7 +1,7 @@
 // Background job that turns the running totals that Redis keeps for keyed queues (`perKey` or `unique`) into increments
 // of Prometheus counters.
 import type { KeyQueuesDepth } from '#io/brokers/broker-depths.ts';
-import { queuesOnWire } from '../observed/routed-queue.ts';
+import { queuesOnWire } from '../observed/task-queues.ts';
 import type { Job } from './job.ts';
 
 /** Counts the duplicate calls that were merged, and the messages that lacked their key, between two readings. */

@@ -7,7 +7,7 @@ import { isCacheFolder, runOfFolder } from '#core/celery/large-value.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { endedRunTtlSeconds } from '#io/runs/run-keys.ts';
 import { readReservations } from '#io/runs/redis/retention/reservations.ts';
-import { IndexedValueStore, ValueIndex } from '#io/values/redis/value-books.ts';
+import { IndexedValueStore, ValueIndex } from '#io/values/redis/value-index.ts';
 import { CachedValues } from '#io/cache/redis/cached-values.ts';
 import { objectStoreOf } from '../connections/object-store-of.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';

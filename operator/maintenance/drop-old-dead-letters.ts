@@ -2,7 +2,7 @@ import { parseDurationMs } from '#core/base/duration.ts';
 import { limits } from '#core/base/limits.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
-import { wireNameOf } from '../observed/routed-queue.ts';
+import { wireNameOf } from '../observed/task-queues.ts';
 import type { Job } from './job.ts';
 
 /**

@@ -1,8 +1,8 @@
 // Background job that completes interrupted drops. When a user drops waiting tasks, the data API removes their messages
 // and then stores REVOKED results. If it stops or loses Redis in between, this job stores the results.
-import { revokeDropped } from '../dropping/end-drop.ts';
-import { queuesWithOwnResults } from '../observed/own-results.ts';
-import { wireNameOf } from '../observed/routed-queue.ts';
+import { revokeDropped } from './dropping/revoke-dropped.ts';
+import { queuesWithOwnResults } from '../observed/app-result-backend.ts';
+import { wireNameOf } from '../observed/task-queues.ts';
 import type { Job } from './job.ts';
 
 /** A drop that is older than this counts as abandoned. The data API needs only a fraction of a second for one. */

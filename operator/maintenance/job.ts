@@ -2,11 +2,11 @@
 // connection, or both. `operator/maintenance/jobs.ts` lists the jobs, and `operator/maintenance/run-jobs.ts` schedules
 // them.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { FindingSink } from '../connections/connection-board.ts';
+import type { FindingSink } from '../connections/connection-findings.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
-import type { CostTrackers } from '../cost/open-costs.ts';
-import type { DepthChange } from '../depths/depths.ts';
+import type { CostTrackers } from '../reporting/cost/open-costs.ts';
+import type { DepthChange } from './depths/depths.ts';
 import type { RememberedQueues } from './remembered-queues.ts';
 
 /** The dependencies that jobs get for one term as leader. */

@@ -3,7 +3,7 @@ import { ORPHANED_SECONDS } from '#io/brokers/broker-keys.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { connectionKeyOf } from '../connections/connection-state.ts';
 import { isEndedPod } from '../observed/pod-facts.ts';
-import { wireNameOf } from '../observed/routed-queue.ts';
+import { wireNameOf } from '../observed/task-queues.ts';
 import type { Job } from './job.ts';
 
 const intervalMs = 3_600_000;

@@ -2,10 +2,10 @@
 // status and the other jobs read them. Idle connections are polled more cheaply and less often.
 import { defined } from '#core/base/defined.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
-import type { DepthReading } from '../depths/depth-reading.ts';
-import type { DepthChange } from '../depths/depths.ts';
-import { hasNewUnsorted } from '../depths/keyed-queues.ts';
-import { wireNamesOf } from '../observed/routed-queue.ts';
+import type { DepthReading } from './depths/depth-reading.ts';
+import type { DepthChange } from './depths/depths.ts';
+import { hasNewUnsorted } from './depths/keyed-queues.ts';
+import { wireNamesOf } from '../observed/task-queues.ts';
 import type { Job, JobDeps } from './job.ts';
 
 /** With more connections than this, idle ones are polled less often, but at least once a second. */

@@ -2,8 +2,8 @@
 // status of TaskQueues.
 import { errorText } from '#core/base/error-text.ts';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
-import { inFlightOf, type DepthReading } from '../depths/depth-reading.ts';
-import { wireNamesOf } from '../observed/routed-queue.ts';
+import { inFlightOf, type DepthReading } from './depths/depth-reading.ts';
+import { wireNamesOf } from '../observed/task-queues.ts';
 import type { Job } from './job.ts';
 
 /** Queue settings rarely change, and no work waits for them. */

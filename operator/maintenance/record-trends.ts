@@ -9,7 +9,7 @@ import {
   type Measure,
   type Sample,
 } from '#core/trends/measures.ts';
-import { minuteMs } from '#core/trends/trend-text.ts';
+import { minuteMs } from '#core/trends/trend-codec.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
 import { servingGroup } from '../observed/object-groups.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';

@@ -1,6 +1,6 @@
 // Background job that moves messages whose countdown or eta has passed from the schedule in Redis to their queues.
 // Workers do this too, but a pool at zero has none, and only scales up for messages that are in the queue.
-import { wireNameOf } from '../observed/routed-queue.ts';
+import { wireNameOf } from '../observed/task-queues.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 
 const failures = {

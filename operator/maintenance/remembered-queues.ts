@@ -10,8 +10,8 @@ import type { Config } from '../config.ts';
 import type { ConnectionRegistry } from '../connections/connection-registry.ts';
 import { connectionKeyOf, failureOf, type ConnectionRef } from '../connections/connection-state.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
-import { queuesOf, wireNameOf } from '../observed/routed-queue.ts';
-import type { Partition } from '../shares/share.ts';
+import { queuesOf, wireNameOf } from '../observed/task-queues.ts';
+import type { Partition } from '../partitions/partition.ts';
 
 interface ConfigMap extends KubeObject {
   /** Maps `<namespace>_<connection>` to the wire names of its queues, one per line. */

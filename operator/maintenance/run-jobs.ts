@@ -1,14 +1,14 @@
 // The scheduler of the leader's background jobs. It starts an instance of each job when a connection opens, runs it on
 // its timer and on each reading of queue depths, and stops it when the connection closes or the term ends.
 import { DueTimer } from '#io/brokers/due-timer.ts';
-import type { FindingSink } from '../connections/connection-board.ts';
+import type { FindingSink } from '../connections/connection-findings.ts';
 import {
   connectionKeyOf,
   failureOf,
   type ConnectionRef,
   type OpenConnection,
 } from '../connections/connection-state.ts';
-import { queuesOf } from '../observed/routed-queue.ts';
+import { queuesOf } from '../observed/task-queues.ts';
 import type { ConnectionWork, Failure, Job, JobDeps, JobScope, Work } from './job.ts';
 
 type Jobs = Readonly<Record<string, Job>>;

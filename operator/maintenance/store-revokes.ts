@@ -2,7 +2,7 @@
 // pool at zero would miss them and run the task later.
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { QueueActivity } from '#io/brokers/schedule.ts';
-import type { DepthReading } from '../depths/depth-reading.ts';
+import type { DepthReading } from './depths/depth-reading.ts';
 import type { Job } from './job.ts';
 
 /**

@@ -1,9 +1,9 @@
 // Applies `records.maxAge` to the records that workers write: logs, and the names of recent runs. The operator trims attempts,
 // costs and past runs as it writes them.
-import { TaskLogStore } from '#io/logs/kept-logs.ts';
-import { forgetRunNames } from '#io/objectless/redis/redis-objectless-store.ts';
+import { TaskLogStore } from '#io/logs/log-store.ts';
+import { forgetRunNames } from '#io/canvas-runs/redis/redis-canvas-run-store.ts';
 import { tombstoneSeconds } from '#io/runs/run-keys.ts';
-import { runOwnerOf } from '../engines/retention-on-redis.ts';
+import { runOwnerOf } from '../engine/registry/retention-on-redis.ts';
 import type { Job } from './job.ts';
 
 export const trimRecords: Job = ({ config: { recordsMaxAgeMs: maxAgeMs }, nowMs }) => {

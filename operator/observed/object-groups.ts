@@ -2,7 +2,7 @@
 // related objects, such as the pools of a queue, without scanning all objects.
 //
 // Each namespace is a group under its own name. The names of all other groups contain a colon, which no namespace does.
-import { promotionOriginOf } from '#core/resources/objectless-run.ts';
+import { promotionOriginOf } from '#core/resources/stored-canvas-run.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';

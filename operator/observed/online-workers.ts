@@ -1,6 +1,6 @@
 // Tracks in which pods of a WorkerPool a worker has come online, meaning that it has reported to the broker. Only those
 // pods count as ready, because Kubernetes reports the pods of older releases as ready as soon as their container runs.
-import type { PodFacts } from '../conditions/pool-pods.ts';
+import type { PodFacts } from '../conditions/pod-facts.ts';
 
 interface ObservedPods {
   readonly pods: readonly PodFacts[];

@@ -1,7 +1,7 @@
 // Pure functions that read a worker Pod: whether it is scheduled, ready or finished, and why its containers fail. Pool
 // conditions and scaling use them.
 import { defined } from '#core/base/defined.ts';
-import type { PodFacts } from '../conditions/pool-pods.ts';
+import type { PodFacts } from '../conditions/pod-facts.ts';
 import type { ContainerStatus, ObservedCondition, Pod, TerminatedState } from './observed-objects.ts';
 
 /** The status of the worker's container. An injected container may come first in the list. */

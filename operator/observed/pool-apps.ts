@@ -5,7 +5,7 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { PoolApps } from '#io/brokers/declared-tasks.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
-import { imageOf, isSpecPending, queuesServed, type WorkerGroupDeps } from './crews.ts';
+import { imageOf, isSpecPending, queuesServed, type WorkerGroupDeps } from './worker-groups.ts';
 import type { Pod } from './observed-objects.ts';
 import { isLivePod } from './pod-facts.ts';
 

@@ -5,7 +5,7 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { PoolProblem } from '../conditions/pool-ready-facts.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
-import { wireNameOf } from './routed-queue.ts';
+import { wireNameOf } from './task-queues.ts';
 
 /** The queues that a pool serves: their one connection, and their broker names. */
 export interface PoolQueues {

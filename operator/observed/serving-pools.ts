@@ -2,7 +2,7 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { servingGroup } from './object-groups.ts';
 import type { Reflectors } from './reflectors.ts';
-import { queuesOnWire, wireNameOf } from './routed-queue.ts';
+import { queuesOnWire, wireNameOf } from './task-queues.ts';
 
 /** The distinct WorkerPools that list any of these TaskQueues. */
 export function poolsNaming(

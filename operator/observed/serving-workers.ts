@@ -2,7 +2,7 @@
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
-import { isLive, queuesOnWire, wireNameOf } from './routed-queue.ts';
+import { isLive, queuesOnWire, wireNameOf } from './task-queues.ts';
 import type { Reflectors } from './reflectors.ts';
 import { poolsNaming } from './serving-pools.ts';
 

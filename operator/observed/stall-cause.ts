@@ -1,14 +1,14 @@
 // Diagnoses why no worker takes messages from a stalled queue, such as that it is paused, has no WorkerPool, or its
 // pool is stuck. The status of the TaskQueue and of its Workflows shows the cause.
-import { queueBlockersOf } from '#core/why/cause.ts';
-import { faultInConditions } from '#core/why/pool-stop.ts';
-import type { QueueCause } from '#core/why/shown-cause.ts';
-import { combineWhys } from '#core/why/together.ts';
+import { queueBlockersOf } from '#core/why/queue-cause.ts';
+import { faultInConditions } from '#core/why/pool-blockers.ts';
+import type { QueueCause } from '#core/why/cause-in-status.ts';
+import { combineWhys } from '#core/why/combine-explanations.ts';
 import { type PoolFault, type ObservedPool } from '#core/why/why.ts';
 import { keyOf } from '#io/kube/object.ts';
-import type { StalledQueue } from '../depths/stalled-queues.ts';
+import type { StalledQueue } from '../maintenance/depths/stalled-queues.ts';
 import type { Reflectors } from './reflectors.ts';
-import { queuesOnWire } from './routed-queue.ts';
+import { queuesOnWire } from './task-queues.ts';
 import { poolsNaming } from './serving-pools.ts';
 import type { StuckPools } from './stuck-pools.ts';
 

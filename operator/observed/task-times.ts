@@ -7,7 +7,7 @@ import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { keyOf, nameOf } from '#io/kube/object.ts';
 import { connectionKeyOf } from '../connections/connection-state.ts';
-import type { Depths } from '../depths/depths.ts';
+import type { Depths } from '../maintenance/depths/depths.ts';
 import { podUidGroup, poolKeyOf, type Reflectors } from './reflectors.ts';
 
 type Reports = ReadonlyMap<string, WorkDone>;

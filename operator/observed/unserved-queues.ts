@@ -2,7 +2,7 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import type { Reflectors } from './reflectors.ts';
-import { isLive, queuesOnWire } from './routed-queue.ts';
+import { isLive, queuesOnWire } from './task-queues.ts';
 import { poolsNaming } from './serving-pools.ts';
 
 interface BrokerQueueRef {

@@ -1,12 +1,12 @@
 // The dependencies shared by the classes that start, audit and take over a connection's worker-driven runs (small
 // canvases whose workers send each next step themselves). A scope lasts as long as the connection's engine is open.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { CanvasRunStore } from '#io/objectless/objectless-store.ts';
+import type { CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
-import type { LiveCanvasRuns } from '../objectless/live-shelf.ts';
-import type { CanvasRunOptions } from '../objectless/objectless-options.ts';
-import { queuesOf } from '../observed/routed-queue.ts';
-import type { RunEngine } from '../runs/run-engine.ts';
+import type { LiveCanvasRuns } from './canvas-runs/live-canvas-runs.ts';
+import type { CanvasRunOptions } from './canvas-runs/canvas-run-options.ts';
+import { queuesOf } from '../observed/task-queues.ts';
+import type { RunEngine } from '../engine/run-engine.ts';
 import type { ReadingContext } from './recorded-run.ts';
 
 export interface AuditScope extends Pick<

@@ -5,12 +5,12 @@ import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { RecordStore, StoredRule } from '#io/sent-canvases/record-store.ts';
-import type { CanvasPorts } from '../controllers/canvas/canvas-ports.ts';
-import { CeleryQueues } from '../controllers/canvas/celery-queues.ts';
+import type { CanvasPorts } from './intake/canvas-ports.ts';
+import { CeleryQueues } from './intake/celery-queues.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
-import { connectionTagOf } from '../objectless/objectless-uid.ts';
+import { connectionTagOf } from './canvas-runs/canvas-run-uid.ts';
 import { poolAppsOn } from '../observed/pool-apps.ts';
-import { queuesOf, routedQueueOf, wireNameOf } from '../observed/routed-queue.ts';
+import { queuesOf, routedQueueOf, wireNameOf } from '../observed/task-queues.ts';
 import { allowsWorkerDriver, drivenQueuesOf } from './driven-queues.ts';
 
 /**

@@ -4,9 +4,9 @@ import { defined } from '#core/base/defined.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { DrivenQueue } from '#core/sent-canvases/direct-rule.ts';
-import { queuesWithOwnResults } from '../observed/own-results.ts';
+import { queuesWithOwnResults } from '../observed/app-result-backend.ts';
 import { appOf } from '../observed/pool-apps.ts';
-import { isLive } from '../observed/routed-queue.ts';
+import { isLive } from '../observed/task-queues.ts';
 
 /** Keyed by the names of the TaskQueues. `pools` are all WorkerPools of their namespace. */
 export function drivenQueuesOf(

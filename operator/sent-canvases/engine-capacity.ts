@@ -2,7 +2,7 @@
 // operator's memory there, so runs beyond its capacity wait in Redis. Each queue may always have some runs in the
 // engine, so that runs which wait for one queue never block those of another.
 import type { BacklogEntry } from '#io/sent-canvases/record-store.ts';
-import type { LiveCanvasRuns } from '../objectless/live-shelf.ts';
+import type { LiveCanvasRuns } from './canvas-runs/live-canvas-runs.ts';
 
 /** The backlog queue of runs that the engine will end soon, such as failed ones. No real queue has this name. */
 export const ENDING = '';

@@ -1,13 +1,13 @@
 // Converts the Redis record of a worker-driven run into the Workflow that it would have, with its plan and its state.
 // The operator uses this for takeovers and for the history, and the data API to show the run.
-import { decodeAttemptEvent } from '#core/attempts/attempt-note.ts';
+import { decodeAttemptEvent } from '#core/attempts/attempt-event.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
-import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import {
@@ -19,14 +19,14 @@ import {
 import { encodedIdOf, finalSteps, lastClaimAtMs, wireIdOf } from '#core/sent-canvases/run-record.ts';
 import type { RecordedStep, RunRecord } from '#core/sent-canvases/run-record.ts';
 import { statusOfStored, type StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
-import { observeResult } from '#core/workflow/decide/observe-meta.ts';
-import { isAttemptActive } from '#core/workflow/decide/observe-note.ts';
+import { observeResult } from '#core/workflow/decide/observe-result.ts';
+import { isAttemptActive } from '#core/workflow/decide/observe-attempt-event.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
-import { readCanvas } from '../controllers/canvas/read-canvas.ts';
+import { readCanvas } from './intake/read-canvas.ts';
 import { sentPlanOf } from '../controllers/workflow/workflow-plan.ts';
-import { newRunOf } from '../objectless/new-run.ts';
-import { wireNameOf } from '../observed/routed-queue.ts';
+import { newRunOf } from './canvas-runs/new-run.ts';
+import { wireNameOf } from '../observed/task-queues.ts';
 
 export interface ReadingContext {
   readonly ref: ConnectionRef;

@@ -1,15 +1,15 @@
 // Records metrics and trace spans for the steps of worker-driven runs, as the engine does for the runs that it drives.
 import { run48Of } from '#core/base/task-id.ts';
-import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import { encodedIdOf, isSent, sentAtMsOf, type RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
 import { errorTypeOfTask } from '#core/telemetry/error-types.ts';
 import { taskOutcomeOf } from '#core/telemetry/telemetry.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
 import { settingsOf } from '../controllers/workflow/workflow-settings.ts';
-import { wireNameOf } from '../observed/routed-queue.ts';
-import type { RunPorts } from '../runs/ports/run-ports.ts';
-import { RunTrace } from '../runs/run/run-trace.ts';
+import { wireNameOf } from '../observed/task-queues.ts';
+import type { RunPorts } from '../engine/ports/run-ports.ts';
+import { RunTrace } from '../engine/run/run-trace.ts';
 import type { ReadingContext } from './recorded-run.ts';
 
 /** Call it once for each run, when it has finished or the engine has taken it over. */

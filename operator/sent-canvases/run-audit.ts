@@ -5,14 +5,14 @@
 // repeated.
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import { backlogQueueOf, auditRecord, type RecordVerdict } from '#core/sent-canvases/audit-verdict.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { BacklogEntry, RecordPoll, RecordCounts } from '#io/sent-canvases/record-store.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
-import { sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
-import { queuesOf, wireNameOf } from '../observed/routed-queue.ts';
-import { LegacyRunAdopter } from './adopt-released.ts';
+import { sentCanvasOf } from './intake/canvas-workflow.ts';
+import { queuesOf, wireNameOf } from '../observed/task-queues.ts';
+import { LegacyRunAdopter } from './adopt-legacy-runs.ts';
 import { canvasQueuesOf, type AuditScope } from './audit-scope.ts';
 import { ENDING, EngineCapacity } from './engine-capacity.ts';
 import { RunFinisher } from './finish-runs.ts';

@@ -101,7 +101,7 @@ def _indexes_of(steps: Steps) -> dict[Call, int] | None:
                 indexes[each] = count
                 count += 1
             count += len(call.errbacks)
-        # A header gets a copy of each errback of its body (`core/from-celery/place-errbacks.ts`).
+        # A header gets a copy of each errback of its body (`core/from-celery/relocate-errbacks.ts`).
         body = steps[at + 1] if isinstance(step, Group) and at + 1 < len(steps) else None
         count += len(body.errbacks) if isinstance(body, Call) else 0
     return indexes if count <= shared.MAX_ELEMENTS else None

@@ -1,6 +1,6 @@
 """Keeps the place of its key, and its uniqueness, for a task that is acknowledged before it has run.
 
-A place counts while the books have the tag of its message (`io/brokers/key-lines/turns.lua`). Such a tag moves into a
+A place counts while the books have the tag of its message (`io/brokers/keyed-queues/round-robin.lua`). Such a tag moves into a
 set instead, which expires with the lease. Only messages of queues with `perKey` or `unique` get there.
 """
 

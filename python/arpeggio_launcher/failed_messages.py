@@ -1,6 +1,6 @@
 """Keeps the message of a failed task as a dead letter, if its TaskQueue asks for that or the task is unknown.
 
-`core/execution/failed-letter.ts` has the same rule. The letter is written before the message is acknowledged.
+`core/execution/failed-dead-letter.ts` has the same rule. The letter is written before the message is acknowledged.
 """
 
 from __future__ import annotations

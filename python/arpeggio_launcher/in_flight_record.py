@@ -1,7 +1,7 @@
 """The books: the keys in Redis in which one start of a container notes the messages that it holds.
 
 The name of the books is in a list before the worker takes its first message. So the operator can return exactly what a
-vanished pod had (`io/brokers/redis/celery-books.ts`). With Redis as broker, `on_redis/held_messages.py` writes the
+vanished pod had (`io/brokers/redis/unacked-sets.ts`). With Redis as broker, `on_redis/held_messages.py` writes the
 entries, and `app_settings.py` gives kombu these keys. With RabbitMQ, `on_rabbitmq/rabbit_record.py` writes them.
 """
 

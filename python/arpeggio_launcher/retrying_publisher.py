@@ -2,7 +2,7 @@
 
 Celery gives up after some attempts, and then fails the task that has just succeeded. Here the sender waits as long as
 it takes. With RabbitMQ it soon leaves the message in Redis instead, and the operator sends it
-(`io/brokers/rabbitmq/send-back.ts`). So the task ends, and neither its time limit nor the end of its pod loses the
+(`io/brokers/rabbitmq/republish.ts`). So the task ends, and neither its time limit nor the end of its pod loses the
 message.
 """
 

@@ -1,4 +1,4 @@
-"""Whether calls fit the tasks of an app. `cli/check/app-answer.ts` has the fields."""
+"""Whether calls fit the tasks of an app. `cli/check/inspect-app.ts` has the fields."""
 
 from __future__ import annotations
 

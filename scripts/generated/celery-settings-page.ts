@@ -1,6 +1,6 @@
 // Generates docs/celery/celery-settings.md, which says what a Celery pool does with each Celery setting and worker
 // option, from the tables in `core/celery/settings`.
-import { celeryReleases } from '#core/celery/launcher-terms.ts';
+import { celeryReleases } from '#core/celery/launcher-protocol.ts';
 import { appSettings } from '#core/celery/settings/app-settings.ts';
 import type { SettingVerdict } from '#core/celery/settings/verdict.ts';
 import { workerOptions } from '#core/celery/settings/worker-options.ts';

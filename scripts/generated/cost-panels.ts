@@ -1,4 +1,4 @@
-// The panels in the Cost row of the Grafana dashboard (`grafana-board.ts`): GPU and slot hours by namespace and task.
+// The panels in the Cost row of the Grafana dashboard (`grafana-dashboard.ts`): GPU and slot hours by namespace and task.
 
 /** `namespaceMatcher` is the PromQL matcher for the selected namespaces. */
 export function costPanels(namespaceMatcher: string) {

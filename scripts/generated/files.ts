@@ -15,7 +15,7 @@ import { buildResolvingExpression } from '#core/resources/templates/resolving-ex
 import { mutableSpecKeys } from '#core/resources/workflow.ts';
 import { buildCelerySettingsPage } from './celery-settings-page.ts';
 import { buildChartReadme } from './chart-readme.ts';
-import { buildGrafanaDashboard } from './grafana-board.ts';
+import { buildGrafanaDashboard } from './grafana-dashboard.ts';
 import { buildLauncherValues, launcherValuesPath } from './launcher-values.ts';
 import { buildLuaScripts, luaScriptsPath } from './lua-scripts.ts';
 import { buildMetricsPage } from './metrics-page.ts';

@@ -1,8 +1,8 @@
 // Generates the Python module with the constants that the launcher of Celery workers shares with the TypeScript code:
 // Redis keys, message headers, limits and Lua scripts. Each value is thereby defined only once.
-import { eventTtlMs, eventLimits, eventTimes, replacesHeader } from '#core/attempts/attempt-note.ts';
+import { eventTtlMs, eventLimits, eventTimes, replacesHeader } from '#core/attempts/attempt-event.ts';
 import { openPartsKey, partRanSuffix } from '#core/attempts/open-parts.ts';
-import { addedField, clearedField, followsHeader } from '#core/celery/stand-ins.ts';
+import { addedField, clearedField, followsHeader } from '#core/celery/continuation-placeholders.ts';
 import { awsDomains, defaultAwsDomain } from '#core/connection/aws-hosts.ts';
 import { noIdentityMessage, issuerErrorAdvice, renewKeysBeforeMs } from '#core/connection/pod-identity.ts';
 import { limits } from '#core/base/limits.ts';
@@ -11,13 +11,13 @@ import { binaryHeader, defaultTensorKey } from '#core/celery/binary-value.ts';
 import { streamHeader, listReadLimits } from '#core/celery/streamed-arguments.ts';
 import { copyResultsHeader, copyResultsTask } from '#core/celery/copy-request.ts';
 import { errbackHeader } from '#core/celery/carrier.ts';
-import { describeAppProtocol } from '#core/celery/description-terms.ts';
+import { describeAppProtocol } from '#core/celery/describe-app-protocol.ts';
 import { joinHeader } from '#core/celery/join-header.ts';
 import * as largeValue from '#core/celery/large-value.ts';
 import { heldOnlyArgument } from '#core/celery/inspection.ts';
-import { celeryReleases, unusableImageExitCode } from '#core/celery/launcher-terms.ts';
+import { celeryReleases, unusableImageExitCode } from '#core/celery/launcher-protocol.ts';
 import { mergedHeader, MAX_MERGED_RESULT_BYTES, uniqueHeader, unsharedAdvice } from '#core/celery/merged-call.ts';
-import * as survivor from '#core/celery/running-survivor.ts';
+import * as survivor from '#core/celery/running-primary.ts';
 import { defaultPriorityLists } from '#core/celery/queue-key.ts';
 import { MAX_DEATHS, yieldedHeader } from '#core/celery/redelivery.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
@@ -25,26 +25,26 @@ import { copyField } from '#core/celery/result-copy.ts';
 import { appSettings, replacedBy } from '#core/celery/settings/app-settings.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import * as message from '#core/celery/task-message.ts';
-import * as refusals from '#core/connection/value-store-refusals.ts';
+import * as refusals from '#core/connection/value-store-errors.ts';
 import { valueVolumePath, volumeErrorAdvice } from '#core/connection/value-volume.ts';
 import { routeAttribute } from '#core/from-celery/declared-options.ts';
-import { logLimits } from '#core/logs/kept-log.ts';
+import { logLimits } from '#core/logs/stored-log.ts';
 import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
-import { attemptEventListBytesKey, attemptEventListKey, writeAttemptEventsScript } from '#io/attempts/attempt-record.ts';
+import { attemptEventListBytesKey, attemptEventListKey, writeAttemptEventsScript } from '#io/attempts/attempt-event-writer.ts';
 import { BrokerKeys, ORPHANED_SECONDS, MAX_DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
-import { identityHeaders } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
+import { identityHeaders } from '#io/brokers/rabbitmq/in-flight/call-identity.ts';
 import { deathCauseTimings, unknownCause } from '#core/deaths/death-cause.ts';
 import { CAUSE_FIELD_PREFIX } from '#io/brokers/redis/death-causes.ts';
-import { LAST_REPORT_MEMBER } from '#io/brokers/redis/celery-books.ts';
+import { LAST_REPORT_MEMBER } from '#io/brokers/redis/unacked-sets.ts';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
 import { scheduleScript } from '#io/brokers/redis/schedule-script.ts';
 import { KEY_OVERHEAD_BYTES } from '#io/brokers/redis/scripts.ts';
-import { logKeys } from '#io/logs/kept-logs.ts';
+import { logKeys } from '#io/logs/log-store.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
-import { joinCountsKey } from '#io/values/redis/redis-join-books.ts';
-import { deletionRequestsKey, valueRunsKey, volumeErrorKey, volumeErrorTtlMs } from '#io/values/redis/value-books.ts';
+import { joinCountsKey } from '#io/values/redis/redis-join-counter.ts';
+import { deletionRequestsKey, valueRunsKey, volumeErrorKey, volumeErrorTtlMs } from '#io/values/redis/value-index.ts';
 import { luaOfLauncher, openLinesLua } from './lua-scripts.ts';
 
 export const launcherValuesPath = 'python/arpeggio_launcher/shared_with_operator.py';
@@ -170,7 +170,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     USUAL_AWS_DOMAIN: defaultAwsDomain,
     VOLUME_TROUBLES: volumeErrorAdvice,
   },
-  'The record of attempts (core/attempts/attempt-note.ts). Its keys stand below the prefix of the results.': {
+  'The record of attempts (core/attempts/attempt-event.ts). Its keys stand below the prefix of the results.': {
     RECORD_KEY: attemptEventListKey,
     RECORD_BYTES_KEY: attemptEventListBytesKey,
     RESULT_KEY: resultKeyPrefix,
@@ -196,7 +196,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     MOST_WAITING_NOTES: eventLimits.waiting,
     WRITE_NOTES_LUA: writeAttemptEventsScript,
   },
-  'The logs of attempts (core/logs/kept-log.ts). Their keys stand below the prefix of the results.': {
+  'The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.': {
     LOG_KEYS: logKeys,
     MOST_LOG_BYTES: logLimits.attemptBytes,
     SAVE_RUNNING_LOGS_MS: logLimits.saveRunningMs,

@@ -8,12 +8,12 @@ import {
   REPLACEMENT_LEASE_MS,
   replacedCallsHeader,
   PRIMARY_POLL_MS,
-} from '#core/celery/running-survivor.ts';
+} from '#core/celery/running-primary.ts';
 import { unstartedHeader, yieldedHeader } from '#core/celery/redelivery.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import { deathsHeader, keyHeader } from '#core/celery/task-message.ts';
-import { markLength } from '#core/queue-contents/content-name.ts';
-import { logLimits } from '#core/logs/kept-log.ts';
+import { markLength } from '#core/queue-contents/entry-name.ts';
+import { logLimits } from '#core/logs/stored-log.ts';
 import { ignoredHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
 import {
@@ -33,16 +33,16 @@ export const luaScriptsPath = 'io/brokers/lua-scripts.ts';
 
 /** The scripts that both runtimes call. `requeue` is `handBackLua` in TypeScript and `HAND_BACK_LUA` in Python. */
 const shared: Readonly<Record<string, string>> = {
-  takeFromRabbit: 'io/brokers/rabbitmq/held-messages/take.lua',
-  finishOnRabbit: 'io/brokers/rabbitmq/held-messages/finish.lua',
-  keepOnRabbit: 'io/brokers/rabbitmq/held-messages/keep.lua',
-  parkFromRabbit: 'io/brokers/rabbitmq/held-messages/park.lua',
-  takeFromRedis: 'io/brokers/redis/held-messages/take.lua',
-  listTags: 'io/brokers/redis/held-messages/list-tags.lua',
-  requeue: 'io/brokers/redis/held-messages/hand-back.lua',
-  endUnique: 'io/brokers/key-lines/end-unique.lua',
-  pollSurvivor: 'io/brokers/key-lines/poll-survivor.lua',
-  revokeUnique: 'io/brokers/key-lines/revoke-unique.lua',
+  takeFromRabbit: 'io/brokers/rabbitmq/in-flight/claim.lua',
+  finishOnRabbit: 'io/brokers/rabbitmq/in-flight/finish.lua',
+  keepOnRabbit: 'io/brokers/rabbitmq/in-flight/restore-record.lua',
+  parkFromRabbit: 'io/brokers/rabbitmq/in-flight/park.lua',
+  takeFromRedis: 'io/brokers/redis/in-flight/claim.lua',
+  listTags: 'io/brokers/redis/in-flight/list-tags.lua',
+  requeue: 'io/brokers/redis/in-flight/requeue.lua',
+  endUnique: 'io/brokers/keyed-queues/end-unique.lua',
+  pollSurvivor: 'io/brokers/keyed-queues/poll-primary.lua',
+  revokeUnique: 'io/brokers/keyed-queues/revoke-unique.lua',
   countJoined: 'io/values/redis/count-joined.lua',
   writeLogs: 'io/logs/write-logs.lua',
   claimSteps: 'io/sent-canvases/redis/claim.lua',
@@ -61,32 +61,32 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   searchList: 'io/brokers/redis/search-list.lua',
   searchQueue: 'io/brokers/redis/waiting/search-queue.lua',
   searchSchedule: 'io/brokers/redis/waiting/search-schedule.lua',
-  searchParked: 'io/brokers/key-lines/search-parked.lua',
-  purgeParked: 'io/brokers/key-lines/purge-parked.lua',
-  countParked: 'io/brokers/key-lines/count-parked.lua',
-  countKeys: 'io/brokers/key-lines/count-keys.lua',
-  findCycles: 'io/brokers/key-lines/find-cycles.lua',
+  searchParked: 'io/brokers/keyed-queues/search-parked.lua',
+  purgeParked: 'io/brokers/keyed-queues/purge-parked.lua',
+  countParked: 'io/brokers/keyed-queues/count-parked.lua',
+  countKeys: 'io/brokers/keyed-queues/count-keys.lua',
+  findCycles: 'io/brokers/keyed-queues/find-cycles.lua',
   scheduleFunctions: 'io/brokers/redis/schedule-functions.lua',
   markRevoked: 'io/brokers/revokes/mark-revoked.lua',
   revokeParked: 'io/brokers/revokes/revoke-parked.lua',
   discards: 'io/brokers/revokes/discards.lua',
   expireRevokes: 'io/brokers/revokes/expire-revokes.lua',
-  tendLines: 'io/brokers/key-lines/tend-lines.lua',
-  linesById: 'io/brokers/key-lines/by-id.lua',
+  tendLines: 'io/brokers/keyed-queues/maintain-key-queues.lua',
+  linesById: 'io/brokers/keyed-queues/parked-by-id.lua',
   unpark: 'io/brokers/rabbitmq/parking/unpark.lua',
-  ring: 'io/brokers/redis/ring.lua',
+  ring: 'io/brokers/redis/wake-worker.lua',
   boundedWrites: 'io/redis/bounded-writes.lua',
   reserve: 'io/redis/reserve.lua',
-  writeObjectless: 'io/objectless/redis/write.lua',
+  writeObjectless: 'io/canvas-runs/redis/write.lua',
   readRecords: 'io/sent-canvases/redis/read.lua',
   pollRecords: 'io/sent-canvases/redis/poll.lua',
   freezeRecord: 'io/sent-canvases/redis/freeze.lua',
   deferRecord: 'io/sent-canvases/redis/defer.lua',
   finishRecords: 'io/sent-canvases/redis/finish.lua',
   requestOfRecord: 'io/sent-canvases/redis/request.lua',
-  trimObjectless: 'io/objectless/redis/trim.lua',
-  askObjectless: 'io/objectless/redis/ask.lua',
-  readObjectless: 'io/objectless/redis/read.lua',
+  trimObjectless: 'io/canvas-runs/redis/trim.lua',
+  askObjectless: 'io/canvas-runs/redis/submit-request.lua',
+  readObjectless: 'io/canvas-runs/redis/read.lua',
   replaceCopies: 'io/runs/redis/retention/replace-copies.lua',
   releaseReferences: 'io/runs/redis/retention/release-references.lua',
   readRunTexts: 'io/runs/redis/retention/read-texts.lua',
@@ -102,7 +102,7 @@ const ofTypeScript: Readonly<Record<string, string>> = {
 
 /** What only the launcher needs. */
 const ofLauncher: Readonly<Record<string, string>> = {
-  recordOnRabbit: 'io/brokers/rabbitmq/held-messages/record.lua',
+  recordOnRabbit: 'io/brokers/rabbitmq/in-flight/record-batch.lua',
   storeIfFree: 'io/results/redis/store-if-free.lua',
   storeIfUnchanged: 'io/results/redis/store-if-unchanged.lua',
 };
@@ -190,5 +190,5 @@ function byPythonNames(paths: Readonly<Record<string, string>>): Readonly<Record
 
 /** The part that several scripts of the launcher include. */
 export function openLinesLua(): string {
-  return scriptIn(join(ROOT, 'io/brokers/key-lines/open-lines.lua'));
+  return scriptIn(join(ROOT, 'io/brokers/keyed-queues/open-key-queues.lua'));
 }

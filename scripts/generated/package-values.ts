@@ -6,7 +6,7 @@ import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import { keyHeader } from '#core/celery/task-message.ts';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
-import { maxUncollapsedGroupSize } from '#core/from-celery/fold-members.ts';
+import { maxUncollapsedGroupSize } from '#core/from-celery/collapse-groups.ts';
 import { RULE_CACHE_MS } from '#core/sent-canvases/direct-rule.ts';
 import { canvasHeader, ignoredResultsHeader, preparedOption } from '#core/sent-canvases/step-claim.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';

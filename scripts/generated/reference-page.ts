@@ -4,7 +4,7 @@ import { resourceKinds, resourceNames, type ResourceKind } from '#core/resources
 import { connectionKeys, connectionSecretType } from '#core/connection/connection.ts';
 import { buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
-import { isPatternRule } from '#core/resources/crd/worded-schema.ts';
+import { isPatternRule } from '#core/resources/crd/pattern-messages.ts';
 import { beatSendingReasons } from '#core/resources/beat-sending-reasons.ts';
 import {
   failureTypes,

@@ -22,7 +22,7 @@ import { taskSummarySchema } from '#core/resources/queue-contents/task-summary.t
 import { taskWorkerSchema } from '#core/resources/queue-contents/task-worker.ts';
 import { workflowProgressSchema } from '#core/resources/queue-contents/workflow-progress.ts';
 import { workflowTaskSchema } from '#core/resources/queue-contents/workflow-task.ts';
-import { commandOptions } from '#cli/command.ts';
+import { commandOptions } from '#cli/parse-command.ts';
 import { subcommands } from '#cli/kubectl/subcommands.ts';
 import { ROOT } from '../command.ts';
 import { exportedNames } from './exported-names.ts';

@@ -4,20 +4,20 @@ import { revokeRequest } from '#core/celery/control-message.ts';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { parseConnection, type Connection } from '#core/connection/connection.ts';
-import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '#io/brokers/keyed-queues/redis-key-queues.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import type { BrokerOptions } from '../client-options.ts';
-import { parseStoredResult } from '../stored-reading.ts';
+import { parseStoredResult } from '../parse-stored-result.ts';
 import type { ResultSnapshot, Sending, Transport } from '../transport.ts';
 import { messageOf, type ClientMessage } from './client-message.ts';
 import { ClientRedis } from './client-redis.ts';
 import { DirectSender } from './direct-sender.ts';
-import { CallBatcher } from '#io/redis/joined-calls.ts';
+import { CallBatcher } from '#io/redis/call-batcher.ts';
 import { RabbitSender } from './rabbit-sender.ts';
 import { RedisSender } from './redis-sender.ts';
-import { ResultSubscriptions } from './result-notices.ts';
+import { ResultSubscriptions } from './result-subscriptions.ts';
 
 /** Throws `TypeError` if the options are not a valid connection. */
 export function openBroker({ canvasQueue = 'workflows', ...keys }: BrokerOptions): Transport {

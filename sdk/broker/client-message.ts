@@ -8,7 +8,7 @@ import { limits } from '#core/base/limits.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { headerFields } from '#core/celery/client-headers.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { runTask } from '#core/from-celery/judge-message.ts';
+import { runTask } from '#core/from-celery/classify-canvas-message.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import { runningTaskId } from '#worker/tasks/running-task-id.ts';
 import {

@@ -4,7 +4,7 @@ import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { RabbitInspector } from '#io/brokers/rabbitmq/rabbit-questions.ts';
+import { RabbitInspector } from '#io/brokers/rabbitmq/rabbit-inspector.ts';
 
 /** A client only broadcasts and expects no replies, so it need not track the workers. */
 const noWorkers = {

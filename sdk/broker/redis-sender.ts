@@ -3,12 +3,12 @@
 import type { Connection } from '#core/connection/connection.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { sendFromClientLua } from '#io/brokers/lua-scripts.ts';
-import { withBrokerErrors } from '#io/brokers/redis/answered.ts';
+import { withBrokerErrors } from '#io/brokers/redis/broker-errors.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { redisScript } from '#io/redis/redis-script.ts';
 import type { ClientMessage } from './client-message.ts';
 import type { ClientRedis } from './client-redis.ts';
-import { CallBatcher } from '#io/redis/joined-calls.ts';
+import { CallBatcher } from '#io/redis/call-batcher.ts';
 
 const sendFromClient = redisScript(sendFromClientLua);
 

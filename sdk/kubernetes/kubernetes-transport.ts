@@ -21,10 +21,10 @@ import { createObject, deleteObject, patchSpec, readObject } from '#io/kube/verb
 import { unknownOption } from '../call-options.ts';
 import { hasOption } from '../canvas-node.ts';
 import type { KubernetesOptions } from '../client-options.ts';
-import { parseStoredResult } from '../stored-reading.ts';
+import { parseStoredResult } from '../parse-stored-result.ts';
 import type { ResultSnapshot, Sending, Transport } from '../transport.ts';
 import { objectOf, workflowOf, type TaskQueueOf, type WorkflowObject } from '../workflow-object.ts';
-import { readTask, readWorkflow } from './workflow-reading.ts';
+import { readTask, readWorkflow } from './workflow-result.ts';
 
 const knownOptions = ['namespace', 'kubeconfig', 'context'];
 const taskResults = { group: dataApiGroup, version: dataApiVersion, plural: 'taskresults', kind: 'TaskResult' };

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { limits } from '#core/base/limits.ts';
 import type { Redis } from 'ioredis';
 import { messageId } from '#io/brokers/message-text.ts';
-import { heldIds } from '#io/brokers/redis/held-ids.ts';
+import { heldIds } from '#io/brokers/redis/pod-in-flight.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { readdress } from '#io/brokers/redis/readdress.ts';
 import { RedisControl } from '#io/brokers/redis/redis-control.ts';

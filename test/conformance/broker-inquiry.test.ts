@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Broker, Consumer, ControlHandler } from '#io/brokers/broker.ts';
-import type { TaskHolders } from '#io/brokers/census.ts';
+import type { TaskHolders } from '#io/brokers/task-holders.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';

@@ -6,7 +6,7 @@ import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';
 import { CachedValues } from '#io/cache/redis/cached-values.ts';
 import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
-import { ValueIndex } from '#io/values/redis/value-books.ts';
+import { ValueIndex } from '#io/values/redis/value-index.ts';
 import { deleteStaleValues } from '#operator/maintenance/delete-stale-values.ts';
 import { benchOf } from '../support/job-bench.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
-import { markLength } from '#core/queue-contents/content-name.ts';
+import { markLength } from '#core/queue-contents/entry-name.ts';
 import { pruneDeadLetters, resendDeadLetter } from '#io/brokers/redis/dead-letters.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { dropOldDeadLetters } from '#operator/maintenance/drop-old-dead-letters.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
-import { replacedCallsHeader } from '#core/celery/running-survivor.ts';
+import { replacedCallsHeader } from '#core/celery/running-primary.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { endUniqueLua } from '#io/brokers/lua-scripts.ts';

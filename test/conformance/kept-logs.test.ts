@@ -2,8 +2,8 @@ import { ReplyError } from 'ioredis';
 import { expect, onTestFinished, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import { rangeOfRun, rangesOfStep } from '#core/logs/id-ranges.ts';
-import { logLimits, type StoredLog } from '#core/logs/kept-log.ts';
-import { TaskLogStore } from '#io/logs/kept-logs.ts';
+import { logLimits, type StoredLog } from '#core/logs/stored-log.ts';
+import { TaskLogStore } from '#io/logs/log-store.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const redis = redisOfFile();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { StoredLog } from '#core/logs/kept-log.ts';
+import type { StoredLog } from '#core/logs/stored-log.ts';
 import { ORPHANED_SECONDS } from '#io/brokers/broker-keys.ts';
-import { TaskLogStore } from '#io/logs/kept-logs.ts';
+import { TaskLogStore } from '#io/logs/log-store.ts';
 import { renewKeys } from '#io/redis/renew-keys.ts';
 import { keepKeysAlive } from '#operator/maintenance/keep-keys-alive.ts';
 import { trimRecords } from '#operator/maintenance/trim-records.ts';

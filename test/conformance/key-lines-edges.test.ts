@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { markRequeued, markYielded } from '#core/celery/redelivery.ts';
-import { requeue } from '../../worker-image/runtime/hand-back.ts';
+import { requeue } from '../../worker-image/runtime/requeue-unstarted.ts';
 import type { WorkerPorts } from '../../worker-image/runtime/worker-ports.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { call, headerOf, idsOf, openLab, type Rules } from './key-lines-lab.ts';

@@ -4,7 +4,7 @@ import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '#io/brokers/keyed-queues/redis-key-queues.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';

@@ -4,7 +4,7 @@ import type { KubeRequest } from '#io/kube/client.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
-import { patchStatus } from '#io/kube/status.ts';
+import { patchStatus } from '#io/kube/patch-status.ts';
 import { createObject, deleteObject, parseObject, readObject } from '#io/kube/verbs.ts';
 import type { KubeWorld } from './kube-world.ts';
 

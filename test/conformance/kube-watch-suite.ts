@@ -3,7 +3,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
-import { patchStatus } from '#io/kube/status.ts';
+import { patchStatus } from '#io/kube/patch-status.ts';
 import { createObject, deleteObject } from '#io/kube/verbs.ts';
 import { watchObjects, type WatchEvent } from '#io/kube/watch.ts';
 import { aWorkflow } from './kube-objects-suite.ts';

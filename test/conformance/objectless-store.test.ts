@@ -2,14 +2,14 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import {
   recentNameTtlMs,
   type CanvasRunStore,
   type CanvasRunWrite,
   type CanvasRunList,
-} from '#io/objectless/objectless-store.ts';
-import { canvasRunKey, RedisCanvasRunStore } from '#io/objectless/redis/redis-objectless-store.ts';
+} from '#io/canvas-runs/canvas-run-store.ts';
+import { canvasRunKey, RedisCanvasRunStore } from '#io/canvas-runs/redis/redis-canvas-run-store.ts';
 import { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { uniqueHeader } from '#core/celery/merged-call.ts';
-import { ParkedContents } from '#io/brokers/key-lines/parked-contents.ts';
+import { ParkedContents } from '#io/brokers/keyed-queues/parked-contents.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { contentsOnRedis } from '#io/brokers/redis/redis-contents.ts';
 import type { FoundMessage, SearchPosition } from '#io/brokers/waiting-search.ts';

@@ -8,7 +8,7 @@ import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { jobs } from '#operator/maintenance/jobs.ts';
-import { StalledQueues } from '#operator/depths/stalled-queues.ts';
+import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
 import { benchOf } from '../support/job-bench.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 

@@ -4,7 +4,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { Reflector } from '#io/kube/reflector.ts';
 import { resources } from '#io/kube/resource.ts';
-import { patchStatus } from '#io/kube/status.ts';
+import { patchStatus } from '#io/kube/patch-status.ts';
 import { createObject, deleteObject } from '#io/kube/verbs.ts';
 import { aWorkflow, type WorkflowLike } from './kube-objects-suite.ts';
 import type { KubeWorld } from './kube-world.ts';

@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { ConnectionSupervisor } from '#operator/connections/connection-keeper.ts';
+import { ConnectionSupervisor } from '#operator/connections/connection-supervisor.ts';
 import { type ConnectionState, failureOf } from '#operator/connections/connection-state.ts';
 import { startLocalRedis } from '../support/redis-process.ts';
 import type { RunningRedis } from '../support/redis.ts';

@@ -7,7 +7,7 @@ import { BrokerUnavailable, type Settlement } from '#io/brokers/broker.ts';
 import { openRedisConsumer, type RedisConsumerOptions } from '#io/brokers/redis/redis-consumer.ts';
 import type { ResultWrite } from '#io/results/result-store.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
-import { settlementOf } from '#worker/runtime/perform.ts';
+import { settlementOf } from '#worker/runtime/apply-effects.ts';
 
 const metaOf = (id: string, status: string): ResultMeta => ({ id, status, resultText: nullText, dateDone: null });
 

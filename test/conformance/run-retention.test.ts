@@ -6,7 +6,7 @@ import { rootIdOf } from '#core/workflow/publish/message.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunRetention } from '#io/runs/redis/retention/run-retention.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
-import { valueRunsKey } from '#io/values/redis/value-books.ts';
+import { valueRunsKey } from '#io/values/redis/value-index.ts';
 import { collectRuns } from '#operator/maintenance/collect-runs.ts';
 import { benchOf } from '../support/job-bench.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';

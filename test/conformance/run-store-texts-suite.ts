@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RetainedText } from '#core/workflow/state/left-texts.ts';
+import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
 import { begun, json, outbox, request, slot, succeeded } from '../support/run-requests.ts';
 import type { OpenRunStore } from '../support/run-stores.ts';
 

@@ -1,7 +1,7 @@
 /* The scripts that serve a running survivor: the lease of a replacement, pages of merged calls, and revoking for all. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
-import { CANCELLED_LEASE_MS, REPLACEMENT_LEASE_MS } from '#core/celery/running-survivor.ts';
+import { CANCELLED_LEASE_MS, REPLACEMENT_LEASE_MS } from '#core/celery/running-primary.ts';
 import { keyHeader } from '#core/celery/task-message.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { endUniqueLua } from '#io/brokers/lua-scripts.ts';

@@ -3,7 +3,7 @@ import { queueKeySuffixes, prioritySeparator, queueKey } from '#core/celery/queu
 import { encodeTrafficRules, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
-import type { KeyQueuesReading } from '#io/brokers/key-lines/key-lines.ts';
+import type { KeyQueuesReading } from '#io/brokers/keyed-queues/key-queues.ts';
 import * as currentScripts from '#io/brokers/lua-scripts.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
 import { redisScript } from '#io/redis/redis-script.ts';

@@ -4,7 +4,7 @@ import { runInNewContext } from 'node:vm';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { isRevoke, revokeRequest } from '#core/celery/control-message.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
-import { replacedCallsHeader, revokeUniqueCommand } from '#core/celery/running-survivor.ts';
+import { replacedCallsHeader, revokeUniqueCommand } from '#core/celery/running-primary.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { endUniqueLua } from '#io/brokers/lua-scripts.ts';

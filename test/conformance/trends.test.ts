@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { showTrend } from '#core/queue-contents/show-trend.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { poolMeasures, queueMeasures, type Sample } from '#core/trends/measures.ts';
-import { retainedMinutes, pageMinutes } from '#core/trends/trend-text.ts';
+import { retainedMinutes, pageMinutes } from '#core/trends/trend-codec.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
 import { recordTrends } from '#operator/maintenance/record-trends.ts';
 import { HandClock } from '../support/hand-clock.ts';

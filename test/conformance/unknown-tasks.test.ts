@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Redis } from 'ioredis';
 import { storeTaskLocations, queryTaskLocation } from '#io/brokers/redis/unknown-tasks.ts';
-import type { StoreTaskLocations, TaskLocationStatus, UnknownTask } from '#io/brokers/task-places.ts';
-import { claimDatabase } from '#io/redis/claim.ts';
+import type { StoreTaskLocations, TaskLocationStatus, UnknownTask } from '#io/brokers/task-locations.ts';
+import { claimDatabase } from '#io/redis/database-claim.ts';
 import type { UnknownTaskReport } from '#io/brokers/broker-depths.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { MemoryInquiries } from '../../tools/simulation/stores/memory-inquiries.ts';

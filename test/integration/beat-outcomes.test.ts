@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import type { AttemptEvent } from '#core/attempts/attempt-note.ts';
+import type { AttemptEvent } from '#core/attempts/attempt-event.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { BeatEntry } from '#core/resources/beat-status.ts';
-import { AttemptEventWriter } from '#io/attempts/attempt-record.ts';
-import { runAggregationPass } from '#io/attempts/fold-turn.ts';
-import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
-import { AttemptEventReader } from '#io/attempts/record-turns.ts';
+import { AttemptEventWriter } from '#io/attempts/attempt-event-writer.ts';
+import { runAggregationPass } from '#io/attempts/aggregation-pass.ts';
+import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
+import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import { BeatOutcomes } from '#operator/controllers/beat/beat-outcomes.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 

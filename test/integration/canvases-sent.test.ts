@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { RedisInspector } from '#io/brokers/redis/worker-questions.ts';
+import { RedisInspector } from '#io/brokers/redis/redis-inspector.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { runPython, startCeleryWorker, type CeleryRelease, type CeleryWorker } from '../support/celery.ts';

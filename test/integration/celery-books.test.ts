@@ -11,7 +11,7 @@ import { DeathCauses } from '#io/brokers/redis/death-causes.ts';
 import { readEntries } from '#io/brokers/redis/list-contents.ts';
 import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
-import { requeueLostMessages } from '#operator/maintenance/return-lost-messages.ts';
+import { requeueLostMessages } from '#operator/maintenance/requeue-lost-messages.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { republishPending } from '#io/brokers/rabbitmq/send-back.ts';
+import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
 import { freePorts } from '../../tools/cluster/free-port.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';

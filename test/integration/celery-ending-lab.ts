@@ -1,11 +1,11 @@
 import { dirname } from 'node:path';
 import type { Redis } from 'ioredis';
 import { expect, vi } from 'vitest';
-import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
+import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { attemptEventListKey } from '#io/attempts/attempt-record.ts';
+import { attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';

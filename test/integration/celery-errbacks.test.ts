@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
+import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { addressed } from '../support/celery-canvas/canvas.ts';
 import { celeryOfSuite, celeryReleases } from '../support/celery-of-suite.ts';

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { classifyCanvasMessage } from '#core/from-celery/judge-message.ts';
+import { classifyCanvasMessage } from '#core/from-celery/classify-canvas-message.ts';
 import { chooseDriver } from '#core/sent-canvases/choose-driver.ts';
 import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import { nativeRunOf } from '#core/sent-canvases/native-messages.ts';

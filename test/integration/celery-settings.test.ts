@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'vitest';
 import * as largeValue from '#core/celery/large-value.ts';
-import { celeryReleases } from '#core/celery/launcher-terms.ts';
+import { celeryReleases } from '#core/celery/launcher-protocol.ts';
 import { appSettings } from '#core/celery/settings/app-settings.ts';
 import { workerOptions } from '#core/celery/settings/worker-options.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';

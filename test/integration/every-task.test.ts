@@ -7,7 +7,7 @@ import type { TaskWorker } from '#core/attempts/show/show-worker.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { labelsOfPool } from '#core/resources/worker-labels.ts';
-import { AttemptEventReader } from '#io/attempts/record-turns.ts';
+import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { fillTasks, slowerTask } from '../../tools/bench/fill-tasks.ts';

@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { AttemptEventReader } from '#io/attempts/record-turns.ts';
+import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { addChartAccounts, renderChartSecrets } from '../support/chart-accounts.ts';

@@ -7,7 +7,7 @@ import { showDeadLetter } from '#core/queue-contents/show-dead-letter.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { contentsOnRabbit } from '#io/brokers/rabbitmq/rabbit-contents.ts';
-import { republishPending } from '#io/brokers/rabbitmq/send-back.ts';
+import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { writeRules } from '#io/brokers/redis/write-rules.ts';

@@ -2,7 +2,7 @@ import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { flattenWhy } from '#core/why/together.ts';
+import { flattenWhy } from '#core/why/combine-explanations.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import type { RunningOperator } from '#operator/operator.ts';

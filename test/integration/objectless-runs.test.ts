@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import { controlExchange, encodeControlRequest, revokeRequest } from '#core/celery/control-message.ts';
-import { promotedRunAnnotation } from '#core/resources/objectless-run.ts';
+import { promotedRunAnnotation } from '#core/resources/stored-canvas-run.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { mapCall } from '#core/celery/map-call.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { TaskLogStore } from '#io/logs/kept-logs.ts';
+import { TaskLogStore } from '#io/logs/log-store.ts';
 import { gatesOfFile } from '../support/gates-of-file.ts';
 import { WorkerHarness, type StoredMeta } from '../support/worker-harness.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';

@@ -4,7 +4,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { republishPending } from '#io/brokers/rabbitmq/send-back.ts';
+import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython, type CeleryRelease } from '../support/celery.ts';

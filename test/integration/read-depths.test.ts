@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { queueKeys } from '#core/celery/queue-key.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
-import { readBacklogCounts } from '#io/runs/redis/read-held.ts';
+import { readBacklogCounts } from '#io/runs/redis/read-backlog-counts.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
 
 let server: RunningRedis;

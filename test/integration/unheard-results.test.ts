@@ -4,7 +4,7 @@ import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { RunWorld } from '../scenarios/run-world.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { ValueIndex } from '#io/values/redis/value-books.ts';
+import { ValueIndex } from '#io/values/redis/value-index.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
-import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '#io/brokers/keyed-queues/redis-key-queues.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { runPython } from '../support/celery.ts';
 import { WorkerHarness } from '../support/worker-harness.ts';

@@ -1,8 +1,8 @@
-import type { Route } from '#operator/runs/ports/route.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
-import type { RunEngine } from '#operator/runs/run-engine.ts';
+import type { Route } from '#operator/engine/ports/route.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import type { RunEngine } from '#operator/engine/run-engine.ts';
 import type { OutboxEntry } from '#io/brokers/outbox-entry.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { settle } from '../support/hand-clock.ts';
 import { RunWorld } from './run-world.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { holdingNothing } from '../../tools/simulation/memory-ports.ts';
 import { settle } from '../support/hand-clock.ts';
 import { ran, seen } from './ended-run.ts';

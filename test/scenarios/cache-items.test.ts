@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { defaultCacheLimits } from '#core/cache/cache-entry.ts';
-import { describeCacheUse } from '#core/cache/cache-words.ts';
+import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
 import { cacheOutlooksOf } from '#operator/forecast/cache-outlooks.ts';
 import { cacheKeyOf } from '#io/cache/cache-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';

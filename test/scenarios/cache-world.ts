@@ -1,8 +1,8 @@
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
-import { reportOf } from '#operator/runs/driver/run-report.ts';
-import type { RunEngine } from '#operator/runs/run-engine.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import { reportOf } from '#operator/engine/driver/run-report.ts';
+import type { RunEngine } from '#operator/engine/run-engine.ts';
 import { RunWorld } from './run-world.ts';
 
 /** Runs with names, which share one engine and one cache. */

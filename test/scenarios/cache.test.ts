@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
-import type { RunEngine } from '#operator/runs/run-engine.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import type { RunEngine } from '#operator/engine/run-engine.ts';
 import { holdingNothing } from '../../tools/simulation/memory-ports.ts';
 import { settle } from '../support/hand-clock.ts';
 import { opened, shown, type CacheWorld } from './cache-world.ts';

@@ -3,9 +3,9 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { fail, ok } from '#core/base/result.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { readError, decodeFailure } from '#core/workflow/state/failure.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
-import type { RunEngine } from '#operator/runs/run-engine.ts';
-import type { RunLog } from '#operator/runs/ports/run-ports.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import type { RunEngine } from '#operator/engine/run-engine.ts';
+import type { RunLog } from '#operator/engine/ports/run-ports.ts';
 import { settle } from '../support/hand-clock.ts';
 import { RunWorld, type Taken } from './run-world.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { RunsMemory } from '#operator/runs/memory/runs-memory.ts';
+import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
 import { settle } from '../support/hand-clock.ts';
 import { RunWorld } from './run-world.ts';
 

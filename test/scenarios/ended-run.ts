@@ -1,7 +1,7 @@
 import { rootIdOf } from '#core/workflow/publish/message.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
-import { reportOf } from '#operator/runs/driver/run-report.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
+import { reportOf } from '#operator/engine/driver/run-report.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { RunWorld } from './run-world.ts';
 
 /** Runs a spec to its end, tasks by name: `boom` fails, others give the sum of their numbers. */

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { settle } from '../support/hand-clock.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
-import type { RunEngine } from '#operator/runs/run-engine.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import type { RunEngine } from '#operator/engine/run-engine.ts';
 import { RunWorld } from './run-world.ts';
 
 const retry = { maxRetries: 1, backoff: '1s', jitter: false, escalateTo: 'large' };

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Log } from '#core/base/log.ts';
 import { resources } from '#io/kube/resource.ts';
-import { patchStatus } from '#io/kube/status.ts';
+import { patchStatus } from '#io/kube/patch-status.ts';
 import { createObject } from '#io/kube/verbs.ts';
-import { OrphanedRuns } from '#operator/controllers/workflow/forgotten-runs.ts';
+import { OrphanedRuns } from '#operator/controllers/workflow/orphaned-runs.ts';
 import { openReflectors, type Reflectors } from '#operator/observed/reflectors.ts';
 import { aWorkflow } from '../conformance/kube-objects-suite.ts';
 import type { KubeWorld } from '../conformance/kube-world.ts';

@@ -6,9 +6,9 @@ import { referenceArgumentsHeader, markKey, referenceText, valuesInHeader } from
 import { resolveReferences } from '#core/celery/list-parts.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import { missingResultsMessage } from '#core/connection/value-store-refusals.ts';
-import { MemoryJoinCounter } from '#io/values/memory/memory-join-books.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import { missingResultsMessage } from '#core/connection/value-store-errors.ts';
+import { MemoryJoinCounter } from '#io/values/memory/memory-join-counter.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { settle } from '../support/hand-clock.ts';
 import { RunWorld, type Taken } from './run-world.ts';
 import { decoded } from './sent-run.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { RunStore } from '#io/runs/run-store.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
-import { RunsMemory } from '#operator/runs/memory/runs-memory.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
+import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
 import { leavingStore } from '../../tools/simulation/leaving-store.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';

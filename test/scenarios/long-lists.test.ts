@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { largeListsTask } from '#core/celery/large-value.ts';
-import { RunsMemory } from '#operator/runs/memory/runs-memory.ts';
+import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
 import { leavingStore } from '../../tools/simulation/leaving-store.ts';
 import { settle } from '../support/hand-clock.ts';
 import { seen } from './ended-run.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';
 

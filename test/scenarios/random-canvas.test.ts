@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
-import { RunsMemory } from '#operator/runs/memory/runs-memory.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
+import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
 import { leavingStore } from '../../tools/simulation/leaving-store.ts';
 import { ReferenceCanvas, type Written } from './reference-canvas.ts';
 import { RandomCanvas } from './random-written.ts';

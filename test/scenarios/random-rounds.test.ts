@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { settle } from '../support/hand-clock.ts';
 import { seen } from './ended-run.ts';
 import { RandomCanvas } from './random-written.ts';

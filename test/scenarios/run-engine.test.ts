@@ -6,8 +6,8 @@ import { decodeFailure, readError } from '#core/workflow/state/failure.ts';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
-import type { NoRoute, Route } from '#operator/runs/ports/route.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
+import type { NoRoute, Route } from '#operator/engine/ports/route.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { settle } from '../support/hand-clock.ts';
 import { RunWorld } from './run-world.ts';
 

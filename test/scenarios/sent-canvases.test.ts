@@ -7,10 +7,10 @@ import type { TaskMessage, TaskMessageDraft } from '#core/celery/task-message.ts
 import { resolveTemplate } from '#core/resources/templates/resolve-template.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { followsHeaderOf } from '#core/workflow/publish/follows-header.ts';
-import { CanvasReader } from '#operator/controllers/canvas/canvas-reader.ts';
-import { clientIdsOfMessage, readCanvas } from '#operator/controllers/canvas/read-canvas.ts';
-import type { Route } from '#operator/runs/ports/route.ts';
-import type { RunEngine } from '#operator/runs/run-engine.ts';
+import { CanvasReader } from '#operator/sent-canvases/intake/canvas-reader.ts';
+import { clientIdsOfMessage, readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
+import type { Route } from '#operator/engine/ports/route.ts';
+import type { RunEngine } from '#operator/engine/run-engine.ts';
 import { settle } from '../support/hand-clock.ts';
 import { canvasFacts, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
 import { RunWorld } from './run-world.ts';

@@ -4,7 +4,7 @@ import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
-import type { Route } from '#operator/runs/ports/route.ts';
+import type { Route } from '#operator/engine/ports/route.ts';
 import { settle } from '../support/hand-clock.ts';
 import { RunWorld } from './run-world.ts';
 

@@ -3,8 +3,8 @@ import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
-import { reportOf } from '#operator/runs/driver/run-report.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import { reportOf } from '#operator/engine/driver/run-report.ts';
 import { settle } from '../support/hand-clock.ts';
 import { RunWorld, type Taken } from './run-world.ts';
 

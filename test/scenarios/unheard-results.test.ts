@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { settle } from '../support/hand-clock.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';

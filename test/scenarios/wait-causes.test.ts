@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
-import { isRoute } from '#operator/runs/ports/route.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import { isRoute } from '#operator/engine/ports/route.ts';
 import { ApartWorld } from './apart-world.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';

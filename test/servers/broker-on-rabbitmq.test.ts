@@ -3,7 +3,7 @@ import type { Broker } from '#io/brokers/broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { openRabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { openRabbitWorkers } from '#io/brokers/rabbitmq/rabbit-workers.ts';
-import { ReliableSender } from '#io/brokers/rabbitmq/sure-sender.ts';
+import { ReliableSender } from '#io/brokers/rabbitmq/reliable-sender.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { rabbitOfFile, type RabbitRelease } from '../support/rabbitmq.ts';

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import type { Log } from '#core/base/log.ts';
 import { KubeClient, type KubeRequest } from '#io/kube/client.ts';
 import { Lease } from '#io/kube/lease.ts';
-import { leaseTimes, runLeaderElection } from '#operator/control/leader-gate.ts';
+import { leaseTimes, runLeaderElection } from '#operator/control/leader-election.ts';
 import { openFaultyApi, type FaultyApi } from '../support/faulty-api.ts';
 import { HandClock, settle } from '../support/hand-clock.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';

@@ -10,7 +10,7 @@ import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transpor
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
 import { SingleActiveQueues } from '#io/brokers/rabbitmq/single-active-queues.ts';
-import { DeclaredQueues } from '#io/brokers/rabbitmq/wished-queues.ts';
+import { DeclaredQueues } from '#io/brokers/rabbitmq/declared-queues.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';

@@ -4,7 +4,7 @@ import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
-import { DeclaredQueues } from '#io/brokers/rabbitmq/wished-queues.ts';
+import { DeclaredQueues } from '#io/brokers/rabbitmq/declared-queues.ts';
 import { Settler } from '#worker/runtime/settler.ts';
 import { amqpMessage as message } from '../support/amqp-messages.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { republishPending } from '#io/brokers/rabbitmq/send-back.ts';
+import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
 import { amqpMessage as message } from '../support/amqp-messages.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';

@@ -1,9 +1,9 @@
 import { decodeOpenParts } from '#core/attempts/open-parts.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
-import { readAttemptEvents } from '#operator/runs/ports/attempt-notes.ts';
-import type { DrivenRun } from '#operator/runs/run/driven-run.ts';
-import { outstandingOf, type Outstanding } from '#operator/runs/run/outstanding.ts';
+import { readAttemptEvents } from '#operator/engine/ports/attempt-events.ts';
+import type { DrivenRun } from '#operator/engine/run/driven-run.ts';
+import { outstandingOf, type Outstanding } from '#operator/engine/run/outstanding.ts';
 
 interface Servers {
   readonly broker: OperatorBroker;

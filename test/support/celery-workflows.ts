@@ -22,12 +22,12 @@ import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.t
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { systemClock } from '#io/system-clock.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
-import { RunEngine } from '#operator/runs/run-engine.ts';
-import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import { RunEngine } from '#operator/engine/run-engine.ts';
+import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
-import type { Router } from '#operator/runs/ports/route.ts';
+import type { Router } from '#operator/engine/ports/route.ts';
 import { LocalQueues } from '../../cli/local/local-queues.ts';
 import type { LocalCelery } from './local-celery.ts';
 import { describeAwaitedTasks } from './awaited-tasks.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '#operator/runs/ports/run-ports.ts';
+import type { Clock } from '#operator/engine/ports/run-ports.ts';
 
 /** A clock that only moves when a test turns it. Calls for `soon` run in the event loop, as in a real process. */
 export class HandClock implements Clock {

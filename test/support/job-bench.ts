@@ -1,6 +1,6 @@
 import type { ConnectionRef, ConnectionState } from '#operator/connections/connection-state.ts';
-import type { DepthReading } from '#operator/depths/depth-reading.ts';
-import { Depths } from '#operator/depths/depths.ts';
+import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
+import { Depths } from '#operator/maintenance/depths/depths.ts';
 import type { Job, JobDeps } from '#operator/maintenance/job.ts';
 import { runJobs } from '#operator/maintenance/run-jobs.ts';
 import { HandClock } from './hand-clock.ts';

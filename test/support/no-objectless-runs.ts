@@ -1,5 +1,5 @@
-import type { CanvasRunOptions } from '#operator/objectless/objectless-options.ts';
-import { CanvasRunRegistry } from '#operator/objectless/objectless-runs.ts';
+import type { CanvasRunOptions } from '#operator/sent-canvases/canvas-runs/canvas-run-options.ts';
+import { CanvasRunRegistry } from '#operator/sent-canvases/canvas-runs/canvas-run-registry.ts';
 
 /** The runs without an object of an operator that has no connection. `workflows` is its copy of the Workflows. */
 export function noObjectlessRuns(workflows: object = { subscribe: () => undefined }): CanvasRunRegistry {

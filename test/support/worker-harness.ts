@@ -3,7 +3,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
-import { RedisInspector } from '#io/brokers/redis/worker-questions.ts';
+import { RedisInspector } from '#io/brokers/redis/redis-inspector.ts';
 import { startRedis, type RunningRedis } from './redis.ts';
 import { startWorker, type WorkerOptions, type WorkerProcess } from './worker-process.ts';
 

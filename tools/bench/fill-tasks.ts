@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
-import type { ClusterFacts } from '#core/attempts/fold/follow-worker.ts';
-import { hashFraction } from '#core/base/chance.ts';
-import { AttemptEventWriter } from '#io/attempts/attempt-record.ts';
-import { runAggregationPass } from '#io/attempts/fold-turn.ts';
-import { AttemptStatsStore, type AttemptStatsLocation } from '#io/attempts/kept-attempts.ts';
-import { AttemptEventReader } from '#io/attempts/record-turns.ts';
+import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-event.ts';
+import type { ClusterFacts } from '#core/attempts/aggregate/track-worker.ts';
+import { hashFraction } from '#core/base/hash-fraction.ts';
+import { AttemptEventWriter } from '#io/attempts/attempt-event-writer.ts';
+import { runAggregationPass } from '#io/attempts/aggregation-pass.ts';
+import { AttemptStatsStore, type AttemptStatsLocation } from '#io/attempts/attempt-stats-store.ts';
+import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 
 export interface FillOptions extends AttemptStatsLocation {
   readonly namespace: string;

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Panel } from '../../scripts/generated/grafana-board.ts';
+import type { Panel } from '../../scripts/generated/grafana-dashboard.ts';
 import type { Line } from './panel-lines.ts';
 
 export interface DrawnPanel extends Panel {

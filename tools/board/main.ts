@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { errorText } from '#core/base/error-text.ts';
-import { dashboardRows } from '../../scripts/generated/grafana-board.ts';
+import { dashboardRows } from '../../scripts/generated/grafana-dashboard.ts';
 import { buildBoardPage, type DrawnPanel } from './board-page.ts';
 import { linesOf, withoutVariables, type Series } from './panel-lines.ts';
 

@@ -1,4 +1,4 @@
-import type { ContainerState } from '#cli/kubectl/init/pod-ending.ts';
+import type { ContainerState } from '#cli/kubectl/init/inspection-result.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { LOCAL_REPOSITORY } from './local-images.ts';
 

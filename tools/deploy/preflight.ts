@@ -1,5 +1,5 @@
 import { openCluster, type Cluster } from '#cli/kubectl/cluster.ts';
-import { formatCommandError } from '#cli/kubectl/failure-text.ts';
+import { formatCommandError } from '#cli/kubectl/format-error.ts';
 import { defined } from '#core/base/defined.ts';
 import { errorText } from '#core/base/error-text.ts';
 import type { KubeObject } from '#io/kube/object.ts';

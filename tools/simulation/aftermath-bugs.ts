@@ -1,5 +1,5 @@
 import type { ResultStore } from '#io/results/result-store.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { smallWorld } from './exhaustive.ts';
 import type { FaultKind } from './kernel/faults.ts';
 import type { PlantedBug } from './planted-bug.ts';

@@ -1,6 +1,6 @@
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { OutboxEntry } from '#io/brokers/outbox-entry.ts';
-import type { RunBroker, RunPorts } from '#operator/runs/ports/run-ports.ts';
+import type { RunBroker, RunPorts } from '#operator/engine/ports/run-ports.ts';
 import type { RunStore } from '#io/runs/run-store.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { withoutBroker, type Swarm } from './swarm.ts';

@@ -1,9 +1,9 @@
 import { Grouping } from '#core/workflow/state/item-groups.ts';
 import type { CacheStore } from '#io/cache/cache-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
-import { ItemSorter } from '#operator/runs/cache/item-sorter.ts';
-import { SharedCalls } from '#operator/runs/cache/shared-calls.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import { ItemSorter } from '#operator/engine/cache/item-sorter.ts';
+import { SharedCalls } from '#operator/engine/cache/shared-calls.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { callsInTurn, equalCalls, shiftedBatches, unequalCalls } from './canvas/written-maps.ts';
 import { smallWorld } from './exhaustive.ts';
 import type { PlantedBug } from './planted-bug.ts';

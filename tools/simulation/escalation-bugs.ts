@@ -1,5 +1,5 @@
-import { RouteCache } from '#operator/runs/ports/route.ts';
-import { RunRoutes } from '#operator/runs/ports/run-routes.ts';
+import { RouteCache } from '#operator/engine/ports/route.ts';
+import { RunRoutes } from '#operator/engine/ports/run-routes.ts';
 import { escalating } from './escalation.ts';
 import { Chance } from './kernel/chance.ts';
 import type { PlantedBug } from './planted-bug.ts';

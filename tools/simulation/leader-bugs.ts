@@ -4,7 +4,7 @@ import type { Lease } from '#io/kube/lease.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { looseChain } from './recovery-bugs.ts';
 import { namespace } from './surroundings.ts';

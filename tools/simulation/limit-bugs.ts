@@ -1,5 +1,5 @@
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
-import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
+import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { unequalCalls } from './canvas/written-maps.ts';
 import type { PlantedBug } from './planted-bug.ts';
 

@@ -1,4 +1,4 @@
-import { ReferenceList } from '#core/workflow/values/ranged-list.ts';
+import { ReferenceList } from '#core/workflow/values/reference-list.ts';
 import type { Canvas, Element, FoldedMap, Task } from './canvas/canvas.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { replaced } from './replaced.ts';

@@ -1,5 +1,5 @@
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
-import { RunsMemory } from '#operator/runs/memory/runs-memory.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
+import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
 import { leavingStore } from './leaving-store.ts';
 
 const nothing = { run: 0, namespace: 0, all: 0 };

@@ -5,7 +5,7 @@ import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/
 import type { ResultListener, ResultStore } from '#io/results/result-store.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import { decodeOutboxEntry, type OutboxEntry } from '#io/brokers/outbox-entry.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { aftermathBugs } from './aftermath-bugs.ts';
 import { brokerBugs } from './broker-bugs.ts';
 import { cacheBugs } from './cache-bugs.ts';

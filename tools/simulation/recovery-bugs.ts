@@ -1,6 +1,6 @@
-import type { RunInStatus } from '#operator/runs/recovery/recovery.ts';
-import { LiveRun } from '#operator/runs/run/live-run.ts';
-import { RunEngine } from '#operator/runs/run-engine.ts';
+import type { RunInStatus } from '#operator/engine/recovery/recovery.ts';
+import { LiveRun } from '#operator/engine/run/live-run.ts';
+import { RunEngine } from '#operator/engine/run-engine.ts';
 import type { Canvas, Task } from './canvas/canvas.ts';
 import { withoutCheckpoints } from './checkpoints.ts';
 import type { PlantedBug } from './planted-bug.ts';

@@ -1,4 +1,4 @@
-import { WriteRateLimiter } from '#operator/controllers/workflow/write-turns.ts';
+import { WriteRateLimiter } from '#operator/controllers/workflow/write-rate-limiter.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { reporting } from './reports.ts';
 import { replaced } from './replaced.ts';

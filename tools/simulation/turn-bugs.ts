@@ -1,6 +1,6 @@
-import { RoundRobin } from '#operator/runs/window/turn-ring.ts';
-import type { Bid } from '#operator/runs/window/bid.ts';
-import { QueueLimiter } from '#operator/runs/window/window-queue.ts';
+import { RoundRobin } from '#operator/engine/backpressure/round-robin.ts';
+import type { Bid } from '#operator/engine/backpressure/bid.ts';
+import { QueueLimiter } from '#operator/engine/backpressure/queue-limiter.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { replaced } from './replaced.ts';
 import type { Swarm } from './swarm.ts';

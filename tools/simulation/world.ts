@@ -1,9 +1,9 @@
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { Lease } from '#io/kube/lease.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { holdingNothing } from './memory-ports.ts';
-import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
+import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { Actor } from './kernel/actor.ts';
 import { Chance } from './kernel/chance.ts';
 import { Faults } from './kernel/faults.ts';

@@ -3,11 +3,11 @@
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { LogicalClock } from '#core/celery/logical-clock.ts';
 import type { TaskInfos } from '../runtime/call-runner.ts';
-import type { DelayBuffer } from '../runtime/delayed.ts';
+import type { DelayBuffer } from '../runtime/delay-buffer.ts';
 import type { RateLimits } from '../runtime/rate-limits.ts';
 import type { ServedQueues } from '../runtime/served-queues.ts';
 import type { TaskEvents } from '../runtime/task-events.ts';
-import type { TaskExecutor } from '../runtime/task-runs.ts';
+import type { TaskExecutor } from '../runtime/task-executor.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { WorkerPorts, WorkerSettings } from '../runtime/worker-ports.ts';
 

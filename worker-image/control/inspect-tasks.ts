@@ -6,7 +6,7 @@ import { parsePythonJson } from '#core/base/python-json.ts';
 import { heldOnlyArgument } from '#core/celery/inspection.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import { decodeMessage } from '../runtime/inflate.ts';
+import { decodeMessage } from '../runtime/decode-message.ts';
 import type { WorkerSettings } from '../runtime/worker-ports.ts';
 import type { ControlCommand, ControlledWorker } from './controlled-worker.ts';
 

@@ -1,7 +1,7 @@
 // The messages between the worker's main thread and the thread that renews its lease (`lease-thread.ts`).
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
-import type { HeartbeatData } from './heart.ts';
+import type { HeartbeatData } from './heartbeat-sender.ts';
 
 /** The `workerData` of the lease thread. */
 export interface LeaseThreadData {

@@ -8,8 +8,8 @@ import { RedisEvents } from '#io/brokers/redis/redis-events.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import { amqpCredentialReloader, redisCredentialReloader } from '../mounted-connection.ts';
-import { TaskCounters } from '../runtime/task-tally.ts';
-import { HeartbeatSender } from './heart.ts';
+import { TaskCounters } from '../runtime/task-counters.ts';
+import { HeartbeatSender } from './heartbeat-sender.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 
 const RENEW_INTERVAL_MS = 2_000;

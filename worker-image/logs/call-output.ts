@@ -1,9 +1,9 @@
 // Copies what a task logs and prints into the journal file (`journal.ts`), so that its last lines survive if the
 // process is killed.
-import { logLimits } from '#core/logs/kept-log.ts';
+import { logLimits } from '#core/logs/stored-log.ts';
 import type { CallHost, TaskCall } from '../tasks/call.ts';
 import { journalLine } from './journal.ts';
-import { formatLogLine } from './kept-line.ts';
+import { formatLogLine } from './format-log-line.ts';
 
 type Output = Pick<CallHost, 'log' | 'print'>;
 

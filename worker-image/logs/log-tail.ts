@@ -1,5 +1,5 @@
-import { truncateStart } from '#core/base/cut-text.ts';
-import { logLimits, type StoredLog } from '#core/logs/kept-log.ts';
+import { truncateStart } from '#core/base/truncate.ts';
+import { logLimits, type StoredLog } from '#core/logs/stored-log.ts';
 
 const maxBytes = logLimits.attemptBytes;
 

@@ -10,7 +10,7 @@ import { systemClock } from '#io/system-clock.ts';
 import type { Config } from '../config.ts';
 import type { WorkerLog } from '../runtime/worker-ports.ts';
 import { AttemptLogs } from './attempt-logs.ts';
-import { capturePrints } from './hear-prints.ts';
+import { capturePrints } from './capture-prints.ts';
 import { openJournal, readJournal } from './journal.ts';
 import type { LogSenderPorts } from './log-sender.ts';
 

@@ -5,7 +5,7 @@ import type { Outcome } from '#core/execution/outcome.ts';
 import type { CallArguments, LogLevel, TaskCall } from '../tasks/call.ts';
 import type { StopReason } from '../tasks/stop-error.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
-import type { RequestValues } from '../tasks/value-question.ts';
+import type { RequestValues } from '../tasks/value-request.ts';
 
 /** What the worker offers to a call while it runs. */
 export interface CallSupport {

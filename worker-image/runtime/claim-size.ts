@@ -1,6 +1,6 @@
 // Limits how many messages the worker claims from the broker at once, so that large messages cannot exhaust its memory.
 import type { Delivery } from '#io/brokers/broker.ts';
-import { delayedLimits } from './delayed.ts';
+import { delayedLimits } from './delay-buffer.ts';
 
 /** Maximum number of messages in one claim. */
 export const MAX_CLAIM_SIZE = 500;

@@ -2,7 +2,7 @@
 // cannot be killed.
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { CallHost, TaskCall } from '../tasks/call.ts';
-import type { BackgroundError } from '../tasks/left-error.ts';
+import type { BackgroundError } from '../tasks/background-error.ts';
 import type { Registry } from '../tasks/registry.ts';
 import { runCall } from '../tasks/run-call.ts';
 import type { WithinTrace } from '../tasks/trace-context.ts';

@@ -19,12 +19,12 @@ import {
 import { itemCount } from '#core/celery/list-parts.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import { binaryNeedsStoreMessage, missingResultsMessage, missingValueMessage, unavailableArgumentMessage } from '#core/connection/value-store-refusals.ts';
+import { binaryNeedsStoreMessage, missingResultsMessage, missingValueMessage, unavailableArgumentMessage } from '#core/connection/value-store-errors.ts';
 import type { BinaryResult, Outcome } from '#core/execution/outcome.ts';
-import type { JoinCounter } from '#io/values/join-books.ts';
+import type { JoinCounter } from '#io/values/join-counter.ts';
 import { ValueStoreFailure, type ValueStore } from '#io/values/value-store.ts';
 import { storedValueAsJson } from '../tasks/tensors.ts';
-import type { ValueResponse, ValueRequest } from '../tasks/value-question.ts';
+import type { ValueResponse, ValueRequest } from '../tasks/value-request.ts';
 import { pause, type WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
 

@@ -4,8 +4,8 @@ import { formatWorkerCount } from '#core/celery/poison.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import type { Outcome, RaisedError } from '#core/execution/outcome.ts';
-import type { BackgroundError } from '../tasks/left-error.ts';
-import { userFramesOf } from '../tasks/own-frames.ts';
+import type { BackgroundError } from '../tasks/background-error.ts';
+import { userFramesOf } from '../tasks/user-frames.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
 const maxFrames = 8;

@@ -7,7 +7,7 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import { isMap } from '../tasks/run-map.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { TaskInfos } from './call-runner.ts';
-import type { DelayBuffer } from './delayed.ts';
+import type { DelayBuffer } from './delay-buffer.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 /** How often messages that cannot start here soon are requeued, so that other workers can take them. */

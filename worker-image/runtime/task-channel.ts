@@ -2,7 +2,7 @@
 // thread.
 import { Worker } from 'node:worker_threads';
 import { PrintBacklog } from '../logs/print-backlog.ts';
-import type { BatchGate } from '../tasks/line-gate.ts';
+import type { BatchGate } from '../tasks/batch-gate.ts';
 import type { SharedResults } from '../tasks/shared-results.ts';
 import type { FromTaskThread, TaskSettings, TaskThreadData, ToTaskThread } from '../tasks/thread-message.ts';
 

@@ -2,12 +2,12 @@
 // Flower, in batches in the background.
 import { newEvent, type CeleryEvent, type EventSource } from '#core/celery/event.ts';
 import type { ResultMeta } from '#core/celery/result-meta.ts';
-import { argumentReprsOf } from '#core/celery/shown-arguments.ts';
+import { argumentReprsOf } from '#core/celery/argument-reprs.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { endedEvent, receivedEvent, startedEvent, type TaskEvent } from '#core/execution/task-event.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { BrokerUnavailable, type Delivery } from '#io/brokers/broker.ts';
-import type { TriageDecision } from './receive.ts';
+import type { TriageDecision } from './triage-message.ts';
 import type { PublishEvents, WorkerLog } from './worker-ports.ts';
 
 /** Maximum number of events in one message, and of those that wait while a message is being sent. */

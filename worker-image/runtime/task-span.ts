@@ -1,5 +1,5 @@
 // Creates the OpenTelemetry span for one execution of a task, as a child of the `traceparent` in its message.
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { CeleryExceptionName } from '#core/celery/exception.ts';

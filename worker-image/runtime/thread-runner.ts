@@ -6,9 +6,9 @@ import { withJournal } from '../logs/call-output.ts';
 import type { TaskCall } from '../tasks/call.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import { BlockedThreads } from './blocked-threads.ts';
-import { QuickCallBatcher } from './call-lines.ts';
+import { QuickCallBatcher } from './quick-call-batcher.ts';
 import type { CallRunner, CallSupport } from './call-runner.ts';
-import { ThreadTerminator } from './ending-threads.ts';
+import { ThreadTerminator } from './thread-terminator.ts';
 import { ThreadSlot, type BatchEvents, type ThreadCall, type ThreadOptions } from './thread-slot.ts';
 
 const shutdownReason = 'the worker ends';

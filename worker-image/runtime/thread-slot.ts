@@ -2,14 +2,14 @@
 // logs, states and outcomes, and takes back the calls that have not started if the thread stalls or dies.
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { TaskCall } from '../tasks/call.ts';
-import type { BackgroundError } from '../tasks/left-error.ts';
-import { BatchGate } from '../tasks/line-gate.ts';
+import type { BackgroundError } from '../tasks/background-error.ts';
+import { BatchGate } from '../tasks/batch-gate.ts';
 import { packCall } from '../tasks/packed-call.ts';
 import { SharedResults } from '../tasks/shared-results.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { FromTaskThread, ToTaskThread } from '../tasks/thread-message.ts';
 import type { CallSupport } from './call-runner.ts';
-import type { ThreadTerminator } from './ending-threads.ts';
+import type { ThreadTerminator } from './thread-terminator.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { startThread, type TaskChannel } from './task-channel.ts';
 import { TaskProcess } from './task-process.ts';

@@ -5,20 +5,20 @@ import type { LogicalClock } from '#core/celery/logical-clock.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { StoredDeathCause } from '#core/deaths/death-cause.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import type { AttemptEventWrite } from '#io/attempts/attempt-record.ts';
+import type { AttemptEventWrite } from '#io/attempts/attempt-event-writer.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
-import type { QueryTaskLocation } from '#io/brokers/task-places.ts';
+import type { QueryTaskLocation } from '#io/brokers/task-locations.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { StepClaims } from '#io/sent-canvases/record-store.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
-import type { JoinCounter } from '#io/values/join-books.ts';
+import type { JoinCounter } from '#io/values/join-counter.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
-import type { WorkerInfo } from '../control/worker-facts.ts';
+import type { WorkerInfo } from '../control/worker-info.ts';
 import type { CallLogging } from '../tasks/call.ts';
 import type { CallRunner, TaskInfos } from './call-runner.ts';
-import type { DelayedLimits } from './delayed.ts';
-import type { TaskCounters } from './task-tally.ts';
+import type { DelayedLimits } from './delay-buffer.ts';
+import type { TaskCounters } from './task-counters.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 export interface WorkerLog {

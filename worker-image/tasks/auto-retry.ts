@@ -1,6 +1,6 @@
 // Celery's automatic retries for TypeScript tasks: which errors `autoretryFor` matches, the exponential backoff with
 // jitter, and how these options appear in `celery inspect`.
-import { hashFraction } from '#core/base/chance.ts';
+import { hashFraction } from '#core/base/hash-fraction.ts';
 import type { TaskRequest } from './call.ts';
 import type { ErrorKind, TaskOptions } from './task-options.ts';
 import { basesOf, thrownTypeOf } from './thrown.ts';

@@ -2,8 +2,8 @@
 // the host through which it reaches the worker.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import type { BackgroundError } from './left-error.ts';
-import type { RequestValues } from './value-question.ts';
+import type { BackgroundError } from './background-error.ts';
+import type { RequestValues } from './value-request.ts';
 
 /**
  * What a task can read about the message that called it, like Celery's `request`. Every value can be sent to a thread.

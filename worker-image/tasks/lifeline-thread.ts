@@ -2,7 +2,7 @@
 // the kernel closes however the worker dies. It then kills the task process and all its descendants.
 import { Socket } from 'node:net';
 import { workerData } from 'node:worker_threads';
-import { killProcessTree, type ProcessTree } from './process-family.ts';
+import { killProcessTree, type ProcessTree } from './process-tree.ts';
 import { processFds } from './thread-message.ts';
 
 new Socket({ fd: processFds.lifeline, writable: false })

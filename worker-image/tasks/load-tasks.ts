@@ -5,11 +5,11 @@ import { registerHooks } from 'node:module';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { runWithOrigin } from './context.ts';
-import { methodWarningsOf } from './hidden-functions.ts';
-import type { BackgroundError } from './left-error.ts';
+import { methodWarningsOf } from './warn-about-methods.ts';
+import type { BackgroundError } from './background-error.ts';
 import { assertRunnable, moduleError, ModuleUnusable } from './module-error.ts';
 import { withDetectedFormat } from './module-format.ts';
-import { toRaisedError } from './raised-by.ts';
+import { toRaisedError } from './to-celery-exception.ts';
 import { registryOf, type Registry } from './registry.ts';
 import * as api from './task-api.ts';
 

@@ -6,7 +6,7 @@ import { streamHeader } from '#core/celery/streamed-arguments.ts';
 import type { CallArguments, CallHost, TaskCall } from './call.ts';
 import { TensorWriter } from './tensors.ts';
 import { decodeValue } from './typed-value.ts';
-import type { RequestValues } from './value-question.ts';
+import type { RequestValues } from './value-request.ts';
 import { ValueReader } from './value-reader.ts';
 
 /** A call with its resolved arguments, in the thread that runs it. */

@@ -5,7 +5,7 @@ import { writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { Worker } from 'node:worker_threads';
 import { frameOf, FrameReader } from './frames.ts';
-import { killProcessTree, processTreeVariable, type ProcessTree } from './process-family.ts';
+import { killProcessTree, processTreeVariable, type ProcessTree } from './process-tree.ts';
 import { stringifyFields } from './thread-host.ts';
 import { processFds, type FromTaskThread, type TaskSettings, type ToTaskThread } from './thread-message.ts';
 import type { WorkerLink } from './worker-link.ts';

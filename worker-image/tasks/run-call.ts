@@ -2,7 +2,7 @@
 // the task up in the registry, and runs it.
 import type { CallHost, CallOutcome, TaskCall } from './call.ts';
 import { needsPreparing, prepareCall, type PreparedCall } from './prepare-call.ts';
-import { toRaisedError } from './raised-by.ts';
+import { toRaisedError } from './to-celery-exception.ts';
 import { isMap, runMap } from './run-map.ts';
 import { runTask } from './run-task.ts';
 import type { Registry } from './registry.ts';

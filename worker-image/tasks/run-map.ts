@@ -5,7 +5,7 @@ import { celeryException } from '#core/celery/exception.ts';
 import { decodeMapCall, mapTask, starmapTask } from '#core/celery/map-call.ts';
 import type { CallHost, CallOutcome } from './call.ts';
 import type { PreparedCall } from './prepare-call.ts';
-import { toRaisedError } from './raised-by.ts';
+import { toRaisedError } from './to-celery-exception.ts';
 import type { Registry } from './registry.ts';
 import { runTask } from './run-task.ts';
 import { isHardStop } from './stop-error.ts';

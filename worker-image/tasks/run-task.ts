@@ -9,9 +9,9 @@ import { buildContext, runWithOrigin, type TaskContext } from './context.ts';
 import { encodeValue } from './encode-value.ts';
 import { Ignore } from './ignore.ts';
 import { parametersOf } from './parameters.ts';
-import { bindArguments } from './place-arguments.ts';
+import { bindArguments } from './bind-arguments.ts';
 import type { PreparedCall } from './prepare-call.ts';
-import { toRaisedError } from './raised-by.ts';
+import { toRaisedError } from './to-celery-exception.ts';
 import type { RegisteredTask } from './registry.ts';
 import { Reject } from './reject.ts';
 import { RetryRequest } from './retry.ts';
@@ -44,7 +44,7 @@ export async function runTask(task: RegisteredTask, call: PreparedCall, host: Ca
         ? undefined
         : (text: string, stream?: PrintStream) => loggingHost().print?.(text, stream);
     const args = argumentsOf(task, call, context);
-    // The name of this function marks where the worker's own frames begin in a stack (`own-frames.ts`).
+    // The name of this function marks where the worker's own frames begin in a stack (`user-frames.ts`).
     const calledByWorker = (): unknown => Reflect.apply(task.call, task.holder, args);
     const returned = runWithOrigin({ context, takeError, takePrint }, calledByWorker);
     Promise.resolve(returned).then(ended.resolve, ended.reject);

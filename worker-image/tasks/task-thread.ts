@@ -2,9 +2,9 @@
 // the worker sends, one call at a time, and reports their outcomes.
 import { parentPort } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
-import { capturePrints } from '../logs/hear-prints.ts';
+import { capturePrints } from '../logs/capture-prints.ts';
 import type { CallOutcome, TaskCall } from './call.ts';
-import { guardExit } from './late-exit.ts';
+import { guardExit } from './guard-exit.ts';
 import { loadTasks } from './load-tasks.ts';
 import { unpackCall, type PackedCall } from './packed-call.ts';
 import type { Registry } from './registry.ts';

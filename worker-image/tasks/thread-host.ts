@@ -3,7 +3,7 @@
 import type { CallHost } from './call.ts';
 import { stopError, type StopReason } from './stop-error.ts';
 import type { FromTaskThread } from './thread-message.ts';
-import type { ValueResponse } from './value-question.ts';
+import type { ValueResponse } from './value-request.ts';
 
 /** Connects one call in a task thread with the worker's main thread. */
 export interface ThreadHost {

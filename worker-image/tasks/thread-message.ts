@@ -2,11 +2,11 @@
 // (`task-thread.ts`) with this protocol.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { CallOutcome, LogLevel, PrintStream } from './call.ts';
-import type { BackgroundError } from './left-error.ts';
+import type { BackgroundError } from './background-error.ts';
 import type { PackedCall } from './packed-call.ts';
 import type { StopReason } from './stop-error.ts';
 import type { TaskInfo } from './task-options.ts';
-import type { ValueResponse, ValueRequest } from './value-question.ts';
+import type { ValueResponse, ValueRequest } from './value-request.ts';
 
 /** The settings that a task thread or process gets at its start. */
 export interface TaskSettings {

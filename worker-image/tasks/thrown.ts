@@ -1,7 +1,7 @@
 // Extracts the class name, base classes, message, root cause and traceback of a thrown value. It is usually an Error,
 // but JavaScript can throw anything.
 import { inspect } from 'node:util';
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { limits } from '#core/base/limits.ts';
 import { isError } from './is-error.ts';
 

@@ -7,7 +7,7 @@ import { listReadLimits } from '#core/celery/streamed-arguments.ts';
 import { copyOf, isPlainObject } from './copy-value.ts';
 import { decodeStoredValue } from './tensors.ts';
 import { decodeValue } from './typed-value.ts';
-import type { RequestValues, ValueResponse, ValueRequest } from './value-question.ts';
+import type { RequestValues, ValueResponse, ValueRequest } from './value-request.ts';
 import { NoSuchField, ValueUnavailable } from './value-unavailable.ts';
 
 /** A reference in the arguments: a stored value, a slice of a stored list, or a range (`core/celery/list-parts.ts`). */

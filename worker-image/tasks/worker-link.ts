@@ -3,7 +3,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { workerData, type MessagePort } from 'node:worker_threads';
 import { PrintBacklog } from '../logs/print-backlog.ts';
-import { BatchGate } from './line-gate.ts';
+import { BatchGate } from './batch-gate.ts';
 import { SharedResults } from './shared-results.ts';
 import type { FromTaskThread, TaskSettings, TaskThreadData, ToTaskThread } from './thread-message.ts';
 

@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process';
 import type { ObjectName } from '#io/kube/object.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Invocation } from '../call.ts';
-import { installNamespaceHint } from '../installed-place.ts';
+import type { Invocation } from '../invocation.ts';
+import { installNamespaceHint } from '../install-namespace.ts';
 
 export interface ForwardedPort {
   /** The local port. */

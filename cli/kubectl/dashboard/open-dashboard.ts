@@ -7,9 +7,9 @@ import type { KubeObject, ObjectName } from '#io/kube/object.ts';
 import { objectPath, type Resource } from '#io/kube/resource.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Invocation } from '../call.ts';
-import { installNamespaceHint, findInstallNamespace } from '../installed-place.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, textOption, type Invocation } from '../invocation.ts';
+import { installNamespaceHint, findInstallNamespace } from '../install-namespace.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { openBrowser } from './open-browser.ts';
 import { forwardPort } from './forward-port.ts';
 

@@ -1,16 +1,16 @@
 // The `kubectl arpeggio doctor` command: checks the installation, the user's permissions and the health of Arpeggio's
 // objects, and prints each finding with a command to try.
 import { plainLine } from '#core/base/plain-text.ts';
-import type { Invocation } from '../call.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import type { Invocation } from '../invocation.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { printValue } from '../print-objects.ts';
-import { withClusterFlags } from '../typed-context.ts';
-import { checkDataApi, checkOperator, checkCrds, checkPermissions, checkApiServer } from './checks.ts';
-import { taskFailureFindings } from './death-findings.ts';
+import { withClusterFlags } from '../suggested-commands.ts';
+import { checkDataApi, checkOperator, checkCrds, checkPermissions, checkApiServer } from './installation-checks.ts';
+import { taskFailureFindings } from './task-failure-findings.ts';
 import { findingOfApiError, type Finding } from './finding.ts';
 import { keyFindings } from './key-findings.ts';
 import { objectFindings } from './object-findings.ts';
-import { strayQueueFindings } from './stray-findings.ts';
+import { strayQueueFindings } from './stray-queue-findings.ts';
 
 const marks = { Good: '✔', Bad: '✘', Unknown: '?', Note: '!' } as const;
 const colours = { Good: 'green', Bad: 'red', Unknown: 'yellow', Note: 'yellow' } as const;

@@ -5,10 +5,10 @@ import { keyLimitCause } from '#core/why/key-waits.ts';
 import { busiestText, keyRuleWarnings } from '#core/why/why-keys.ts';
 import { withCause, tasksWait, type Why } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { isSet, type Invocation } from '../call.ts';
-import type { Queue } from '../fleet/chosen-queues.ts';
+import { isSet, type Invocation } from '../invocation.ts';
+import type { Queue } from '../fleet/select-queues.ts';
 import { readKeys, type QueueKeys } from '../fleet/read-keys.ts';
-import { kinds, listAll } from '../objects.ts';
+import { kinds, listAll } from '../find-objects.ts';
 import type { Finding } from './finding.ts';
 
 /** A limit that holds tasks back is reported as `Good`, because it works as configured. */

@@ -14,8 +14,8 @@ import { whyWorkflow } from '#core/why/why-workflow.ts';
 import { conditionOf, pluralize } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { isSet, type Invocation } from '../call.ts';
-import { kinds, listAll, type Kind } from '../objects.ts';
+import { isSet, type Invocation } from '../invocation.ts';
+import { kinds, listAll, type Kind } from '../find-objects.ts';
 import { findingOfApiError, type Finding } from './finding.ts';
 
 const shortKinds: Readonly<Record<ResourceKind, Kind>> = {

@@ -3,9 +3,9 @@ import type { BeatEntry } from '#core/resources/beat-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { describeBeatFailures } from '#core/why/beat-trouble.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { isSet, type Invocation } from '../call.ts';
-import { findObject, kinds, listAll } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, type Invocation } from '../invocation.ts';
+import { findObject, kinds, listAll } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printObjects } from '../print-objects.ts';
 import { printTable, type Column } from '../table.ts';
 

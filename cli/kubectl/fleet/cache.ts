@@ -6,14 +6,14 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath } from '#io/kube/resource.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Invocation } from '../call.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, textOption, type Invocation } from '../invocation.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printObjects } from '../print-objects.ts';
 import { dataResources } from '../runs/read-run.ts';
 import { printTable, type Column } from '../table.ts';
 import { ageOf } from './queues.ts';
-import { withNamespaceColumn } from './show-fleet.ts';
-import { sortOldestFirst } from '../objects.ts';
+import { withNamespaceColumn } from './list-objects.ts';
+import { sortOldestFirst } from '../find-objects.ts';
 
 type Entry = CacheEntryFields & KubeObject;
 

@@ -8,13 +8,13 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { objectPath } from '#io/kube/resource.ts';
 import { deleteObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Invocation } from '../call.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, textOption, type Invocation } from '../invocation.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printObjects } from '../print-objects.ts';
 import { dataResources } from '../runs/read-run.ts';
 import { printTable, type Column } from '../table.ts';
 import { ageOf } from './queues.ts';
-import { withNamespaceColumn } from './show-fleet.ts';
+import { withNamespaceColumn } from './list-objects.ts';
 
 type DeadLetter = DeadLetterFields & KubeObject;
 

@@ -2,16 +2,16 @@
 // has deduplicated.
 import { plainLine } from '#core/base/plain-text.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
-import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { keyRuleWarnings, keysText } from '#core/why/why-keys.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, type Invocation } from '../call.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, type Invocation } from '../invocation.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { printObjects } from '../print-objects.ts';
 import { printTable, type Column } from '../table.ts';
-import { selectQueues } from './chosen-queues.ts';
+import { selectQueues } from './select-queues.ts';
 import { keyBacklogs, readKeys, type QueueKeys } from './read-keys.ts';
 
 // The key is the last column, so that a long key does not displace the numbers.

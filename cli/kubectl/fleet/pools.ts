@@ -1,11 +1,11 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { formatWhyOnOneLine } from '#core/why/together.ts';
+import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
 import { whyPool } from '#core/why/why-pool.ts';
 import type { WhyContext } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import type { Invocation } from '../call.ts';
+import type { Invocation } from '../invocation.ts';
 import type { Column } from '../table.ts';
-import { showObjectList } from './show-fleet.ts';
+import { showObjectList } from './list-objects.ts';
 
 /**
  * The `kubectl arpeggio pools` command: prints a table of WorkerPools with their ready and maximum pods, their busy

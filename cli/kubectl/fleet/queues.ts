@@ -1,12 +1,12 @@
-import { formatDuration } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { formatWhyOnOneLine } from '#core/why/together.ts';
+import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
 import type { WhyContext } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import type { Invocation } from '../call.ts';
+import type { Invocation } from '../invocation.ts';
 import type { Column } from '../table.ts';
-import { showObjectList } from './show-fleet.ts';
+import { showObjectList } from './list-objects.ts';
 
 /**
  * The `kubectl arpeggio queues` command: prints a table of TaskQueues with how many tasks wait, for how long, and why.

@@ -4,7 +4,7 @@ import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/dat
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import type { Invocation } from '../call.ts';
+import type { Invocation } from '../invocation.ts';
 
 export const backlogs = { group: dataApiGroup, version: dataApiVersion, plural: 'backlogs', kind: 'Backlog' } as const;
 export const keyBacklogs = { ...backlogs, plural: 'keybacklogs', kind: 'KeyBacklog' } as const;

@@ -6,16 +6,16 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { LiveArea } from '../../show/live-area.ts';
-import { isSet, type Invocation } from '../call.ts';
-import { formatCommandError } from '../failure-text.ts';
-import { contextByNamespace, kinds, listAll, listRuns } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, type Invocation } from '../invocation.ts';
+import { formatCommandError } from '../format-error.ts';
+import { contextByNamespace, kinds, listAll, listRuns } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { hasEnded } from '../runs/follow-run.ts';
 import { runColumns } from '../runs/get-runs.ts';
 import { tableLines, type Column } from '../table.ts';
 import { poolColumns } from './pools.ts';
 import { queueColumns } from './queues.ts';
-import { withNamespaceColumn } from './show-fleet.ts';
+import { withNamespaceColumn } from './list-objects.ts';
 
 const defaultRefreshIntervalMs = 2_000;
 /**

@@ -4,16 +4,16 @@
 import { defined } from '#core/base/defined.ts';
 import { plainJson } from '#core/base/plain-text.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
-import { patchCommand } from '#core/why/commands.ts';
+import { patchCommand } from '#core/why/suggested-commands.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { patchSpec, readObject } from '#io/kube/verbs.ts';
 import { processTimers, abortableSleep } from '#io/process-timers.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Invocation } from '../call.ts';
-import { kinds } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
-import { withClusterFlags } from '../typed-context.ts';
-import { selectQueues, type Queue } from './chosen-queues.ts';
+import type { Invocation } from '../invocation.ts';
+import { kinds } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
+import { withClusterFlags } from '../suggested-commands.ts';
+import { selectQueues, type Queue } from './select-queues.ts';
 import { backlogs } from './read-keys.ts';
 
 /** The operator sees the change within this time. Until then, workers may still schedule messages. */

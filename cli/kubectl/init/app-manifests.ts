@@ -7,8 +7,8 @@ import { defaultConnectionName } from '#core/resources/task-queue.ts';
 import type { AppDescription } from './app-description.ts';
 import { formatYamlComment, formatObjectYaml } from './commented-yaml.ts';
 import type { InitOptions } from './init-options.ts';
-import { poolSections, type InspectedApp } from './pool-passages.ts';
-import { lockComments, uniqueSections } from './unique-passages.ts';
+import { poolSections, type InspectedApp } from './pool-sections.ts';
+import { lockComments, uniqueSections } from './unique-sections.ts';
 
 /** Maximum number of queues that one pool may serve. */
 const maxQueuesPerPool = 64;

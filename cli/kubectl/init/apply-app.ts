@@ -1,7 +1,7 @@
 // Implements `kubectl arpeggio init --apply`: creates the generated TaskQueues and WorkerPools in the cluster, and
 // prints the next steps. It never overwrites an object that it did not create for the same pool.
 import { plainLine } from '#core/base/plain-text.ts';
-import { shellQuote } from '#core/why/commands.ts';
+import { shellQuote } from '#core/why/suggested-commands.ts';
 import { applyObject } from '#io/kube/apply.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -9,13 +9,13 @@ import { resources, type Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
 import { parseManifests } from '../../manifest/parse-manifests.ts';
-import type { Invocation } from '../call.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import type { Invocation } from '../invocation.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { readClientSettings } from '../read-client-settings.ts';
-import { withClusterFlags } from '../typed-context.ts';
+import { withClusterFlags } from '../suggested-commands.ts';
 import { appManifests, withoutSchedule } from './app-manifests.ts';
 import type { InitOptions } from './init-options.ts';
-import { keepValuesOf, type InspectedApp } from './pool-passages.ts';
+import { keepValuesOf, type InspectedApp } from './pool-sections.ts';
 
 /**
  * Marks the objects that `--apply` created. Its value is the name of the pool, and `--apply` changes only objects with

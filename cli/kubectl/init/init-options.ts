@@ -6,7 +6,7 @@ import { taskQueueName } from '#core/from-celery/task-queue-name.ts';
 import { defaultConnectionName } from '#core/resources/task-queue.ts';
 import { workerPoolSpecSchema, type WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Invocation } from '../call.ts';
+import { isSet, textOption, type Invocation } from '../invocation.ts';
 
 /** The fields that the inspection pod and the generated pools have in common. */
 export type PodFields = Pick<

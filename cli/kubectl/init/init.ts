@@ -1,17 +1,17 @@
 // The `kubectl arpeggio init` command: runs the user's image in a temporary pod to inspect its Celery app, then prints
 // or applies TaskQueues and WorkerPools for it.
 import { plainLine } from '#core/base/plain-text.ts';
-import { describeAppProtocol } from '#core/celery/description-terms.ts';
+import { describeAppProtocol } from '#core/celery/describe-app-protocol.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, type Invocation, type CommandHandler } from '../call.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, type Invocation, type CommandHandler } from '../invocation.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { appManifests } from './app-manifests.ts';
 import { applyApp, assertCanApply } from './apply-app.ts';
-import type { StartMethod } from './asking-pod.ts';
+import type { StartMethod } from './inspection-pod.ts';
 import { readInitOptions, type InitOptions } from './init-options.ts';
-import type { InspectedApp } from './pool-passages.ts';
-import { runInspectionPod, type InspectionOutcome } from './run-asking-pod.ts';
+import type { InspectedApp } from './pool-sections.ts';
+import { runInspectionPod, type InspectionOutcome } from './run-inspection-pod.ts';
 
 const shownLines = 20;
 

@@ -1,7 +1,7 @@
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { Cluster } from '../cluster.ts';
 import { podLines, listWorkerPods, type LogScope } from './pod-logs.ts';
-import type { TaskLogLine } from './task-lines.ts';
+import type { TaskLogLine } from './task-log-parser.ts';
 
 /**
  * Streams the logs of all worker pods for `kubectl arpeggio logs -f`, including pods that start later. Servers and

@@ -3,18 +3,18 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { formatLogLine } from '../../show/log-line.ts';
-import { isSet, type Invocation } from '../call.ts';
-import { findWorkflow } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, type Invocation } from '../invocation.ts';
+import { findWorkflow } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { followRun } from '../runs/follow-run.ts';
 import { finishWatching } from '../runs/watch-run.ts';
-import { printMissingLogs } from './absent-logs.ts';
+import { printMissingLogs } from './missing-logs.ts';
 import { PodFollower } from './follow-pods.ts';
-import { LogBuffer } from './held-lines.ts';
-import { PrintedTasks, storedLogsOf, printStoredLog } from './kept-logs.ts';
-import { selectLogs, type LogSelection } from './log-choice.ts';
+import { LogBuffer } from './log-buffer.ts';
+import { PrintedTasks, storedLogsOf, printStoredLog } from './stored-logs.ts';
+import { selectLogs, type LogSelection } from './log-selection.ts';
 import { readLogs, listWorkerPods, type LogScope } from './pod-logs.ts';
-import type { TaskLogLine, TaskLogFilter } from './task-lines.ts';
+import type { TaskLogLine, TaskLogFilter } from './task-log-parser.ts';
 
 export async function showLogs(call: Invocation): Promise<number> {
   const [name = '@latest', step] = call.words;

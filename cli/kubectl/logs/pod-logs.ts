@@ -6,7 +6,7 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import type { Cluster } from '../cluster.ts';
-import { TaskLogParser, type TaskLogLine, type TaskLogFilter } from './task-lines.ts';
+import { TaskLogParser, type TaskLogLine, type TaskLogFilter } from './task-log-parser.ts';
 
 /** Every pod of a WorkerPool has this label. */
 const poolLabel = 'arpeggio.dev/pool';

@@ -10,13 +10,13 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import { textOption, type Invocation } from '../call.ts';
-import { findWorkflow } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { textOption, type Invocation } from '../invocation.ts';
+import { findWorkflow } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf } from '../print-objects.ts';
-import { withClusterFlags } from '../typed-context.ts';
+import { withClusterFlags } from '../suggested-commands.ts';
 import { showResult } from './result.ts';
-import { waitAsRequested } from './stay-with-run.ts';
+import { waitAsRequested } from './wait-flags.ts';
 
 const jsonOptions = {
   args: { opens: '[', wanted: "a list in JSON, such as '[2, 3]'" },

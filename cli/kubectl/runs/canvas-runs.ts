@@ -8,8 +8,8 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, resources, type Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import type { Invocation } from '../call.ts';
-import { formatCommandError } from '../failure-text.ts';
+import type { Invocation } from '../invocation.ts';
+import { formatCommandError } from '../format-error.ts';
 
 /** A Workflow, or a CanvasRun, which has the same fields. */
 export type Run = Workflow & KubeObject;

@@ -8,7 +8,7 @@ import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
-import type { Invocation } from '../call.ts';
+import type { Invocation } from '../invocation.ts';
 import { canvasRuns } from './canvas-runs.ts';
 import { hasEnded, refreshRun } from './follow-run.ts';
 

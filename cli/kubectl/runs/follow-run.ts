@@ -8,7 +8,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Invocation } from '../call.ts';
+import type { Invocation } from '../invocation.ts';
 import { readCanvasRun } from './canvas-runs.ts';
 
 export { hasEnded };

@@ -9,9 +9,9 @@ import { pluralize } from '#core/why/why.ts';
 import { Unusable } from '../../exit-code.ts';
 import { serializePulledRun, type PulledResult } from '../../local/pulled-run.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
-import { textOption, type Invocation } from '../call.ts';
-import { findWorkflow } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { textOption, type Invocation } from '../invocation.ts';
+import { findWorkflow } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { taskPages, type WorkflowTask } from './read-run.ts';
 import { readResult } from './stored-result.ts';
 

@@ -6,8 +6,8 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, type Resource } from '#io/kube/resource.ts';
-import type { Invocation } from '../call.ts';
-import { readWhyContext } from '../objects.ts';
+import type { Invocation } from '../invocation.ts';
+import { readWhyContext } from '../find-objects.ts';
 import type { RunDetails } from './run-view.ts';
 import { stoppingPodsOf } from './stopping-pods.ts';
 

@@ -2,9 +2,9 @@
 import { plainJson } from '#core/base/plain-text.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Invocation } from '../call.ts';
-import { findWorkflow } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import type { Invocation } from '../invocation.ts';
+import { findWorkflow } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printValue } from '../print-objects.ts';
 import { hasEnded } from './follow-run.ts';
 import type { WorkflowTask } from './read-run.ts';

@@ -1,9 +1,9 @@
 // Renders the canvas of a run as a text tree with the state, progress and error of each element, for `kubectl arpeggio
 // get` and `watch`.
-import { formatDuration } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { formatElementRow, type GraphElement } from '#core/canvas/graph-element.ts';
-import { describeCacheUse } from '#core/cache/cache-words.ts';
+import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
 import { fittingRows, type TreeRow } from '../../graph/tree-rows.ts';
 import { markOf } from '../../show/shown-state.ts';
 import type { Terminal } from '../../show/terminal.ts';

@@ -1,17 +1,17 @@
 // Renders one run for `kubectl arpeggio get` and `watch`: a summary line, the tree of its canvas, and an explanation of
 // what it waits for.
-import { formatDuration } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { flattenWhy } from '#core/why/together.ts';
+import { flattenWhy } from '#core/why/combine-explanations.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
 import type { WhyContext, Why } from '#core/why/why.ts';
 import { graphOf } from '#core/canvas/graph-element.ts';
 import { markOf } from '../../show/shown-state.ts';
 import type { Terminal } from '../../show/terminal.ts';
-import { withClusterFlags, type ClusterTarget } from '../typed-context.ts';
+import { withClusterFlags, type ClusterTarget } from '../suggested-commands.ts';
 import { elementStates } from './element-states.ts';
 import { renderRunTree } from './run-tree.ts';
 

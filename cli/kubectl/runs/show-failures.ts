@@ -1,13 +1,13 @@
 // The `kubectl arpeggio failures` command: prints a table of what failed in a run, with one row for each task or map
 // item.
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { Unusable } from '../../exit-code.ts';
 import { failureRows, type FailureRow } from '../../show/failure-rows.ts';
-import type { Invocation } from '../call.ts';
-import { findWorkflow } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import type { Invocation } from '../invocation.ts';
+import { findWorkflow } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printValue } from '../print-objects.ts';
 import { printTable, type Column } from '../table.ts';
 import { taskPages } from './read-run.ts';

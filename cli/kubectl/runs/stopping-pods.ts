@@ -1,7 +1,7 @@
 import type { Workflow } from '#core/resources/workflow.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import type { Invocation } from '../call.ts';
+import type { Invocation } from '../invocation.ts';
 
 /**
  * Returns the pod of a run's only running task if that pod is terminating, which helps to explain why the run waits.

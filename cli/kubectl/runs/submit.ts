@@ -15,11 +15,11 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Invocation } from '../call.ts';
-import { findWorkflow, singleArgument } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, textOption, type Invocation } from '../invocation.ts';
+import { findWorkflow, singleArgument } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printObjects } from '../print-objects.ts';
-import { hasWaitFlag, waitAsRequested } from './stay-with-run.ts';
+import { hasWaitFlag, waitAsRequested } from './wait-flags.ts';
 import { parameterArguments, specWithParameters, parseTemplateName } from './template-runs.ts';
 
 interface WorkflowDraft {

@@ -8,8 +8,8 @@ import { listObjects } from '#io/kube/list.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import { assertNoParameters, applyParameters } from '../../local/given-values.ts';
-import type { Invocation } from '../call.ts';
+import { assertNoParameters, applyParameters } from '../../local/template-parameters.ts';
+import type { Invocation } from '../invocation.ts';
 
 const prefix = /^(template|workflowtemplate|awft)\//;
 

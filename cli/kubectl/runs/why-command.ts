@@ -4,9 +4,9 @@ import type { WorkflowTemplate } from '#core/resources/templates/workflow-templa
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { canvasLimitCause } from '#core/why/canvas-bound.ts';
+import { canvasLimitCause } from '#core/why/canvas-limit.ts';
 import { observedRunOf } from '#core/why/run-troubles.ts';
-import { flattenWhy, combineWhys } from '#core/why/together.ts';
+import { flattenWhy, combineWhys } from '#core/why/combine-explanations.ts';
 import { whySchedule } from '#core/why/why-schedule.ts';
 import { whyTemplate } from '#core/why/why-template.ts';
 import { whyPool } from '#core/why/why-pool.ts';
@@ -16,14 +16,14 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import type { Invocation } from '../call.ts';
-import { findObject, kinds, readWhyContext, type Kind } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import type { Invocation } from '../invocation.ts';
+import { findObject, kinds, readWhyContext, type Kind } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { printValue } from '../print-objects.ts';
 import { whyIfTask, whyTask, whyWithStep, withKeyDetails, withWaitingNames } from '../tasks/why-waiting.ts';
-import { withClusterFlags } from '../typed-context.ts';
+import { withClusterFlags } from '../suggested-commands.ts';
 import { Unusable } from '../../exit-code.ts';
-import { parseObjectReference } from './steer.ts';
+import { parseObjectReference } from './control-commands.ts';
 import { stoppingPodsOf } from './stopping-pods.ts';
 
 /** Runs `why`: prints every cause, each with a suggested command. */

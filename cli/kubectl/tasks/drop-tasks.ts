@@ -3,11 +3,11 @@
 import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
-import { namesText, numberText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { namesText, numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, textOption, type Invocation } from '../call.ts';
-import { findObject } from '../objects.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, textOption, type Invocation } from '../invocation.ts';
+import { findObject } from '../find-objects.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { waitingTaskPages } from './find-waiting.ts';
 
 const PAGE_SIZE = 2_000;

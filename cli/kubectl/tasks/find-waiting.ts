@@ -5,8 +5,8 @@ import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath } from '#io/kube/resource.ts';
-import type { Invocation } from '../call.ts';
-import { formatCommandError } from '../failure-text.ts';
+import type { Invocation } from '../invocation.ts';
+import { formatCommandError } from '../format-error.ts';
 import { taskViews } from './task-views.ts';
 
 export type WaitingTask = QueuedTask & KubeObject;

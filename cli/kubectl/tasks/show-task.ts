@@ -6,10 +6,10 @@ import { adviceFor } from '#core/why/attempt-advice.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, type Invocation } from '../call.ts';
-import { pluginExitCodes } from '../outcome.ts';
+import { isSet, type Invocation } from '../invocation.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { printObjects } from '../print-objects.ts';
-import { catchUnavailable, printNextAttempt, showTaskWithoutAttempt } from './show-unbegun.ts';
+import { catchUnavailable, printNextAttempt, showTaskWithoutAttempt } from './show-waiting-task.ts';
 import { printTaskLog } from './task-log.ts';
 import { taskViews } from './task-views.ts';
 

@@ -3,15 +3,15 @@
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { stepSelector } from '#core/logs/id-ranges.ts';
-import { describeMissingLog } from '#core/logs/log-words.ts';
+import { describeMissingLog } from '#core/logs/log-captions.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { formatLogLine } from '../../show/log-line.ts';
-import type { Invocation } from '../call.ts';
-import { formatCommandError } from '../failure-text.ts';
-import { PrintedTasks, printStoredLog, readStoredLogs, formatStoredLogsError } from '../logs/kept-logs.ts';
-import { createLogUrlResolver } from '../logs/log-address.ts';
+import type { Invocation } from '../invocation.ts';
+import { formatCommandError } from '../format-error.ts';
+import { PrintedTasks, printStoredLog, readStoredLogs, formatStoredLogsError } from '../logs/stored-logs.ts';
+import { createLogUrlResolver } from '../logs/log-url.ts';
 import { readLogs, listWorkerPods } from '../logs/pod-logs.ts';
-import type { TaskLogLine } from '../logs/task-lines.ts';
+import type { TaskLogLine } from '../logs/task-log-parser.ts';
 
 interface PodLog {
   readonly lines: readonly TaskLogLine[];

@@ -2,12 +2,12 @@
 // per-key details and the names of waiting tasks to the explanation of a run or queue.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
-import { namesText, numberText, parkedText, positionText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { namesText, numberText, parkedText, positionText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { parkedCauseOf, adviceForParked } from '#core/why/key-waits.ts';
-import { queuesByName } from '#core/why/look-up.ts';
-import { combineWhys } from '#core/why/together.ts';
+import { queuesByName } from '#core/why/object-indexes.ts';
+import { combineWhys } from '#core/why/combine-explanations.ts';
 import { busiestText, keyRuleWarnings, whyCycle } from '#core/why/why-keys.ts';
 import { taskNotFoundText, whyAttempt, whyResult } from '#core/why/why-unqueued-task.ts';
 import { whyWaitingTask } from '#core/why/why-waiting-task.ts';
@@ -17,11 +17,11 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
-import type { Invocation } from '../call.ts';
-import { formatCommandError } from '../failure-text.ts';
+import type { Invocation } from '../invocation.ts';
+import { formatCommandError } from '../format-error.ts';
 import { backlogs, readKeys } from '../fleet/read-keys.ts';
 import { findWaitingTask, type WaitingTask } from './find-waiting.ts';
-import { readTaskResultObject } from './show-unbegun.ts';
+import { readTaskResultObject } from './show-waiting-task.ts';
 import { taskViews } from './task-views.ts';
 
 /**

@@ -5,8 +5,8 @@ import { delimiter, join } from 'node:path';
 import { Unusable } from '../../exit-code.ts';
 import { openLinkServer, type RequestHandlers } from './link-server.ts';
 import { PrivateFolder } from './private-folder.ts';
-import type { PythonTarget } from './python-choice.ts';
-import { userPythonFrames } from './python-frames.ts';
+import type { PythonTarget } from './select-python.ts';
+import { userPythonFrames } from './filter-traceback.ts';
 
 export interface PythonProgramOptions {
   readonly choice: PythonTarget;

@@ -6,15 +6,15 @@ import type { LocalCost } from '../local-cost.ts';
 import type { LocalEngine } from '../local-engine.ts';
 import type { LocalQueues } from '../local-queues.ts';
 import type { RunClock } from '../run-clock.ts';
-import { logLineForJobEnd, lastWordsOf } from './job-words.ts';
+import { logLineForJobEnd, lastWordsOf } from './failure-messages.ts';
 import type { RequestHandlers, PythonRequest } from './link-server.ts';
-import type { PythonTarget } from './python-choice.ts';
+import type { PythonTarget } from './select-python.ts';
 import type { JobBegin, JobEnd } from './python-job.ts';
 import { PythonProgram } from './python-program.ts';
 import { PythonWorker } from './python-worker.ts';
-import { createStoreHandlers } from './store-answers.ts';
-import { ProcessPool } from './task-processes.ts';
-import { TerminalMutex } from './terminal-turns.ts';
+import { createStoreHandlers } from './store-handlers.ts';
+import { ProcessPool } from './process-pool.ts';
+import { TerminalMutex } from './terminal-mutex.ts';
 
 /** The time allowed for the app's `worker_shutdown` receivers and exit handlers. */
 const shutdownGraceMs = 5_000;

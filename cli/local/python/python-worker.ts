@@ -8,7 +8,7 @@ import type { LocalEngine } from '../local-engine.ts';
 import type { LocalQueues } from '../local-queues.ts';
 import type { RequestHandlers, PythonRequest } from './link-server.ts';
 import type { BeginDecision, ExitCause, Job, JobBegin, JobEnd, JobProcesses } from './python-job.ts';
-import { DelayedPythonJobs } from './waiting-jobs.ts';
+import { DelayedPythonJobs } from './delayed-jobs.ts';
 
 /** The time that a revoked task gets before it is killed, the same as for a TypeScript task. */
 const revokedGraceMs = 5_000;

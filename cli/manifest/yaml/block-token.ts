@@ -1,6 +1,6 @@
 // Part of the CLI's YAML scanner: scans literal (`|`) and folded (`>`) block scalars.
 import { end, isBlank, isBreak, isBreakOrEnd, type Cursor } from './cursor.ts';
-import { Refused } from './refused.ts';
+import { Refused } from './yaml-error.ts';
 import type { Token } from './token.ts';
 
 const space = 0x20;

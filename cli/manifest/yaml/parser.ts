@@ -1,6 +1,6 @@
 // The recursive-descent parser of the CLI's YAML reader. It builds a syntax tree from the scanner's tokens, and accepts
 // what libyaml, and therefore kubectl, accepts.
-import { Refused } from './refused.ts';
+import { Refused } from './yaml-error.ts';
 import { Scanner } from './scanner.ts';
 import type { SyntaxNode } from './syntax-node.ts';
 import type { Token, TokenKind } from './token.ts';

@@ -1,6 +1,6 @@
 // Part of the CLI's YAML scanner: scans anchors, aliases and tags.
 import type { Cursor } from './cursor.ts';
-import { Refused } from './refused.ts';
+import { Refused } from './yaml-error.ts';
 import type { Token } from './token.ts';
 
 const anchorPattern = /[&*]([\w-]+)(?=[\s\0\x85?:,\]}%@`])/y;

@@ -1,7 +1,7 @@
 // Part of the CLI's YAML scanner: scans plain, single-quoted and double-quoted scalars, including line folding and
 // escapes.
 import { isBlank, isBreak, isGap, type Cursor } from './cursor.ts';
-import { Refused } from './refused.ts';
+import { Refused } from './yaml-error.ts';
 import type { Token } from './token.ts';
 
 const colon = 0x3a;

@@ -3,7 +3,7 @@
 import { blockToken } from './block-token.ts';
 import { Cursor, end, isBlank, isBreak } from './cursor.ts';
 import { indicatorAt, unknownStart, type Indicator } from './indicator.ts';
-import { Refused } from './refused.ts';
+import { Refused } from './yaml-error.ts';
 import { plainToken, quotedToken } from './scalar-token.ts';
 import { anchorToken, tagToken } from './property-token.ts';
 import type { Token, TokenKind } from './token.ts';

@@ -7,7 +7,7 @@ import { messageOfEntry, parseObjectOrUndefined, type ListEntry } from '../../qu
 import { messageFactsOf } from '../../queue-contents/message-facts.ts';
 import { ageText, type Column } from '../../queue-contents/table.ts';
 import type { TaskAttemptFields } from '../../resources/queue-contents/task-attempt.ts';
-import { attemptName, type AttemptPod, type BegunAttempt, type EndedAttempt } from '../fold/recorded-attempt.ts';
+import { attemptName, type AttemptPod, type BegunAttempt, type EndedAttempt } from '../aggregate/recorded-attempt.ts';
 import { secondsOf, secondsText, shownRelease, taskObject, timeOf } from './task-object.ts';
 
 export type TaskAttempt = ApiObject<'TaskAttempt'> & TaskAttemptFields;

@@ -3,8 +3,8 @@ import { defined } from '../../base/defined.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import { ageText, type Column } from '../../queue-contents/table.ts';
 import type { TaskFailureFields } from '../../resources/queue-contents/task-failure.ts';
-import { countFailuresSince, type FailureGroup } from '../fold/failure-groups.ts';
-import { attemptName, unpackAttempts } from '../fold/recorded-attempt.ts';
+import { countFailuresSince, type FailureGroup } from '../aggregate/failure-groups.ts';
+import { attemptName, unpackAttempts } from '../aggregate/recorded-attempt.ts';
 import { safeObjectName, taskObject, timeOf } from './task-object.ts';
 
 export type TaskFailure = ApiObject<'TaskFailure'> & TaskFailureFields;

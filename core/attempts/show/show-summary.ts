@@ -4,11 +4,11 @@ import { defined } from '../../base/defined.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import type { Column } from '../../queue-contents/table.ts';
 import type { TaskStatistics, TaskSummaryFields } from '../../resources/queue-contents/task-summary.ts';
-import { quantileMs, type DurationHistogram } from '../fold/durations.ts';
-import { bucketResolutions, attemptRetention, bucketStartOf } from '../fold/kept-limits.ts';
-import { addTally, countedOutcomes, emptyTally, type Tally } from '../fold/tally.ts';
-import type { ReleaseTally } from '../fold/task-profile.ts';
-import type { TimeBucket } from '../fold/time-steps.ts';
+import { quantileMs, type DurationHistogram } from '../aggregate/duration-histogram.ts';
+import { bucketResolutions, attemptRetention, bucketStartOf } from '../aggregate/retention-limits.ts';
+import { addTally, countedOutcomes, emptyTally, type Tally } from '../aggregate/tally.ts';
+import type { ReleaseTally } from '../aggregate/task-profile.ts';
+import type { TimeBucket } from '../aggregate/time-buckets.ts';
 import { safeObjectName, secondsOf, secondsText, shownRelease, taskObject, timeOf } from './task-object.ts';
 
 export type TaskSummary = ApiObject<'TaskSummary'> & TaskSummaryFields;

@@ -3,8 +3,8 @@
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import type { Column } from '../../queue-contents/table.ts';
 import type { TaskWorkerFields } from '../../resources/queue-contents/task-worker.ts';
-import type { TrackedWorker } from '../fold/follow-worker.ts';
-import { attemptName } from '../fold/recorded-attempt.ts';
+import type { TrackedWorker } from '../aggregate/track-worker.ts';
+import { attemptName } from '../aggregate/recorded-attempt.ts';
 import { safeObjectName, secondsOf, secondsText, shownRelease, taskObject, timeOf } from './task-object.ts';
 
 export type TaskWorker = ApiObject<'TaskWorker'> & TaskWorkerFields;

@@ -1,12 +1,12 @@
 // Helpers for the data API objects that are built from recorded task attempts (TaskAttempt, TaskFailure, TaskSummary,
 // TaskWorker): their metadata, URL-safe names, and the formatting of times.
-import { hashFraction } from '../../base/chance.ts';
+import { hashFraction } from '../../base/hash-fraction.ts';
 import { defined } from '../../base/defined.ts';
-import { formatDuration } from '../../base/duration-text.ts';
+import { formatDuration } from '../../base/format-duration.ts';
 import { isoOf } from '../../base/iso-date.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import { dataApiGroupVersion } from '../../resources/queue-contents/data-api-group.ts';
-import type { Release } from '../fold/recorded-attempt.ts';
+import type { Release } from '../aggregate/recorded-attempt.ts';
 
 /** Builds the `apiVersion`, `kind` and `metadata` of an object. */
 export function taskObject<Kind extends string>(kind: Kind, namespace: string, name: string): ApiObject<Kind> {

@@ -1,7 +1,7 @@
 // Informational messages about an app's Celery settings, for a pool's condition and for `kubectl arpeggio init`. The
 // launcher reports the names of the settings (`python/arpeggio_launcher/named_settings.py`), but never their values,
 // which may contain passwords.
-import { celeryReleases } from '../launcher-terms.ts';
+import { celeryReleases } from '../launcher-protocol.ts';
 import { replacedBy } from './app-settings.ts';
 
 const messages = {

@@ -2,7 +2,7 @@
 // `cron` or `every` of a CronWorkflow.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
-import { parseCronExpression } from '#core/schedules/cron-line.ts';
+import { parseCronExpression } from '#core/schedules/cron-expression.ts';
 import { numberOf } from '../celery-time.ts';
 import { crontabLine } from './crontab-line.ts';
 

@@ -1,6 +1,6 @@
 // Converts the printed form of a Celery `crontab` to a standard cron line with the same times.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { cronFields, parseCronField, cronRangeOf, type CronField } from '#core/schedules/cron-line.ts';
+import { cronFields, parseCronField, cronRangeOf, type CronField } from '#core/schedules/cron-expression.ts';
 
 const { minute, hour, day, month, weekday } = cronFields;
 

@@ -5,7 +5,7 @@ import type { BusyKey } from '../../resources/queue-contents/parked.ts';
 import { shownKey } from './parked-facts.ts';
 
 export interface KeyCount extends Pick<BusyKey, 'waiting' | 'running' | 'merged'> {
-  /** The key in its stored form (see `open-lines.lua`). */
+  /** The key in its stored form (see `open-key-queues.lua`). */
   readonly key: string;
 }
 

@@ -6,7 +6,7 @@ import type { Parked } from '../../resources/queue-contents/parked.ts';
 
 /** What the broker reports about a parked message. */
 export interface ParkedFacts extends Pick<Parked, 'reason' | 'ahead' | 'running' | 'survivor'> {
-  /** The key in its stored form (see `open-lines.lua`). */
+  /** The key in its stored form (see `open-key-queues.lua`). */
   readonly key: string;
   readonly maxInFlight?: number;
   readonly soonestMs?: number;

@@ -7,13 +7,13 @@ import { taskQueueSpecSchema, taskQueueStatusSchema } from '../task-queue.ts';
 import { workflowTemplateStatusSchema } from '../templates/workflow-template.ts';
 import { workerPoolNameRule, workerPoolSpecSchema, workerPoolStatusSchema } from '../worker-pool.ts';
 import { workflowStatusSchema } from '../workflow-status.ts';
-import { deduplicateDescriptions } from './described-once.ts';
-import { withRestoredDescriptions } from './looked-up-fields.ts';
+import { deduplicateDescriptions } from './deduplicate-descriptions.ts';
+import { withRestoredDescriptions } from './restored-descriptions.ts';
 import { withNullableKeys } from './nullable-keys.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema, type ValidationRule } from './open-api-schema.ts';
 import { printerColumns, type PrinterColumn } from './printer-columns.ts';
 import { buildTemplateSpecSchema } from './template-schema.ts';
-import { withPatternMessages } from './worded-schema.ts';
+import { withPatternMessages } from './pattern-messages.ts';
 import { buildWorkflowSpecSchema } from './workflow-schema.ts';
 
 /** A CustomResourceDefinition, with types for the fields that we read. */

@@ -4,7 +4,7 @@ import { parameterFields } from '../templates/parameter-fields.ts';
 import { perRunKeys, parametersSchema } from '../templates/workflow-template.ts';
 import { elementRules } from '../element-rules.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema } from './open-api-schema.ts';
-import { withPatternMessages } from './worded-schema.ts';
+import { withPatternMessages } from './pattern-messages.ts';
 import { buildWorkflowSpecSchema } from './workflow-schema.ts';
 
 const description =

@@ -5,7 +5,7 @@ import { exactlyOneRule, mapRules, rootRules } from '../element-rules.ts';
 import { runRules } from '../run-rules.ts';
 import { runSchema } from '../workflow.ts';
 import { withoutImpliedChecks } from './implied-checks.ts';
-import { withPatternMessages, withPatternMessage } from './worded-schema.ts';
+import { withPatternMessages, withPatternMessage } from './pattern-messages.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema } from './open-api-schema.ts';
 
 /** Levels of elements below spec that the API server checks. Only the operator checks deeper ones. */

@@ -1,7 +1,7 @@
 // The schema of a WorkflowProgress in the data API: the live progress of a run. It is fresher than the Workflow's
 // status, which is written only every few minutes for a long run.
 import { z } from 'zod';
-import { count } from '../leaf.ts';
+import { count } from '../scalar-schemas.ts';
 
 const text = (description: string) => z.string().describe(description);
 

@@ -2,7 +2,7 @@
 // scheduler's durable state: its `cursor` says which times have been handled.
 import { z } from 'zod';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
-import { count, timestamp } from '../leaf.ts';
+import { count, timestamp } from '../scalar-schemas.ts';
 import { scheduleLimits } from './schedule-limits.ts';
 import { timingFields } from './timing.ts';
 

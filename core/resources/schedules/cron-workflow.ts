@@ -1,7 +1,7 @@
 // The schema and types of a CronWorkflow, which starts a Workflow on a cron schedule or at an interval.
 import { z } from 'zod';
 import type { apiVersion } from '../api-group.ts';
-import { instant, positiveDuration, limitedDuration } from '../leaf.ts';
+import { instant, positiveDuration, limitedDuration } from '../scalar-schemas.ts';
 import type { ObjectMetadata } from '../object-metadata.ts';
 import type { CronWorkflowStatus } from './cron-workflow-status.ts';
 import { scheduleDefaults, scheduleLimits } from './schedule-limits.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { positiveDuration, limitedDuration } from '../leaf.ts';
+import { positiveDuration, limitedDuration } from '../scalar-schemas.ts';
 
 /**
  * The schemas of the CronWorkflow fields that determine when it runs: cron expressions or an interval, and the time

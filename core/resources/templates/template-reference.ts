@@ -2,7 +2,7 @@
 // into the spec before the run begins, and records that in `template.resolved`.
 import { z } from 'zod';
 import { canonicalJson } from '#core/base/json-text.ts';
-import { objectName } from '../leaf.ts';
+import { objectName } from '../scalar-schemas.ts';
 
 /** Names a WorkflowTemplate and gives values to its parameters. */
 export const templateReferenceSchema = z.strictObject(

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { apiVersion } from '../api-group.ts';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
-import { elementName } from '../leaf.ts';
+import { elementName } from '../scalar-schemas.ts';
 import type { ObjectMetadata } from '../object-metadata.ts';
 import { parameterTypes } from './parameters.ts';
 

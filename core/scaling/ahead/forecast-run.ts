@@ -1,11 +1,11 @@
 // Forecasts which tasks of one run will become due when, and in which queues, from its timers and the timings of
 // earlier runs. Pools with `startAhead` use the forecast to start pods before the tasks arrive.
-import { outermostOf } from '../../canvas/needs.ts';
+import { outermostOf } from '../../canvas/prerequisites.ts';
 import { stepAt, type Plan, type PlanStep, type TaskStep } from '../../canvas/plan.ts';
 import { lowerMedianOf } from '../../history/step-times.ts';
 import { forEachSlot } from '../../workflow/state/layout.ts';
 import { readSlot } from '../../workflow/state/slots.ts';
-import { expectedMissOf, type CachedRun } from './expected-miss.ts';
+import { expectedMissOf, type CachedRun } from './expected-cache-miss.ts';
 import { noForecast, type EndingWork, type ExpectedWork, type Forecast } from './expected-work.ts';
 import { beginsWithMap, begunMembersOf, mapsAround, maxConcurrentMembers, withinMap, type BegunMembers } from './map-members.ts';
 import { RunTimeline, type TimelineRun, type Moment } from './run-timeline.ts';

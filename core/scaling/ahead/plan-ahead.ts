@@ -5,7 +5,7 @@ import { defined } from '../../base/defined.ts';
 import { maxPredictions } from '../../resources/start-ahead.ts';
 import { ExpectedLoad, type CurrentLoad } from './expected-load.ts';
 import type { ExpectedWork } from './expected-work.ts';
-import { aheadTimesOf, podRequestOf, remainingBudgetMsOf, predictionOutcomeOf, type AheadTimes, type Prediction, type PredictionOutcome } from './guess.ts';
+import { aheadTimesOf, podRequestOf, remainingBudgetMsOf, predictionOutcomeOf, type AheadTimes, type Prediction, type PredictionOutcome } from './prediction.ts';
 
 export interface AheadSpec {
   /** `startAhead`. With 0, all predictions end. */

@@ -1,7 +1,7 @@
 // Estimates when each element of a run will begin and end, from the run's state, its countdowns and etas, and the
 // timings of earlier runs with the same steps. `forecast-run.ts` turns these times into expected work.
 import { membersOf } from '../../canvas/members.ts';
-import { prerequisitesOf } from '../../canvas/needs.ts';
+import { prerequisitesOf } from '../../canvas/prerequisites.ts';
 import { stepAt, type Plan, type PlanStep } from '../../canvas/plan.ts';
 import { pastValues, timingKeysOf, lowerMedianOf, type RunStepTimes, type StepTimes } from '../../history/step-times.ts';
 import { isDone, isOver, type ElementState } from '../../workflow/evaluate/element-state.ts';

@@ -2,7 +2,7 @@
 // `self.request.callbacks`. The cleared steps are marked PassedOver.
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
-import { continuationOf } from '#core/canvas/what-follows.ts';
+import { continuationOf } from '#core/canvas/continuation.ts';
 import type { SlotRecord } from '../state/advance.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';

@@ -1,23 +1,23 @@
 // The decision step of the workflow engine: applies new observations (task results and attempt events) to the state of
-// a run, and returns the slot changes to store and the tasks that are now due. It does no I/O. `operator/runs` calls it
+// a run, and returns the slot changes to store and the tasks that are now due. It does no I/O. `operator/engine` calls it
 // once in each pass.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { SlotRecord, Expansion } from '../state/advance.ts';
-import type { EvaluationCache } from '../evaluate/blocks.ts';
+import type { EvaluationCache } from '../evaluate/evaluation-cache.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
 import type { Change, Evaluation } from '../evaluate/evaluation.ts';
 import { briefFailure, decodeFailure, encodeFailure, engineFailure, isEngineFailure } from '../state/failure.ts';
 import { checkedBatch } from './batch-result.ts';
-import { expandMaps, type ExpansionContext } from './begin-maps.ts';
+import { expandMaps, type ExpansionContext } from './expand-maps.ts';
 import { clearedByTask } from './cleared-by-task.ts';
-import { abortRecord } from './give-up.ts';
-import { conditionEvaluatorOf, type RunFacts } from './judge-conditions.ts';
+import { abortRecord } from './abort-record.ts';
+import { conditionEvaluatorOf, type RunFacts } from './evaluate-conditions.ts';
 import type { Observation } from './observation.ts';
-import { overflowRecord, trackListLength, type LongList } from './overflow.ts';
-import { recordOf, type QueueRetry } from './record.ts';
+import { overflowRecord, trackListLength, type LongList } from './list-overflow.ts';
+import { recordOf, type QueueRetry } from './task-transitions.ts';
 import type { ResultLimits } from './result-limit.ts';
-import { TextsLeft, type RetainedText, type UnfetchedTexts } from '../state/left-texts.ts';
-import type { MissingInput } from '../evaluate/run-again.ts';
+import { TextsLeft, type RetainedText, type UnfetchedTexts } from '../state/unfetched-texts.ts';
+import type { MissingInput } from '../evaluate/missing-input.ts';
 import type { RetainedTextLookup, RunState } from '../state/run-state.ts';
 import {
   isInFlight,

@@ -1,6 +1,6 @@
 // Enforces the `maxParallel` of a map while a run is evaluated: only the first members that have not ended may be in
 // progress.
-import type { Readiness } from './admission.ts';
+import type { Readiness } from './readiness.ts';
 import { mergeSummary, newMemberSummary, type MemberSummary } from './element-state.ts';
 
 /** The members of a map from `first` up to, not including, `end`. */

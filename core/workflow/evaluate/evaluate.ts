@@ -1,9 +1,9 @@
 // Evaluates a run: walks its plan, and derives from the stored state slots the state of every element and the tasks
 // that are due. It changes no slot, but returns the changes for `decide.ts` to record.
-import { routingRepresentativesOf } from '#core/canvas/alike.ts';
+import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type ChainStep, type ChordStep, type GroupStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
-import { readinessAfter, readinessAfterAll, readinessOfCallbacks, emptyState, type Readiness } from './admission.ts';
+import { readinessAfter, readinessAfterAll, readinessOfCallbacks, emptyState, type Readiness } from './readiness.ts';
 import { DueTasks } from './due-tasks.ts';
 import {
   addToSummary,
@@ -16,16 +16,16 @@ import {
   type ElementState,
   type MemberSummary,
 } from './element-state.ts';
-import { readinessOfErrbacks } from './errback-admission.ts';
+import { readinessOfErrbacks } from './errback-readiness.ts';
 import type { Evaluation, EvaluationContext } from './evaluation.ts';
-import { countedState, exceedsInGroup, stateAsParent, stoppedState, visitAborted } from './failure-bound.ts';
-import { hasAborted } from '../state/given-up.ts';
+import { countedState, exceedsInGroup, stateAsParent, stoppedState, visitAborted } from './failure-limit.ts';
+import { hasAborted } from '../state/aborted.ts';
 import { slotCount } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
 import { visitMap } from './visit-map.ts';
 import { isPlain, visitTask } from './visit-task.ts';
-import { containsMap, visitParallelMembers, type ParallelMembers } from './visit-row.ts';
+import { containsMap, visitParallelMembers, type ParallelMembers } from './visit-parallel-members.ts';
 import { maxChangesPerEvaluation, maxFetchesPerEvaluation, type MemberPosition, type EvaluationWalk } from './walk.ts';
 
 const outsideMaps: MemberPosition = { offset: 0, member: 0, stride: 1 };

@@ -1,11 +1,11 @@
 // The input and output types of `evaluate.ts`, which derives from a run's stored state the state of each element and
 // the tasks that are due.
 import type { PlanStep } from '#core/canvas/plan.ts';
-import type { EvaluationCache } from './blocks.ts';
+import type { EvaluationCache } from './evaluation-cache.ts';
 import type { ElementState } from './element-state.ts';
 import type { StepMember } from '../state/expanded-map.ts';
-import type { UnfetchedTexts } from '../state/left-texts.ts';
-import type { MissingInput } from './run-again.ts';
+import type { UnfetchedTexts } from '../state/unfetched-texts.ts';
+import type { MissingInput } from './missing-input.ts';
 import type { Moment } from '../state/slots.ts';
 
 /**

@@ -1,9 +1,9 @@
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import type { EvaluationCache } from './blocks.ts';
+import type { EvaluationCache } from './evaluation-cache.ts';
 import type { Evaluation } from './evaluation.ts';
 import type { RunState } from '../state/run-state.ts';
-import type { ErrorVisibility } from '../state/shown-error.ts';
+import type { ErrorVisibility } from '../state/display-error.ts';
 
 /**
  * A read-only snapshot of a run: its plan, its stored state, and what evaluation derived from them. The functions that

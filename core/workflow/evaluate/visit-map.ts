@@ -2,11 +2,11 @@
 // applies `maxParallel` and `maxFailures`.
 import { stepAt, type MapStep } from '#core/canvas/plan.ts';
 import { memberOffset, type ExpandedMap } from '../state/expanded-map.ts';
-import { emptyState, type Readiness } from './admission.ts';
+import { emptyState, type Readiness } from './readiness.ts';
 import { admitInOrder, type MemberRange } from './admit-in-order.ts';
 import { addToSummary, combinedState, newMemberSummary, type ElementState, type MemberSummary } from './element-state.ts';
-import { exceedsInMap, stoppedMapState } from './failure-bound.ts';
-import { visitParallelMembers, type ParallelMembers } from './visit-row.ts';
+import { exceedsInMap, stoppedMapState } from './failure-limit.ts';
+import { visitParallelMembers, type ParallelMembers } from './visit-parallel-members.ts';
 import { visitPlainMembers, isPlain } from './visit-task.ts';
 import { maxChangesPerEvaluation, type MemberPosition, type EvaluationWalk } from './walk.ts';
 

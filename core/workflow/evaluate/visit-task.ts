@@ -1,11 +1,11 @@
 // Evaluates a single task of a run, as part of the tree walk in `evaluate.ts`: derives its state from its slot, and
 // collects it if it is due.
 import type { PlanStep, TaskStep } from '#core/canvas/plan.ts';
-import type { Readiness } from './admission.ts';
+import type { Readiness } from './readiness.ts';
 import { countsFromDue } from './counts-from-due.ts';
-import { routingClassOf } from './due-way.ts';
+import { routingClassOf } from './routing-class.ts';
 import { addToSummary, newMemberSummary, settledState, type ElementState, type MemberSummary } from './element-state.ts';
-import { countedState } from './failure-bound.ts';
+import { countedState } from './failure-limit.ts';
 import { dueTicks, readSlot, slotBytes, slotStateAt, slotStates, ticksAfter, ticksAt } from '../state/slots.ts';
 import type { ExpandedMap } from '../state/expanded-map.ts';
 import { maxChangesPerEvaluation, type EvaluationWalk } from './walk.ts';

@@ -4,7 +4,7 @@ import type { Plan } from '#core/canvas/plan.ts';
 import type { DueTasks } from './due-tasks.ts';
 import type { ElementState } from './element-state.ts';
 import type { Change, EvaluationContext } from './evaluation.ts';
-import type { UnfetchedTexts } from '../state/left-texts.ts';
+import type { UnfetchedTexts } from '../state/unfetched-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 
 /** Maximum number of slot changes in one evaluation, and of maps to expand. The rest follows in the next one. */

@@ -20,7 +20,7 @@ import { isDone } from '../evaluate/element-state.ts';
 import type { Ending } from '../evaluate/ending.ts';
 import type { Failure } from '../state/failure.ts';
 import { failedWithin, failureAt, reportedWithin } from '../evaluate/failed-member.ts';
-import { nthIn } from '../state/begun-map.ts';
+import { nthIn } from '../state/map-instance.ts';
 import { unpacked } from '../state/items.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunView } from '../evaluate/run-view.ts';

@@ -2,7 +2,7 @@
 // that it sends next. Here the engine sends those tasks, so it derives the same structure from the plan and the client
 // ids.
 import { sentMessageOf, stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
-import { clientIdOf } from './given-id.ts';
+import { clientIdOf } from './client-id.ts';
 
 /** A result as Celery stores it among `children`: its id and its parent, and the members if it is a group's. */
 type ResultTuple = readonly [readonly [id: string | null, parent: ResultTuple | null], readonly ResultTuple[] | null];

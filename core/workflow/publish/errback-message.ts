@@ -7,7 +7,7 @@ import { carrierTask, encodeCarrier, errbackHeader, type FailureHint } from '#co
 import { signature } from '#core/celery/signature.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { Call, FailedCall } from './call.ts';
-import { clientIdOf } from './given-id.ts';
+import { clientIdOf } from './client-id.ts';
 import { clientHeadersOf } from './headers.ts';
 
 /** A due errback, and the failure that it is called for. */

@@ -5,8 +5,8 @@ import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import { stepAt, type Plan, type TaskStep } from '#core/canvas/plan.ts';
-import { continuationOf } from '#core/canvas/what-follows.ts';
-import { followsHeader } from '#core/celery/stand-ins.ts';
+import { continuationOf } from '#core/canvas/continuation.ts';
+import { followsHeader } from '#core/celery/continuation-placeholders.ts';
 import { mayAddToChord } from '../values/added-members.ts';
 import { childrenOf, isEmptyGroup, resultIdOf } from './children.ts';
 

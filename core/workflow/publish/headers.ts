@@ -6,7 +6,7 @@ import { joinHeader, type Join } from '#core/celery/join-header.ts';
 import { cacheFolderOf, valuesAboveHeader, valuesInHeader } from '#core/celery/large-value.ts';
 import { keyHeader, maxDeathsHeader, nameWorkerHeader, onLostHeader } from '#core/celery/task-message.ts';
 import type { TraceHeaders } from '#core/telemetry/trace.ts';
-import { escalatesAfterDeath } from '../decide/tried-again.ts';
+import { escalatesAfterDeath } from '../decide/retry-policy.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import type { Slot } from '../state/slots.ts';
 

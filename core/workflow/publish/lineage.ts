@@ -3,7 +3,7 @@
 import { isHandler, membersOf } from '#core/canvas/members.ts';
 import { sentMessageOf, stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { membersAt } from '../state/begun-map.ts';
+import { membersAt } from '../state/map-instance.ts';
 import { stepMemberOfSlot, type StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
 import { hasEnded, slotStateAt, ticksAt } from '../state/slots.ts';

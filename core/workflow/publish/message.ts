@@ -16,7 +16,7 @@ import type { TraceHeaders } from '#core/telemetry/trace.ts';
 import { carriedErrback, listText, plainErrback, type Errback } from './errback-message.ts';
 import { expiresAtMs } from './expiry.ts';
 import { followsHeaderOf } from './follows-header.ts';
-import { clientIdOf } from './given-id.ts';
+import { clientIdOf } from './client-id.ts';
 import { senderOf, sentRootIdOf } from './lineage.ts';
 import { headersOf } from './headers.ts';
 import { needsNewWorker, valueHeadersOf } from './value-headers.ts';

@@ -3,7 +3,7 @@
 import type { RunOutcome } from './call.ts';
 import { endingOf } from '../evaluate/ending.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { hasAborted } from '../state/given-up.ts';
+import { hasAborted } from '../state/aborted.ts';
 import { forEachSlot } from '../state/layout.ts';
 import { endedTaskId, type RunIdentity } from './message.ts';
 import { hasEnded, readSlot, slotStateAt } from '../state/slots.ts';

@@ -2,7 +2,7 @@
 // results. The operator resumes from it if Redis has lost the run.
 import { decodeBase64Url, encodeBase64Url } from '#core/base/base64url.ts';
 import { limits } from '#core/base/limits.ts';
-import { VarintWriter, VarintReader, UnpackError } from '#core/base/packed-numbers.ts';
+import { VarintWriter, VarintReader, UnpackError } from '#core/base/varint.ts';
 import type { Cancelled } from '../state/advance.ts';
 import { cachedFlag, isCachedAt, slotBytes, slotStates, ticksAt, type Slots } from '../state/slots.ts';
 import { packCodes, unpackCodes } from '../state/packed-codes.ts';

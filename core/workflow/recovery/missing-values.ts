@@ -14,7 +14,7 @@ import {
 import { isOver } from '../evaluate/element-state.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
 import type { Evaluation } from '../evaluate/evaluation.ts';
-import { mapInstanceAt, memberAt } from '../state/begun-map.ts';
+import { mapInstanceAt, memberAt } from '../state/map-instance.ts';
 import { forEachSlotOf, forEachTaskSlot, slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { containsRunOnceTask, runsOnce } from '../state/runs-once.ts';

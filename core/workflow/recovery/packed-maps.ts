@@ -1,7 +1,7 @@
 // Serializes the layout of a run's expanded maps (where their members have their state slots) for the checkpoint in a
 // Workflow's status.
 import { decodeBase64Url, encodeBase64Url } from '#core/base/base64url.ts';
-import { UnpackError, type VarintWriter, type VarintReader } from '#core/base/packed-numbers.ts';
+import { UnpackError, type VarintWriter, type VarintReader } from '#core/base/varint.ts';
 import { endOf, mapsInOrder, type ExpandedMap, type ExpandedMaps } from '../state/expanded-map.ts';
 import { decodeGroups } from '../state/item-groups.ts';
 

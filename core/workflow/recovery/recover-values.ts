@@ -3,7 +3,7 @@
 import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
-import { repairDraftOf, resetTasksWithMissingResults, type RepairDraft } from './mending.ts';
+import { repairDraftOf, resetTasksWithMissingResults, type RepairDraft } from './repair.ts';
 import { recoveredRun, type RecoveredRun } from './recover.ts';
 import { hasEnded, slotBytes, slotStateAt, type Slots } from '../state/slots.ts';
 import { isSameMember } from '../state/expanded-map.ts';

@@ -8,7 +8,7 @@ import type { Checkpoint } from './checkpoint.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
 import { groupingOf } from '../state/item-groups.ts';
 import { forEachTaskSlot, slotCount } from '../state/layout.ts';
-import { repairDraftOf, resetTasksWithMissingResults, paddedSlots, type RepairDraft } from './mending.ts';
+import { repairDraftOf, resetTasksWithMissingResults, paddedSlots, type RepairDraft } from './repair.ts';
 import { nextRoundAt } from './new-round.ts';
 import type { RunState } from '../state/run-state.ts';
 import { encodeSlot, hasEnded, isInFlight, readSlot, slotBytes, slotStateAt } from '../state/slots.ts';

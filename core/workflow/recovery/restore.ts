@@ -1,7 +1,7 @@
 // The rules of `restore`, the run store's operation that writes a whole run back to a Redis that has lost it. It is
 // fenced, and never overwrites a run of the same or a newer revision.
 import type { StoredRun } from '../state/advance.ts';
-import type { RetainedText } from '../state/left-texts.ts';
+import type { RetainedText } from '../state/unfetched-texts.ts';
 
 /** The last acknowledged state of a run that an operator knows, with the operator's fence. */
 export interface RestoreRequest extends StoredRun {

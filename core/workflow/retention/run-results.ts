@@ -4,7 +4,7 @@
 import { endedTaskId, hasClientId, rootIdOf, taskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { stepMemberOfSlot } from '../state/expanded-map.ts';
-import { retainedField } from '../state/kept-field.ts';
+import { retainedField } from '../state/retained-field.ts';
 import { readSlot, slotBytes, slotStateAt, type Slot } from '../state/slots.ts';
 
 export interface EndedRun extends Pick<StoredRun, 'head' | 'slots' | 'maps'> {

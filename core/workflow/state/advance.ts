@@ -4,7 +4,7 @@
 import type { Destination } from './destination.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import type { RetainedText } from './left-texts.ts';
+import type { RetainedText } from './unfetched-texts.ts';
 import { hasEnded, slotBytes, slotStateAt, withSlots, type Slot, type Slots } from './slots.ts';
 import { expandedOf, type ExpandedMap, type ExpandedMaps } from './expanded-map.ts';
 

@@ -1,7 +1,7 @@
 // The failure of a step, in Celery's exception format: how a run encodes, truncates and parses it, and how the engine
 // creates failures of its own, such as ResultTooLarge.
 import type { FailureType } from '#core/resources/reasons.ts';
-import { truncateStart, truncateText } from '#core/base/cut-text.ts';
+import { truncateStart, truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import { entries } from '#core/base/json-span.ts';
 import { nullText, parseJson, stringifyJson, type JsonText } from '#core/base/json-text.ts';
@@ -9,7 +9,7 @@ import { limits } from '#core/base/limits.ts';
 import { strictJson } from '#core/base/python-json.ts';
 import { messageFromTraceback } from '#core/celery/python-message.ts';
 import { decodeString } from '#core/celery/signature.ts';
-import type { RetainedText } from './left-texts.ts';
+import type { RetainedText } from './unfetched-texts.ts';
 
 /** Why a step failed, in Celery's form: the parts of the exception, and its traceback. */
 export interface Failure {

@@ -2,7 +2,7 @@
 // cache lookup, and each group fills members of its own, so that a member is either entirely cached or entirely new.
 import { decodeBase64Url, encodeBase64Url } from '#core/base/base64url.ts';
 import { limits } from '#core/base/limits.ts';
-import { VarintWriter, VarintReader, UnpackError } from '#core/base/packed-numbers.ts';
+import { VarintWriter, VarintReader, UnpackError } from '#core/base/varint.ts';
 import type { MapStep } from '#core/canvas/plan.ts';
 import type { ExpandedMap } from './expanded-map.ts';
 import { packCodes, unpackCodes } from './packed-codes.ts';

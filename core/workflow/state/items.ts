@@ -6,7 +6,7 @@ import { limits } from '#core/base/limits.ts';
 import { namedListOf, type MapStep } from '#core/canvas/plan.ts';
 import { listItems } from '#core/celery/list-parts.ts';
 import { groupCount, type Grouping } from './item-groups.ts';
-import { TextsLeft, type TextOrUnfetched, type UnfetchedTexts } from './left-texts.ts';
+import { TextsLeft, type TextOrUnfetched, type UnfetchedTexts } from './unfetched-texts.ts';
 
 /** The input of a map that iterates over the results of other steps. */
 export interface MapInput {

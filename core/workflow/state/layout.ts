@@ -1,7 +1,7 @@
 // Finds the state slot of a step in a run, and iterates over slots. A run has one slot for each step of its plan,
 // followed by the slots of the members of its expanded maps.
 import { stepAt, type Plan, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
-import { mapInstanceAt, mapInstancesOf, nthOf } from './begun-map.ts';
+import { mapInstanceAt, mapInstancesOf, nthOf } from './map-instance.ts';
 import { endOfMaps, memberOffset, type StepMember, type ExpandedMaps } from './expanded-map.ts';
 
 /**

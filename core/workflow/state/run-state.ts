@@ -2,7 +2,7 @@
 // failures, and the layout of its maps.
 import type { Cancelled } from './advance.ts';
 import type { ItemLocator } from './items.ts';
-import type { RetainedText } from './left-texts.ts';
+import type { RetainedText } from './unfetched-texts.ts';
 import type { Slots } from './slots.ts';
 import type { ExpandedMaps } from './expanded-map.ts';
 

@@ -2,7 +2,7 @@
 // again, either directly or by recomputing the list of a map that contains one.
 import { membersOf } from '#core/canvas/members.ts';
 import { listInputOf, stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
-import { mapInstanceAt } from './begun-map.ts';
+import { mapInstanceAt } from './map-instance.ts';
 import type { StepMember } from './expanded-map.ts';
 import type { RunState } from './run-state.ts';
 

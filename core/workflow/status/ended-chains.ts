@@ -1,5 +1,5 @@
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
-import { continuationOf } from '#core/canvas/what-follows.ts';
+import { continuationOf } from '#core/canvas/continuation.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { forEachTaskSlot, slotOf } from '../state/layout.ts';
 import { slotStateAt } from '../state/slots.ts';

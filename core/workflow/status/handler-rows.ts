@@ -6,7 +6,7 @@ import type { HandlerStatus } from '#core/resources/workflow-status.ts';
 import type { RunView, RunDisplayView } from '../evaluate/run-view.ts';
 import { failureAt } from '../evaluate/failed-member.ts';
 import type { RunIdentity } from '../publish/message.ts';
-import { displayError, displayErrorText } from '../state/shown-error.ts';
+import { displayError, displayErrorText } from '../state/display-error.ts';
 import { taskStatusFieldsOf, type TaskSlot } from './step-rows.ts';
 
 /** The number of failed handlers, and the first few of them. */

@@ -1,7 +1,7 @@
 // Finds the item that a member of a map processes, so that status can say for which item a task ran or failed.
 import { stepAt, type MapStep } from '#core/canvas/plan.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { nthIn, positionsOf } from '../state/begun-map.ts';
+import { nthIn, positionsOf } from '../state/map-instance.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { groupingOf } from '../state/item-groups.ts';
 import { slotOf } from '../state/layout.ts';

@@ -1,14 +1,14 @@
 // Lists the items that one member of a map processes (one item, or a chunk or batch), so that users can see which input
 // a task failed on.
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { neutralizeReferences } from '#core/celery/large-value.ts';
 import type { MapStep, PlanStep } from '#core/canvas/plan.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { nthIn } from '../state/begun-map.ts';
+import { nthIn } from '../state/map-instance.ts';
 import { itemIndexes } from '../state/item-groups.ts';
 import { slotOf } from '../state/layout.ts';
-import { requireText } from '../state/left-texts.ts';
+import { requireText } from '../state/unfetched-texts.ts';
 import { itemsOfMap, mapAt } from '../values/value.ts';
 
 type View = Pick<RunView, 'plan' | 'state'>;

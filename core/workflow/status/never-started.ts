@@ -1,6 +1,6 @@
 // Ends a Workflow that could never start, for example because no TaskQueue takes its first task, once it is cancelled
 // or its deadline has passed.
-import { formatDuration } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './verdict.ts';
 

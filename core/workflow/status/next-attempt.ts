@@ -2,7 +2,7 @@ import { describeFailedElement } from './failure-text.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
 import type { LastErrors } from '../decide/observation.ts';
 import type { RunDisplayView } from '../evaluate/run-view.ts';
-import { displayErrorText } from '../state/shown-error.ts';
+import { displayErrorText } from '../state/display-error.ts';
 import { readSlot } from '../state/slots.ts';
 import type { TaskSlot } from './step-rows.ts';
 import { itemsAt } from './summary.ts';

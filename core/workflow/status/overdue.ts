@@ -3,9 +3,9 @@
 import { limits } from '#core/base/limits.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import type { FailureType } from '#core/resources/reasons.ts';
-import type { BlockDeadlines } from '../evaluate/blocks.ts';
-import { timeLimitedRows, type RowSlice } from './bounded-rows.ts';
-import { isCancelledOrAborted } from '../state/given-up.ts';
+import type { BlockDeadlines } from '../evaluate/evaluation-cache.ts';
+import { timeLimitedRows, type RowSlice } from './time-limited-tasks.ts';
+import { isCancelledOrAborted } from '../state/aborted.ts';
 import type { RunState } from '../state/run-state.ts';
 import { expiresAtMs } from '../publish/expiry.ts';
 import type { RunView } from '../evaluate/run-view.ts';

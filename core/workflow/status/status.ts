@@ -2,12 +2,12 @@
 // the result. It is pure; the Workflow controller writes the status.
 import { defined } from '#core/base/defined.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
-import { formatDuration } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { LostStatus, StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { causeFields, type QueueCause } from '#core/why/shown-cause.ts';
-import { combineWhys } from '#core/why/together.ts';
+import { causeFields, type QueueCause } from '#core/why/cause-in-status.ts';
+import { combineWhys } from '#core/why/combine-explanations.ts';
 import { withCacheStatus, type CacheObservations } from '#core/cache/cache-status.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { rootIdOf, type RunIdentity } from '../publish/message.ts';
@@ -15,11 +15,11 @@ import { describeNextAttempt } from './next-attempt.ts';
 import { readSlot, tickMs } from '../state/slots.ts';
 import { detailedProgress } from './detailed-progress.ts';
 import type { LastErrors, Reports } from '../decide/observation.ts';
-import { displayErrorText } from '../state/shown-error.ts';
-import { waitingTaskSlots } from './slots-for-workers.ts';
+import { displayErrorText } from '../state/display-error.ts';
+import { waitingTaskSlots } from './waiting-tasks.ts';
 import { resultForStatus, summarise, type Summary } from './summary.ts';
 import { verdictOf, type Verdict, type VerdictInput } from './verdict.ts';
-import { withTaskLocations, type LocationSource } from './whereabouts.ts';
+import { withTaskLocations, type LocationSource } from './task-locations.ts';
 
 /** Everything from which the status of a run is computed. */
 export interface RunReport {

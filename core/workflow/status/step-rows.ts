@@ -7,7 +7,7 @@ import type { RunView } from '../evaluate/run-view.ts';
 import { addToSummary, combinedState, isOver, newMemberSummary, type ElementState } from '../evaluate/element-state.ts';
 import { displayedTaskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Report, Reports } from '../decide/observation.ts';
-import { mapInstancesOf } from '../state/begun-map.ts';
+import { mapInstancesOf } from '../state/map-instance.ts';
 import { forEachSlotOf } from '../state/layout.ts';
 import { readSlot, type SlotState } from '../state/slots.ts';
 

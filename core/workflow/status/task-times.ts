@@ -2,7 +2,7 @@
 // change, so a step's due time is derived from the end times of its dependencies.
 import { isHandler } from '#core/canvas/members.ts';
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
-import { membersAt } from '../state/begun-map.ts';
+import { membersAt } from '../state/map-instance.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { dueTicks, hasEnded, slotStateAt, tickMs, ticksAt } from '../state/slots.ts';

@@ -1,10 +1,10 @@
 // Decides the `Succeeded` condition of a Workflow: its status, its reason (Running, Suspended, Failed and so on), and a
 // message that says how far the run is or why it ended.
-import { formatDuration } from '#core/base/duration-text.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { LostStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { causeText } from '#core/why/shown-cause.ts';
-import { describeUnresponsiveWorker } from '#core/why/silent-worker.ts';
+import { causeText } from '#core/why/cause-in-status.ts';
+import { describeUnresponsiveWorker } from '#core/why/unresponsive-worker.ts';
 import type { Cause } from '#core/why/why.ts';
 import type { Cancelled } from '../state/advance.ts';
 import { endingOf } from '../evaluate/ending.ts';

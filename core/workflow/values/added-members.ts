@@ -3,7 +3,7 @@
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Plan, PlanStep } from '#core/canvas/plan.ts';
-import { continuationOf } from '#core/canvas/what-follows.ts';
+import { continuationOf } from '#core/canvas/continuation.ts';
 
 
 /**

@@ -3,7 +3,7 @@
 import { limits } from '#core/base/limits.ts';
 import { itemCount } from '#core/celery/list-parts.ts';
 import { NotAList } from '../state/items.ts';
-import { TextsLeft, type TextOrUnfetched } from '../state/left-texts.ts';
+import { TextsLeft, type TextOrUnfetched } from '../state/unfetched-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import type { MapStep } from '#core/canvas/plan.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { nthIn } from '../state/begun-map.ts';
+import { nthIn } from '../state/map-instance.ts';
 import { itemIndexes } from '../state/item-groups.ts';
 import { textsOfItems } from '../state/items.ts';
 import { slotOf } from '../state/layout.ts';

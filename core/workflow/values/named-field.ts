@@ -7,13 +7,13 @@ import { stepAt, type NamedValue, type Plan } from '#core/canvas/plan.ts';
 import { fieldReference } from '#core/celery/large-value.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
-import type { TextOrUnfetched } from '../state/left-texts.ts';
+import type { TextOrUnfetched } from '../state/unfetched-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 import { slotStateAt } from '../state/slots.ts';
 import { NoSuchField } from '../state/value-errors.ts';
-import { describeJsonType } from './kind-of-text.ts';
-import { collectedListOf } from './made-list.ts';
-import { hasToleratedFailure } from './whole.ts';
+import { describeJsonType } from './describe-json-type.ts';
+import { collectedListOf } from './collected-list.ts';
+import { hasToleratedFailure } from './completeness.ts';
 
 /** A `$result` reference with a field, which the step `by` contains. */
 interface FieldRequest {

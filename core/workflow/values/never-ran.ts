@@ -5,7 +5,7 @@ import { isHandler } from '#core/canvas/members.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
 import { pythonRepr } from '#core/celery/python-repr.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { mapInstanceAt } from '../state/begun-map.ts';
+import { mapInstanceAt } from '../state/map-instance.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { isEngineFailure, readError, type Failure } from '../state/failure.ts';
 import { slotOf } from '../state/layout.ts';

@@ -2,7 +2,7 @@
 // result.
 import { engineFailure, type Failure } from '../state/failure.ts';
 import { NotAList } from '../state/items.ts';
-import { TextsLeft } from '../state/left-texts.ts';
+import { TextsLeft } from '../state/unfetched-texts.ts';
 import { NoSuchField, ResultLost, ResultTooLarge } from '../state/value-errors.ts';
 
 /** Converts such an error to the failure of the step. Returns undefined for errors of any other kind. */

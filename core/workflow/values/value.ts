@@ -4,7 +4,7 @@ import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { namedListOf, stepAt, type MapStep, type NamedValue, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { mayAddToChord, withoutAdded } from './added-members.ts';
-import { SizeLimitedList } from './bounded-list.ts';
+import { SizeLimitedList } from './size-limited-list.ts';
 import {
   itemsInMember,
   itemsOfLists,
@@ -15,21 +15,21 @@ import {
   type MapItems,
   type MapInput,
 } from '../state/items.ts';
-import { mapInstanceAt, nthIn } from '../state/begun-map.ts';
+import { mapInstanceAt, nthIn } from '../state/map-instance.ts';
 import { groupingOf } from '../state/item-groups.ts';
 import { slotOf } from '../state/layout.ts';
-import { requireText, type TextOrUnfetched } from '../state/left-texts.ts';
-import { retainedSourceOf } from './kept-source.ts';
-import { ReferenceList } from './ranged-list.ts';
+import { requireText, type TextOrUnfetched } from '../state/unfetched-texts.ts';
+import { retainedSourceOf } from './retained-source.ts';
+import { ReferenceList } from './reference-list.ts';
 import { areCounted, countItems } from './list-counts.ts';
-import { collectedInputOf, collectedItemsOf, collectedListOf, type CollectedList } from './made-list.ts';
-import { PartCutter, partsOf } from './member-stretches.ts';
+import { collectedInputOf, collectedItemsOf, collectedListOf, type CollectedList } from './collected-list.ts';
+import { PartCutter, partsOf } from './list-parts.ts';
 import type { RunState } from '../state/run-state.ts';
 import { slotStateAt } from '../state/slots.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { ResultLost } from '../state/value-errors.ts';
 import { resolveField } from './named-field.ts';
-import { hasValue, hasToleratedFailure } from './whole.ts';
+import { hasValue, hasToleratedFailure } from './completeness.ts';
 
 /**
  * Returns the value of a finished element: a task's result as it was stored, a chain's last value, the value of a

@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { asProblem, type Problem } from '../connection/problem.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { Collapsible } from '../parts/fold.tsx';
+import { Collapsible } from '../parts/collapsible.tsx';
 import type { Action } from './action.ts';
 
 interface ActionButtonsProps {

@@ -1,8 +1,8 @@
 // The actions that the Schedules page offers for a CronWorkflow: suspend or resume it, and start a run now.
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import { manualRunOf } from '#core/schedules/extra-run.ts';
-import { patchCommand, shellQuote } from '#core/why/commands.ts';
+import { manualRunOf } from '#core/schedules/manual-run.ts';
+import { patchCommand, shellQuote } from '#core/why/suggested-commands.ts';
 import { pageHref } from '../address/routes.ts';
 import { Problem } from '../connection/problem.ts';
 import { arpeggioPath, createWorkflow, patch, readLosslessJson } from '../connection/request.ts';

@@ -2,7 +2,7 @@
 // and promote. Resubmit creates a copy, and the others patch the spec.
 import { apiVersion } from '#core/resources/api-group.ts';
 import { copyOfRun } from '#core/resources/copy-of-run.ts';
-import { patchCommand, pluginCommand, pluralOfRun } from '#core/why/commands.ts';
+import { patchCommand, pluginCommand, pluralOfRun } from '#core/why/suggested-commands.ts';
 import { retryPatchOf } from '#core/why/next-round.ts';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
@@ -10,7 +10,7 @@ import type { WorkflowRow } from '../../messages.ts';
 import { pageHref } from '../address/routes.ts';
 import { Problem } from '../connection/problem.ts';
 import { arpeggioPath, createWorkflow, dataPath, patch } from '../connection/request.ts';
-import { hasEnded } from '../text/state-signs.ts';
+import { hasEnded } from '../text/state-styles.ts';
 import { readRun } from '../workflow/canvas-runs.ts';
 import type { Action } from './action.ts';
 

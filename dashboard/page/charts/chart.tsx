@@ -1,7 +1,7 @@
 // An SVG time-series chart with a legend, hatched gaps where data is missing, and a cursor that follows the pointer or
 // the arrow keys.
 import { useMemo, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import type { Tone } from '../text/state-signs.ts';
+import type { Tone } from '../text/state-styles.ts';
 import { gapsOf, pathsOf, VIEWBOX_SIZE, segmentsOf, ticksOf, xOf, type DataPoint, type ChartRange } from './chart-model.ts';
 import type { Scale } from './scales.ts';
 

@@ -1,6 +1,6 @@
 // The vertical axes of the dashboard's charts, for counts, rates and durations.
 import { formatRate } from '../text/counts.ts';
-import { formatTimeSpan } from '../text/time-words.ts';
+import { formatTimeSpan } from '../text/format-time.ts';
 import { countAxisMax, rateAxisMax, secondsAxisMax } from './chart-model.ts';
 
 /** How an axis rounds its maximum and formats its values. */

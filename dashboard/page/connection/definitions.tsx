@@ -3,7 +3,7 @@
 import { createContext, useMemo, type ReactNode } from 'react';
 import type { ObservedSchedule } from '#core/why/why-schedule.ts';
 import type { ObservedTemplate } from '#core/why/why-template.ts';
-import { mapSettled } from './every-namespace.ts';
+import { mapSettled } from './fan-out.ts';
 import { useNamespaces } from './namespace.ts';
 import { asProblem } from './problem.ts';
 import { listPath, readAll } from './request.ts';

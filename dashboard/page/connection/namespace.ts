@@ -1,6 +1,6 @@
 // The state of the dashboard's namespace selector, which all lists use as a filter.
 import { useContext, useMemo } from 'react';
-import { Observable, useObservable } from './cell.ts';
+import { Observable, useObservable } from './observable.ts';
 import { SessionContext } from './session.ts';
 
 /** The selected namespace. Empty means all namespaces that the user may see. */

@@ -1,5 +1,5 @@
 // Stores the user's Kubernetes bearer token in `sessionStorage`, and accepts one that is passed in the URL fragment.
-import { Observable } from './cell.ts';
+import { Observable } from './observable.ts';
 
 const KEY = 'arpeggio.token';
 

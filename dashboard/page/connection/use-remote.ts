@@ -2,7 +2,7 @@
 // changes, and keeps the last good value if a reload fails.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { asProblem, type Problem } from './problem.ts';
-import { Poller } from './reading.ts';
+import { Poller } from './poller.ts';
 
 export interface Remote<Value> {
   /** The last value that was loaded. It is retained when a later request fails. */

@@ -1,6 +1,6 @@
 // The table in which the dashboard shows costs, which are durations such as slot time and GPU time.
 import type { ReactNode } from 'react';
-import { formatTimeSpan } from '../text/time-words.ts';
+import { formatTimeSpan } from '../text/format-time.ts';
 
 export interface CostRow {
   readonly key: string;

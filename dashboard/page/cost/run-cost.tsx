@@ -9,7 +9,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading } from '../parts/notice.tsx';
-import { tryGraphOf } from '../workflow/drawn-graph.ts';
+import { tryGraphOf } from '../workflow/try-graph.ts';
 import type { PastRun } from '../workflow/past-runs.ts';
 import { CostTable } from './cost-table.tsx';
 

@@ -1,7 +1,7 @@
 // Polls and lists the Kubernetes Events of one object, on the pages of a run and of a pool.
 import { useRemote } from '../connection/use-remote.ts';
-import { RelativeTime } from '../parts/ago.tsx';
-import { toSentenceCase } from '../text/state-signs.ts';
+import { RelativeTime } from '../parts/relative-time.tsx';
+import { toSentenceCase } from '../text/state-styles.ts';
 import { countOfEvent, readEvents, timeOfEvent } from './object-events.ts';
 
 const REFRESH_MS = 10_000;

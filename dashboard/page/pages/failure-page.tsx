@@ -1,17 +1,17 @@
 // The dashboard page for one failure group, which is all failures of a task with the same kind of error. It shows
 // counts, the latest traceback and log, and recent attempts.
-import { ResendFailedTasks } from '../actions/kept-messages.tsx';
+import { ResendFailedTasks } from '../actions/resend-failed-tasks.tsx';
 import { pageHref, type RouteOf } from '../address/routes.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { RelativeTime } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/relative-time.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { StatRow } from '../parts/numbers.tsx';
-import { AttemptList } from '../tasks/attempt-lines.tsx';
+import { StatRow } from '../parts/stat-row.tsx';
+import { AttemptList } from '../tasks/attempt-list.tsx';
 import type { TaskFailure } from '../tasks/task-lists.ts';
 import { Traceback } from '../tasks/traceback.tsx';
 import { formatCount } from '../text/counts.ts';
-import { AttemptOutput } from '../workflow/evidence.tsx';
+import { AttemptOutput } from '../workflow/attempt-output.tsx';
 
 /** Loads the group once and does not poll, so that a traceback does not change while the user reads it. */
 export function FailurePage({ place }: { readonly place: RouteOf<'failure'> }) {

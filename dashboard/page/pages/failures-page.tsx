@@ -1,8 +1,8 @@
 // The dashboard's Failures page: a searchable list of task failures, grouped by task name and kind of error.
 import { pageHref, type Route } from '../address/routes.ts';
-import { replaceQuery } from '../address/use-place.ts';
-import { useDebounced } from '../connection/use-settled.ts';
-import { RelativeTime } from '../parts/ago.tsx';
+import { replaceQuery } from '../address/use-route.ts';
+import { useDebounced } from '../connection/use-debounced.ts';
+import { RelativeTime } from '../parts/relative-time.tsx';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Notice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
@@ -12,8 +12,8 @@ import { TaskCell } from '../tasks/task-cell.tsx';
 import { useTaskList, type TaskFailure } from '../tasks/task-lists.ts';
 import { latestFirst } from '../tasks/task-order.ts';
 import { fieldSelectorOf } from '../tasks/task-selector.ts';
-import { timeRangeChoices, describeTimeRange } from '../tasks/time-choices.ts';
-import { useInteractionPause } from '../tasks/use-hold.ts';
+import { timeRangeChoices, describeTimeRange } from '../tasks/time-ranges.ts';
+import { useInteractionPause } from '../tasks/use-interaction-pause.ts';
 import { formatCount } from '../text/counts.ts';
 
 const REFRESH_MS = 5_000;

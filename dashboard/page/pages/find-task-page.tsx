@@ -3,17 +3,17 @@
 import { useContext, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import { pageHref, hrefWithQuery, type Route } from '../address/routes.ts';
-import { mapSettled } from '../connection/every-namespace.ts';
+import { mapSettled } from '../connection/fan-out.ts';
 import { asProblem, Problem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { SessionContext } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { RelativeTime } from '../parts/ago.tsx';
-import { DetailList } from '../parts/facts.tsx';
+import { RelativeTime } from '../parts/relative-time.tsx';
+import { DetailList } from '../parts/detail-list.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
 import { resultCommand } from '../text/task-commands.ts';
-import { WaitingTaskSearch } from '../waiting/waiting-matches.tsx';
-import { AttemptOutput } from '../workflow/evidence.tsx';
+import { WaitingTaskSearch } from '../waiting/waiting-task-search.tsx';
+import { AttemptOutput } from '../workflow/attempt-output.tsx';
 
 interface FoundResult {
   readonly namespace: string;

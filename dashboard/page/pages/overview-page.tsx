@@ -2,14 +2,14 @@
 // task activity and the number of Workflows in each state.
 import { useContext, useMemo } from 'react';
 import { pageHref } from '../address/routes.ts';
-import { useObservable } from '../connection/cell.ts';
+import { useObservable } from '../connection/observable.ts';
 import { DefinitionsContext, type Definitions } from '../connection/definitions.tsx';
-import { lists } from '../connection/live.ts';
+import { lists } from '../connection/live-lists.ts';
 import { useMinute } from '../connection/use-now.ts';
-import { RelativeTime } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/relative-time.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
-import { StateIcon } from '../parts/state-mark.tsx';
-import { Diagnosis } from '../parts/why-lines.tsx';
+import { StateIcon } from '../parts/state-icon.tsx';
+import { Diagnosis } from '../parts/diagnosis.tsx';
 import { attentionItemsOf, type AttentionItem } from '../rows/attention.ts';
 import { filterWorkflows, runCategories, runCategoryLabels } from '../rows/workflow-filter.ts';
 import { TaskOverview } from '../tasks/task-overview.tsx';

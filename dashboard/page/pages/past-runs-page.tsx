@@ -1,18 +1,18 @@
 // The dashboard's Past runs page: a searchable list of ended runs from the run history, including those whose Workflow
 // was deleted.
 import { pageHref, hrefWithQuery, type Route } from '../address/routes.ts';
-import { replaceQuery } from '../address/use-place.ts';
+import { replaceQuery } from '../address/use-route.ts';
 import { useNamespaces } from '../connection/namespace.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { useDebounced } from '../connection/use-settled.ts';
-import { RelativeTime } from '../parts/ago.tsx';
+import { useDebounced } from '../connection/use-debounced.ts';
+import { RelativeTime } from '../parts/relative-time.tsx';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
-import { ElapsedTime } from '../parts/took.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
+import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
 import { readPastRuns, type PastRun } from '../workflow/past-runs.ts';
-import { pastRunSelectorOf } from '../workflow/past-search.ts';
+import { pastRunSelectorOf } from '../workflow/past-run-selectors.ts';
 
 const periodLabels = { '24h': 'A day', '168h': 'A week', '': 'All that are kept' } as const;
 const DEFAULT_PERIOD = '168h';

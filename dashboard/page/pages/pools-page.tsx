@@ -2,18 +2,18 @@
 // current size.
 import { useMemo } from 'react';
 import type { PoolRow, QueueRow } from '../../messages.ts';
-import { useRowSelection } from '../actions/chosen-rows.tsx';
+import { useRowSelection } from '../actions/row-selection.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
 import { pageHref } from '../address/routes.ts';
-import { useObservable } from '../connection/cell.ts';
-import { lists } from '../connection/live.ts';
-import { RelativeTime } from '../parts/ago.tsx';
+import { useObservable } from '../connection/observable.ts';
+import { lists } from '../connection/live-lists.ts';
+import { RelativeTime } from '../parts/relative-time.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
 import { PodMeter } from '../parts/pod-meter.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { poolHealth } from '../rows/causes.ts';
+import { poolHealth } from '../rows/queue-pool-health.ts';
 import { waitingForPool } from '../rows/waiting-tasks.ts';
 import { formatCount } from '../text/counts.ts';
 

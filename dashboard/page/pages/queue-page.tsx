@@ -1,27 +1,27 @@
 // The dashboard page for one TaskQueue: its depth and rates, charts, the pools that serve it, and the tasks at the head
 // of the queue.
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
-import { parkedText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { parkedText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-task.ts';
 import type { QueueRow } from '../../messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
 import { pageHref, type RouteOf } from '../address/routes.ts';
 import { TrendCharts } from '../charts/trend-charts.tsx';
-import { useObservable } from '../connection/cell.ts';
-import { lists } from '../connection/live.ts';
+import { useObservable } from '../connection/observable.ts';
+import { lists } from '../connection/live-lists.ts';
 import { dataPath, readPage } from '../connection/request.ts';
 import { useMayChange } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { RelativeTime } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/relative-time.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
-import { StatRow } from '../parts/numbers.tsx';
-import { ObjectHeader } from '../parts/object-head.tsx';
-import { queueHealth } from '../rows/causes.ts';
+import { StatRow } from '../parts/stat-row.tsx';
+import { ObjectHeader } from '../parts/object-header.tsx';
+import { queueHealth } from '../rows/queue-pool-health.ts';
 import { waitingInQueue } from '../rows/waiting-tasks.ts';
 import { formatCount, formatRate } from '../text/counts.ts';
 import { BusiestKeys } from '../waiting/busiest-keys.tsx';
-import { BacklogByTask } from '../waiting/waiting-names.tsx';
+import { BacklogByTask } from '../waiting/backlog-by-task.tsx';
 
 export function QueuePage({ place }: { readonly place: RouteOf<'queue'> }) {
   const { namespace, name } = place.parameters;

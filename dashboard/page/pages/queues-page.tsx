@@ -2,17 +2,17 @@
 // queues can be paused or resumed.
 import { useMemo } from 'react';
 import type { PoolRow, QueueRow } from '../../messages.ts';
-import { useRowSelection } from '../actions/chosen-rows.tsx';
+import { useRowSelection } from '../actions/row-selection.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
 import { pageHref } from '../address/routes.ts';
-import { useObservable } from '../connection/cell.ts';
-import { lists } from '../connection/live.ts';
-import { RelativeTime } from '../parts/ago.tsx';
+import { useObservable } from '../connection/observable.ts';
+import { lists } from '../connection/live-lists.ts';
+import { RelativeTime } from '../parts/relative-time.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { queueHealth } from '../rows/causes.ts';
+import { queueHealth } from '../rows/queue-pool-health.ts';
 import { waitingInQueue } from '../rows/waiting-tasks.ts';
 import { formatCount, formatRate } from '../text/counts.ts';
 

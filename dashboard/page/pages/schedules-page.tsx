@@ -9,12 +9,12 @@ import { useNamespaces } from '../connection/namespace.ts';
 import { listPath, parseLosslessJson, readAll } from '../connection/request.ts';
 import { useMayChange } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { RelativeTime } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/relative-time.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { toSentenceCase } from '../text/state-signs.ts';
+import { toSentenceCase } from '../text/state-styles.ts';
 
 const REFRESH_MS = 5_000;
 const COMMAND = 'kubectl get acwf -A';

@@ -2,7 +2,7 @@ import { useState, type SyntheticEvent } from 'react';
 import type { Problem } from '../connection/problem.ts';
 import { storeToken } from '../connection/token.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { Logo } from '../shell/mark.tsx';
+import { Logo } from '../shell/logo.tsx';
 
 /**
  * The dashboard's sign-in form, which asks for a Kubernetes token. The token is stored only for this tab, and is sent

@@ -1,6 +1,6 @@
 // The dashboard's Statistics page: for each task name, its rate, failures, retries, and time spent waiting and running.
 import { pageHref, type Route } from '../address/routes.ts';
-import { replaceQuery } from '../address/use-place.ts';
+import { replaceQuery } from '../address/use-route.ts';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Notice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
@@ -10,8 +10,8 @@ import { TaskCell } from '../tasks/task-cell.tsx';
 import { useTaskList, type TaskSummary } from '../tasks/task-lists.ts';
 import { orderSummaries, summaryOrders, type SummaryOrder } from '../tasks/task-order.ts';
 import { fieldSelectorOf } from '../tasks/task-selector.ts';
-import { formatAttemptRate, ReleaseChange, Percentiles } from '../tasks/task-times.tsx';
-import { timeRangeChoices, describeTimeRange } from '../tasks/time-choices.ts';
+import { formatAttemptRate, ReleaseChange, Percentiles } from '../tasks/attempt-timing.tsx';
+import { timeRangeChoices, describeTimeRange } from '../tasks/time-ranges.ts';
 import { formatCount } from '../text/counts.ts';
 
 const REFRESH_MS = 10_000;

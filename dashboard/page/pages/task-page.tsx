@@ -1,26 +1,26 @@
 // The dashboard page for one attempt of a task: its state, timing, traceback, result and log. It polls until the
 // attempt has ended.
 import { useState } from 'react';
-import { ResendFailedTasks } from '../actions/kept-messages.tsx';
+import { ResendFailedTasks } from '../actions/resend-failed-tasks.tsx';
 import { pageHref, type RouteOf } from '../address/routes.ts';
 import type { Problem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { RelativeTime } from '../parts/ago.tsx';
-import { DetailList } from '../parts/facts.tsx';
+import { RelativeTime } from '../parts/relative-time.tsx';
+import { DetailList } from '../parts/detail-list.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { StatRow } from '../parts/numbers.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
-import { AttemptList } from '../tasks/attempt-lines.tsx';
+import { StatRow } from '../parts/stat-row.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
+import { AttemptList } from '../tasks/attempt-list.tsx';
 import { DataWarnings } from '../tasks/list-state.tsx';
 import { RunningTask } from '../tasks/running-task.tsx';
 import { useTaskList, type TaskAttempt } from '../tasks/task-lists.ts';
 import { fieldSelectorOf } from '../tasks/task-selector.ts';
-import { RunningTime, WaitingTime } from '../tasks/task-times.tsx';
+import { RunningTime, WaitingTime } from '../tasks/attempt-timing.tsx';
 import { Traceback } from '../tasks/traceback.tsx';
-import { stateStyleOf } from '../text/state-signs.ts';
-import { WaitingTaskSearch } from '../waiting/waiting-matches.tsx';
-import { AttemptOutput } from '../workflow/evidence.tsx';
+import { stateStyleOf } from '../text/state-styles.ts';
+import { WaitingTaskSearch } from '../waiting/waiting-task-search.tsx';
+import { AttemptOutput } from '../workflow/attempt-output.tsx';
 
 const REFRESH_MS = 3_000;
 

@@ -2,8 +2,8 @@
 // client sent them.
 import { useMemo } from 'react';
 import { pageHref, hrefWithQuery, type Route, type Query } from '../address/routes.ts';
-import { replaceQuery } from '../address/use-place.ts';
-import { useDebounced } from '../connection/use-settled.ts';
+import { replaceQuery } from '../address/use-route.ts';
+import { useDebounced } from '../connection/use-debounced.ts';
 import { Notice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
 import { AttemptFilters } from '../tasks/attempt-filters.tsx';
@@ -12,8 +12,8 @@ import { ListState } from '../tasks/list-state.tsx';
 import { useTaskList, type TaskAttempt } from '../tasks/task-lists.ts';
 import { mergeAttempts } from '../tasks/task-order.ts';
 import { attemptSelectorOf } from '../tasks/task-selector.ts';
-import { useInteractionPause } from '../tasks/use-hold.ts';
-import { WaitingTaskSearch } from '../waiting/waiting-matches.tsx';
+import { useInteractionPause } from '../tasks/use-interaction-pause.ts';
+import { WaitingTaskSearch } from '../waiting/waiting-task-search.tsx';
 import { FindTaskPage, StoredResultOrFallback } from './find-task-page.tsx';
 
 const REFRESH_MS = 3_000;

@@ -1,18 +1,18 @@
 // The dashboard's Workers page: a live list of worker pods, each with the tasks that it is running.
 import type { WorkerRow } from '../../messages.ts';
 import { pageHref, type Route } from '../address/routes.ts';
-import { replaceQuery } from '../address/use-place.ts';
-import { useObservable } from '../connection/cell.ts';
-import { lists } from '../connection/live.ts';
-import { RelativeTime } from '../parts/ago.tsx';
-import { TruncateStart } from '../parts/end-kept.tsx';
+import { replaceQuery } from '../address/use-route.ts';
+import { useObservable } from '../connection/observable.ts';
+import { lists } from '../connection/live-lists.ts';
+import { RelativeTime } from '../parts/relative-time.tsx';
+import { TruncateStart } from '../parts/truncate-start.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
 import { workerState } from '../rows/worker-state.ts';
 import { DataWarnings } from '../tasks/list-state.tsx';
-import { RunningTasksCell, useWorkerActivity, type WorkerActivity } from '../tasks/runs-now.tsx';
+import { RunningTasksCell, useWorkerActivity, type WorkerActivity } from '../tasks/worker-activity.tsx';
 import { formatCount } from '../text/counts.ts';
 
 export function WorkersPage({ place }: { readonly place: Route }) {

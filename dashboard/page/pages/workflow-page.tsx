@@ -2,17 +2,17 @@
 // such as the graph and the timeline.
 import type { WorkflowRow } from '../../messages.ts';
 import { pageHref, type RouteOf } from '../address/routes.ts';
-import { useObservable } from '../connection/cell.ts';
-import { lists } from '../connection/live.ts';
+import { useObservable } from '../connection/observable.ts';
+import { lists } from '../connection/live-lists.ts';
 import type { Problem } from '../connection/problem.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { hasEnded } from '../text/state-signs.ts';
+import { hasEnded } from '../text/state-styles.ts';
 import { readRun } from '../workflow/canvas-runs.ts';
 import { RunFailures } from '../workflow/failures.tsx';
 import { readRunWithProgress } from '../workflow/read-progress.ts';
-import { RunTabs } from '../workflow/run-views.tsx';
-import { WorkflowHeader } from '../workflow/workflow-head.tsx';
+import { RunTabs } from '../workflow/run-tabs.tsx';
+import { WorkflowHeader } from '../workflow/workflow-header.tsx';
 
 /**
  * The polling interval of a running Workflow. A change of its row in the live list also reloads it, but steps can

@@ -2,20 +2,20 @@
 // a search field, state tabs and bulk actions.
 import { useDeferredValue, useMemo } from 'react';
 import type { WorkflowRow } from '../../messages.ts';
-import { useRowSelection } from '../actions/chosen-rows.tsx';
+import { useRowSelection } from '../actions/row-selection.tsx';
 import { workflowRowActions } from '../actions/workflow-actions.ts';
 import { pageHref, hrefWithQuery, type Route } from '../address/routes.ts';
-import { replaceQuery } from '../address/use-place.ts';
-import { RelativeTime } from '../parts/ago.tsx';
+import { replaceQuery } from '../address/use-route.ts';
+import { RelativeTime } from '../parts/relative-time.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
 import { ProgressBar } from '../parts/progress-bar.tsx';
 import { SearchField } from '../parts/search-field.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
-import { ElapsedTime } from '../parts/took.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
+import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
 import { filterWorkflows, runCategories, runCategoryLabels, workflowFilterOf, type RunCategory } from '../rows/workflow-filter.ts';
-import { displayStateOf } from '../text/state-signs.ts';
+import { displayStateOf } from '../text/state-styles.ts';
 import { MAX_CANVAS_RUNS, useRunRows, type RunRows } from '../workflow/canvas-runs.ts';
 import { useLiveRows } from '../workflow/read-progress.ts';
 

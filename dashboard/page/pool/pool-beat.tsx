@@ -4,7 +4,7 @@ import type { BeatEntry } from '#core/resources/beat-status.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { describeBeatFailures } from '#core/why/beat-trouble.ts';
-import { RelativeTime } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/relative-time.tsx';
 
 /** Renders nothing for a pool without `celery.beat`. */
 export function PoolBeat({ pool: { spec, status = {} } }: { readonly pool: WorkerPool }) {

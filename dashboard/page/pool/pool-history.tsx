@@ -1,7 +1,7 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { describeScalingDecision } from '#core/why/decision-text.ts';
+import { describeScalingDecision } from '#core/why/scaling-decision-text.ts';
 import { EventList } from '../events/event-list.tsx';
-import { RelativeTime } from '../parts/ago.tsx';
+import { RelativeTime } from '../parts/relative-time.tsx';
 
 /**
  * The section of a pool's page with its recent scaling decisions and Kubernetes Events. The Events include those of its

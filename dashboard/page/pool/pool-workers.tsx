@@ -1,7 +1,7 @@
-import { useObservable } from '../connection/cell.ts';
-import { lists } from '../connection/live.ts';
-import { RelativeTime } from '../parts/ago.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
+import { useObservable } from '../connection/observable.ts';
+import { lists } from '../connection/live-lists.ts';
+import { RelativeTime } from '../parts/relative-time.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
 import { workerState } from '../rows/worker-state.ts';
 
 /** The section of a pool's page that lists its worker pods, each with its state and node. */

@@ -6,9 +6,9 @@ import { findTroubles, type Finding, type ObservedNamespace, type Subject } from
 import type { ObservedRun, Why } from '#core/why/why.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { pageHref } from '../address/routes.ts';
-import { displayStateOf, stateStyleOf } from '../text/state-signs.ts';
-import { parseTimestamp } from '../text/time-words.ts';
-import { sanitiseWhy, diagnosisContextIn } from './causes.ts';
+import { displayStateOf, stateStyleOf } from '../text/state-styles.ts';
+import { parseTimestamp } from '../text/format-time.ts';
+import { sanitiseWhy, diagnosisContextIn } from './queue-pool-health.ts';
 import type { LiveLists } from './row-store.ts';
 import { runCategoryOf } from './workflow-filter.ts';
 

@@ -1,6 +1,6 @@
 // Filters the dashboard's list of Workflows by search text and by state category, and counts the runs in each category.
 import type { WorkflowRow } from '../../messages.ts';
-import { hasEnded, stateStyleOf } from '../text/state-signs.ts';
+import { hasEnded, stateStyleOf } from '../text/state-styles.ts';
 
 /** The categories into which the states of runs are grouped, one for each tab of the list. */
 export const runCategories = ['waiting', 'running', 'failed', 'succeeded', 'cancelled'] as const;

@@ -2,9 +2,9 @@
 // dead letters.
 import { useContext, useMemo } from 'react';
 import type { PageName } from '../address/routes.ts';
-import { useObservable } from '../connection/cell.ts';
+import { useObservable } from '../connection/observable.ts';
 import { DefinitionsContext } from '../connection/definitions.tsx';
-import { lists } from '../connection/live.ts';
+import { lists } from '../connection/live-lists.ts';
 import { useMinute } from '../connection/use-now.ts';
 import { attentionItemsOf } from '../rows/attention.ts';
 import { runCategoryOf } from '../rows/workflow-filter.ts';

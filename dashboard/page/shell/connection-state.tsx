@@ -1,9 +1,9 @@
 // Shows whether the dashboard is receiving live updates from its server: an indicator in the sidebar, and a banner
 // while it is disconnected.
-import { useObservable } from '../connection/cell.ts';
-import { connection } from '../connection/live.ts';
+import { useObservable } from '../connection/observable.ts';
+import { connection } from '../connection/live-lists.ts';
 import { useNow } from '../connection/use-now.ts';
-import { formatTimeAgo } from '../text/time-words.ts';
+import { formatTimeAgo } from '../text/format-time.ts';
 
 const STALE_AFTER_MS = 20_000;
 

@@ -3,11 +3,11 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import type { Session } from '../../messages.ts';
 import { pageHref, type Route } from '../address/routes.ts';
-import { replaceQuery } from '../address/use-place.ts';
-import { useObservable } from '../connection/cell.ts';
+import { replaceQuery } from '../address/use-route.ts';
+import { useObservable } from '../connection/observable.ts';
 import { storeToken, token } from '../connection/token.ts';
 import { ConnectionState, DisconnectedBanner } from './connection-state.tsx';
-import { Logo } from './mark.tsx';
+import { Logo } from './logo.tsx';
 import { Menu, pageTitleOf } from './menu.tsx';
 import { chooseTheme, theme, themes } from './theme.ts';
 

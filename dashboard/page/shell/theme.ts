@@ -1,5 +1,5 @@
 // The dashboard's colour theme (system, light or dark), which is stored in `localStorage`.
-import { Observable } from '../connection/cell.ts';
+import { Observable } from '../connection/observable.ts';
 
 export const themes = ['system', 'light', 'dark'] as const;
 export type Theme = (typeof themes)[number];

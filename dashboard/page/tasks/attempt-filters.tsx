@@ -2,12 +2,12 @@
 // stored in the URL's query.
 import type { TaskAttemptState } from '#core/resources/queue-contents/task-attempt.ts';
 import type { Route } from '../address/routes.ts';
-import { replaceQuery } from '../address/use-place.ts';
-import { useObservable } from '../connection/cell.ts';
-import { lists } from '../connection/live.ts';
+import { replaceQuery } from '../address/use-route.ts';
+import { useObservable } from '../connection/observable.ts';
+import { lists } from '../connection/live-lists.ts';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { useTaskList, type TaskAttempt } from './task-lists.ts';
-import { timeRangeChoices } from './time-choices.ts';
+import { timeRangeChoices } from './time-ranges.ts';
 
 type Choice = readonly [value: string, words: string];
 

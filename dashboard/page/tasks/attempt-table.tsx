@@ -1,12 +1,12 @@
 // The table of task attempts on the dashboard's Tasks page, and its columns.
 import { pageHref } from '../address/routes.ts';
-import { RelativeTime } from '../parts/ago.tsx';
-import { TruncateStart } from '../parts/end-kept.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
+import { RelativeTime } from '../parts/relative-time.tsx';
+import { TruncateStart } from '../parts/truncate-start.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
 import { TaskCell } from './task-cell.tsx';
 import type { TaskAttempt } from './task-lists.ts';
-import { RunningTime, WaitingTime } from './task-times.tsx';
+import { RunningTime, WaitingTime } from './attempt-timing.tsx';
 
 /** Each row links to the attempt's page, which has the traceback and the log. */
 export function AttemptTable({ attempts }: { readonly attempts: readonly TaskAttempt[] }) {

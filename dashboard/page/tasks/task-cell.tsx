@@ -1,5 +1,5 @@
 import { useNamespaces } from '../connection/namespace.ts';
-import { TruncateStart } from '../parts/end-kept.tsx';
+import { TruncateStart } from '../parts/truncate-start.tsx';
 
 interface TaskCellProps {
   readonly task: string;

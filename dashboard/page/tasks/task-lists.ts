@@ -7,9 +7,9 @@ import type { TaskAttemptFields } from '#core/resources/queue-contents/task-atte
 import type { TaskFailureFields } from '#core/resources/queue-contents/task-failure.ts';
 import type { TaskSummaryFields } from '#core/resources/queue-contents/task-summary.ts';
 import type { TaskWorkerFields } from '#core/resources/queue-contents/task-worker.ts';
-import { useObservable } from '../connection/cell.ts';
-import { mapSettled } from '../connection/every-namespace.ts';
-import { lists } from '../connection/live.ts';
+import { useObservable } from '../connection/observable.ts';
+import { mapSettled } from '../connection/fan-out.ts';
+import { lists } from '../connection/live-lists.ts';
 import { useNamespaces } from '../connection/namespace.ts';
 import { asProblem, Problem } from '../connection/problem.ts';
 import { dataPath, request } from '../connection/request.ts';

@@ -2,7 +2,7 @@
 // task slower or faster.
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
 import type { TaskSummaryFields } from '#core/resources/queue-contents/task-summary.ts';
-import { parseTimestamp } from '../text/time-words.ts';
+import { parseTimestamp } from '../text/format-time.ts';
 
 type Attempt = Pick<TaskAttemptFields, 'state' | 'startTime' | 'endTime' | 'dueTime'> & {
   readonly metadata: { readonly namespace: string };

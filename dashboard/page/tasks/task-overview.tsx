@@ -3,14 +3,14 @@
 import type { ReactNode } from 'react';
 import { pageHref } from '../address/routes.ts';
 import type { Remote } from '../connection/use-remote.ts';
-import { TruncateStart } from '../parts/end-kept.tsx';
+import { TruncateStart } from '../parts/truncate-start.tsx';
 import { Loading } from '../parts/notice.tsx';
-import { ElapsedTime } from '../parts/took.tsx';
+import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { formatCount } from '../text/counts.ts';
 import { DataWarnings } from './list-state.tsx';
 import { useTaskList, type TaskList } from './task-lists.ts';
 import { runTimeChangeOf, orderSummaries } from './task-order.ts';
-import { ReleaseChange, formatSeconds } from './task-times.tsx';
+import { ReleaseChange, formatSeconds } from './attempt-timing.tsx';
 
 const MAX_CARD_ENTRIES = 4;
 

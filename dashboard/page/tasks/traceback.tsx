@@ -1,8 +1,8 @@
 // Renders the traceback of a failed task. The frames of the user's code come first, and the full traceback is collapsed
 // below them.
 import { pageHref } from '../address/routes.ts';
-import { Collapsible } from '../parts/fold.tsx';
-import { userFramesOf } from '../text/own-frames.ts';
+import { Collapsible } from '../parts/collapsible.tsx';
+import { userFramesOf } from '../text/user-frames.ts';
 
 interface TracebackProps {
   readonly namespace: string;

@@ -10,7 +10,7 @@ import { asProblem } from '../connection/problem.ts';
 import { listPath, request } from '../connection/request.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { overriddenParameters, validateField, fieldTextOf, submitCommand, type FieldEdits } from './form-values.ts';
-import { parametersOf } from './template-facts.ts';
+import { parametersOf } from './template-accessors.ts';
 
 export function TemplateForm({ template }: { readonly template: WorkflowTemplate }) {
   const parameters = parametersOf(template);

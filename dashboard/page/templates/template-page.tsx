@@ -6,8 +6,8 @@ import { pageHref, type RouteOf } from '../address/routes.ts';
 import { arpeggioPath, request } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { ObjectHeader } from '../parts/object-head.tsx';
-import { validationErrorOf, templateStateOf } from './template-facts.ts';
+import { ObjectHeader } from '../parts/object-header.tsx';
+import { validationErrorOf, templateStateOf } from './template-accessors.ts';
 import { TemplateForm } from './template-form.tsx';
 
 const REFRESH_MS = 5_000;

@@ -1,16 +1,16 @@
 // The dashboard's Templates page: a searchable list of WorkflowTemplates, each with a link to the form that runs it.
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { pageHref, type Route } from '../address/routes.ts';
-import { replaceQuery } from '../address/use-place.ts';
-import { readAcrossNamespaces } from '../connection/every-namespace.ts';
+import { replaceQuery } from '../address/use-route.ts';
+import { readAcrossNamespaces } from '../connection/fan-out.ts';
 import { useNamespaces } from '../connection/namespace.ts';
 import { listPath, readPage } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { TruncationNotice } from '../parts/not-all.tsx';
+import { TruncationNotice } from '../parts/truncation-notice.tsx';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
-import { validationErrorOf, parametersOf } from './template-facts.ts';
+import { validationErrorOf, parametersOf } from './template-accessors.ts';
 
 const MAX_TEMPLATES_PER_NAMESPACE = 500;
 const REFRESH_MS = 15_000;

@@ -1,6 +1,6 @@
 // The section of a keyed queue's page that lists the keys with the most tasks, with their waiting, running and merged
 // counts.
-import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
 import { keyRuleWarnings, keysText } from '#core/why/why-keys.ts';

@@ -1,7 +1,7 @@
 // The dashboard action that drops waiting tasks from a queue through the data API. Dropped tasks never run, and end as
 // REVOKED.
-import { numberText } from '#core/queue-contents/waiting/waiting-words.ts';
-import { shellQuote } from '#core/why/commands.ts';
+import { numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
+import { shellQuote } from '#core/why/suggested-commands.ts';
 import type { Action } from '../actions/action.ts';
 import { Problem } from '../connection/problem.ts';
 import { fieldSelectorOf } from '../tasks/task-selector.ts';

@@ -3,10 +3,10 @@
 import { parseWarningHeader } from '#core/base/http-warnings.ts';
 import { strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
 import { whyStray } from '#core/why/why-stray.ts';
-import { readAcrossNamespaces } from '../connection/every-namespace.ts';
+import { readAcrossNamespaces } from '../connection/fan-out.ts';
 import { dataPath, request } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { Diagnosis } from '../parts/why-lines.tsx';
+import { Diagnosis } from '../parts/diagnosis.tsx';
 import { useNamespacesWithQueues } from '../tasks/task-lists.ts';
 import type { Why } from '#core/why/why.ts';
 

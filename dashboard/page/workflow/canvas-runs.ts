@@ -4,14 +4,14 @@ import { useMemo } from 'react';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { workflowRow } from '../../server/rows/workflow-row.ts';
-import { useObservable } from '../connection/cell.ts';
-import { mapSettled } from '../connection/every-namespace.ts';
-import { lists } from '../connection/live.ts';
+import { useObservable } from '../connection/observable.ts';
+import { mapSettled } from '../connection/fan-out.ts';
+import { lists } from '../connection/live-lists.ts';
 import { useNamespaces } from '../connection/namespace.ts';
 import { asProblem, type Problem } from '../connection/problem.ts';
 import { arpeggioPath, dataPath, readLosslessJson, readPage } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { useDebounced } from '../connection/use-settled.ts';
+import { useDebounced } from '../connection/use-debounced.ts';
 import { canvasRunSelectors, namespacesWithCanvasRuns, withCanvasRuns } from '../rows/canvas-run-rows.ts';
 
 /**

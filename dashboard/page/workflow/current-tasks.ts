@@ -2,7 +2,7 @@
 // Workflow.
 import { useMemo } from 'react';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
-import { readAcrossNamespaces } from '../connection/every-namespace.ts';
+import { readAcrossNamespaces } from '../connection/fan-out.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 

@@ -1,13 +1,13 @@
 // Compares the duration of each step of an ended run with earlier successful runs. This is the Durations tab of a
 // Workflow, and a section of a past run's page.
-import { typicalDurationOf } from '#core/history/usual-steps.ts';
+import { typicalDurationOf } from '#core/history/typical-durations.ts';
 import type { PastStep } from '#core/resources/queue-contents/past-workflow.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
-import { formatTimeSpan } from '../text/time-words.ts';
+import { formatTimeSpan } from '../text/format-time.ts';
 import { readEarlierRuns, type PastRun } from './past-runs.ts';
 
 /** The Durations tab. Its data comes from the run history, which has a run only once it has ended. */

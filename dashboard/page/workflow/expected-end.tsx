@@ -1,5 +1,5 @@
 import { useNow } from '../connection/use-now.ts';
-import { formatTimeUntil, parseTimestamp } from '../text/time-words.ts';
+import { formatTimeUntil, parseTimestamp } from '../text/format-time.ts';
 
 /**
  * Shows the estimated time until a run ends. Once that time has passed, it says that the run is taking longer than

@@ -1,9 +1,9 @@
 // The section of a run's page that lists its failed tasks, each with its error, traceback and log.
 import type { StepFailure, StepStatus } from '#core/resources/workflow-status.ts';
-import { Collapsible } from '../parts/fold.tsx';
-import { StateIcon } from '../parts/state-mark.tsx';
-import { AttemptOutput } from './evidence.tsx';
-import { formatItemIndex } from './item-text.ts';
+import { Collapsible } from '../parts/collapsible.tsx';
+import { StateIcon } from '../parts/state-icon.tsx';
+import { AttemptOutput } from './attempt-output.tsx';
+import { formatItemIndex } from './item-index.ts';
 import type { LoggedAttempt } from './log-panel.tsx';
 
 interface RunFailuresProps {

@@ -3,10 +3,10 @@ import { useMemo } from 'react';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { hrefWithQuery, type RouteOf } from '../address/routes.ts';
 import { Notice } from '../parts/notice.tsx';
-import { tryGraphOf } from './drawn-graph.ts';
-import { elementAt } from './folding.ts';
+import { tryGraphOf } from './try-graph.ts';
+import { elementAt } from './collapsed-groups.ts';
 import { Graph } from './graph.tsx';
-import { elementStatusesOf } from './standings.ts';
+import { elementStatusesOf } from './element-statuses.ts';
 import { StepPanel } from './step-panel.tsx';
 
 interface GraphViewProps {

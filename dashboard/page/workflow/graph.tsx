@@ -3,14 +3,14 @@
 import { useMemo, useState } from 'react';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 import { ProgressBar } from '../parts/progress-bar.tsx';
-import { describeElementLimits, describeMapMember } from '../text/bound-words.ts';
+import { describeElementLimits, describeMapMember } from '../text/graph-labels.ts';
 import { formatProgress } from '../text/counts.ts';
-import { StateIcon } from '../parts/state-mark.tsx';
-import { stateStyleOf } from '../text/state-signs.ts';
-import { byUrgency, MEMBERS_PAGE_SIZE, MAX_UNCOLLAPSED_MEMBERS } from './folding.ts';
-import { layOutColumns } from './member-columns.ts';
-import { DependencyGraph } from './member-graph.tsx';
-import { headerPathOf, type ElementStatus } from './standings.ts';
+import { StateIcon } from '../parts/state-icon.tsx';
+import { stateStyleOf } from '../text/state-styles.ts';
+import { byUrgency, MEMBERS_PAGE_SIZE, MAX_UNCOLLAPSED_MEMBERS } from './collapsed-groups.ts';
+import { layOutColumns } from './dependency-layout.ts';
+import { DependencyGraph } from './dependency-graph.tsx';
+import { headerPathOf, type ElementStatus } from './element-statuses.ts';
 
 interface GraphProps {
   readonly element: GraphElement;

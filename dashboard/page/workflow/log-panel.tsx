@@ -1,21 +1,21 @@
 // Shows the log of a task attempt. It reads the log of the worker's pod, or searches the candidate pods if the pod is
 // unknown, and adds the stored logs of attempts that the pods no longer have.
 import type { LogLinkContext } from '#core/logs/log-link.ts';
-import { addsToPodLog, describeMissingLog } from '#core/logs/log-words.ts';
+import { addsToPodLog, describeMissingLog } from '#core/logs/log-captions.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { Fragment, useState } from 'react';
-import { useObservable } from '../connection/cell.ts';
-import { lists } from '../connection/live.ts';
+import { useObservable } from '../connection/observable.ts';
+import { lists } from '../connection/live-lists.ts';
 import { asProblem, type Problem } from '../connection/problem.ts';
 import { request } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { isUnfinishedState } from '../text/evidence-words.ts';
+import { isUnfinishedState } from '../text/result-labels.ts';
 import { logCommand } from '../text/task-commands.ts';
-import { StoredLogs, LogStoreLink, readStoredTaskLogs } from './kept-logs.tsx';
+import { StoredLogs, LogStoreLink, readStoredTaskLogs } from './stored-logs.tsx';
 import { describeEmptySearch, podsServing, searchLogs, type LogSearch, type PodLog } from './log-search.ts';
-import { linesOfTask } from './own-lines.ts';
-import { readLogContainingTask, formatLogLine } from './task-log.ts';
+import { linesOfTask } from './task-log-lines.ts';
+import { readLogContainingTask, formatLogLine } from './pod-log.ts';
 
 export interface LoggedAttempt {
   readonly namespace: string;

@@ -1,10 +1,10 @@
 // Reads the history of ended runs from the data API: the list for the Past runs page, and the earlier runs with which a
 // run's durations are compared.
-import { hasStepsOf, mayHaveSameSteps } from '#core/history/usual-steps.ts';
+import { hasStepsOf, mayHaveSameSteps } from '#core/history/typical-durations.ts';
 import type { PastWorkflowFields } from '#core/resources/queue-contents/past-workflow.ts';
-import { readAcrossNamespaces } from '../connection/every-namespace.ts';
+import { readAcrossNamespaces } from '../connection/fan-out.ts';
 import { dataPath, readJson, readPage, type ItemPage } from '../connection/request.ts';
-import { earlierRunsSelectorOf } from './past-search.ts';
+import { earlierRunsSelectorOf } from './past-run-selectors.ts';
 
 /** An ended run, as the data API lists it. */
 export type PastRun = PastWorkflowFields & {

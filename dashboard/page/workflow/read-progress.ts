@@ -4,11 +4,11 @@ import { useMemo } from 'react';
 import type { WorkflowProgressFields } from '#core/resources/queue-contents/workflow-progress.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
-import { mapSettled } from '../connection/every-namespace.ts';
+import { mapSettled } from '../connection/fan-out.ts';
 import { asProblem, type Problem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { isInProgress, withProgress } from './live-progress.ts';
+import { isInProgress, withProgress } from './merge-progress.ts';
 
 export interface RunWithProgress {
   readonly workflow: Workflow;

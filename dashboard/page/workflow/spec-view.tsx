@@ -1,13 +1,13 @@
 // The Spec tab of a run's page, which shows the spec as YAML. Also provides the arguments of a step for the side
 // panels.
 import { useMemo } from 'react';
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { pluralOfRun } from '#core/why/commands.ts';
+import { pluralOfRun } from '#core/why/suggested-commands.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import type { Detail } from '../parts/facts.tsx';
-import { viewRoleExplanation } from '../text/evidence-words.ts';
+import type { Detail } from '../parts/detail-list.tsx';
+import { viewRoleExplanation } from '../text/result-labels.ts';
 import { specPartAt, specToYaml } from './spec-text.ts';
 
 const MAX_ARGUMENT_LENGTH = 500;

@@ -3,17 +3,17 @@
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 import type { StepStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { describeCacheUse } from '#core/cache/cache-words.ts';
-import { RelativeTime } from '../parts/ago.tsx';
-import { DetailList, type Detail } from '../parts/facts.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
-import { SidePanel } from './panel.tsx';
+import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
+import { RelativeTime } from '../parts/relative-time.tsx';
+import { DetailList, type Detail } from '../parts/detail-list.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
+import { SidePanel } from './side-panel.tsx';
 import { useStepTask } from './run-tasks.ts';
 import { argumentDetails } from './spec-view.tsx';
-import type { ElementStatus } from './standings.ts';
-import { StepOutput } from './step-evidence.tsx';
+import type { ElementStatus } from './element-statuses.ts';
+import { StepOutput } from './step-output.tsx';
 import { useTimingDetails } from './task-times.tsx';
-import { useIsRunFinal } from './use-settled-run.ts';
+import { useIsRunFinal } from './use-is-run-final.ts';
 
 interface StepPanelProps {
   readonly workflow: Workflow;

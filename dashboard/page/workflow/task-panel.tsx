@@ -4,16 +4,16 @@ import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow
 import type { Workflow } from '#core/resources/workflow.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { RelativeTime } from '../parts/ago.tsx';
-import { DetailList } from '../parts/facts.tsx';
+import { RelativeTime } from '../parts/relative-time.tsx';
+import { DetailList } from '../parts/detail-list.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
-import { AttemptOutput } from './evidence.tsx';
-import { SidePanel } from './panel.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
+import { AttemptOutput } from './attempt-output.tsx';
+import { SidePanel } from './side-panel.tsx';
 import { argumentDetails } from './spec-view.tsx';
 import { useTimingDetails } from './task-times.tsx';
-import { useIsRunFinal } from './use-settled-run.ts';
-import { formatItemIndex } from './item-text.ts';
+import { useIsRunFinal } from './use-is-run-final.ts';
+import { formatItemIndex } from './item-index.ts';
 
 interface TaskPanelProps {
   readonly workflow: Workflow;

@@ -1,9 +1,9 @@
 // Renders how long a task of a run waited and ran: as a table cell, as text for the timeline, and as entries for the
 // side panels.
 import { useNow } from '../connection/use-now.ts';
-import type { Detail } from '../parts/facts.tsx';
-import { formatTimeSpan } from '../text/time-words.ts';
-import { taskDurationsOf, type TaskDurations, type TimedTask } from './task-spans.ts';
+import type { Detail } from '../parts/detail-list.tsx';
+import { formatTimeSpan } from '../text/format-time.ts';
+import { taskDurationsOf, type TaskDurations, type TimedTask } from './task-durations.ts';
 
 const unknownStartMessage = 'The record of attempts no longer has the start of this task, or its worker belongs to no pool.';
 

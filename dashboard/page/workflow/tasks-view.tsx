@@ -3,13 +3,13 @@
 import { useState } from 'react';
 import { hrefWithQuery, type RouteOf } from '../address/routes.ts';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
-import { StateLabel } from '../parts/state-mark.tsx';
+import { StateLabel } from '../parts/state-icon.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { stateStyleOf } from '../text/state-signs.ts';
+import { stateStyleOf } from '../text/state-styles.ts';
 import type { RunTask } from './run-task.ts';
 import { useRunTasks } from './run-tasks.ts';
 import { DurationCell } from './task-times.tsx';
-import { formatItemIndex } from './item-text.ts';
+import { formatItemIndex } from './item-index.ts';
 
 interface TasksViewProps {
   readonly place: RouteOf<'workflow'>;

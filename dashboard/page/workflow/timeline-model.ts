@@ -1,8 +1,8 @@
 // Computes the bars of a run's timeline (a Gantt chart) from the due, start and end times of its tasks. `timeline.tsx`
 // draws them.
-import { parseTimestamp } from '../text/time-words.ts';
+import { parseTimestamp } from '../text/format-time.ts';
 import type { RunTask } from './run-task.ts';
-import { taskDurationsOf, type TaskDurations } from './task-spans.ts';
+import { taskDurationsOf, type TaskDurations } from './task-durations.ts';
 
 /** One task on the timeline. Positions are fractions of the timeline's width, from 0 to 1. */
 export interface TimelineBar {

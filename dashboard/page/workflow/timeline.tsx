@@ -4,12 +4,12 @@ import { useMemo } from 'react';
 import { hrefWithQuery, type RouteOf } from '../address/routes.ts';
 import { useNow } from '../connection/use-now.ts';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
-import { stateStyleOf } from '../text/state-signs.ts';
-import { formatTimeSpan } from '../text/time-words.ts';
+import { stateStyleOf } from '../text/state-styles.ts';
+import { formatTimeSpan } from '../text/format-time.ts';
 import { useRunTasks } from './run-tasks.ts';
 import { describeDurations } from './task-times.tsx';
 import { timelineOf, type TimelineBar } from './timeline-model.ts';
-import { formatItemIndex } from './item-text.ts';
+import { formatItemIndex } from './item-index.ts';
 
 interface TimelineViewProps {
   readonly place: RouteOf<'workflow'>;

@@ -5,7 +5,7 @@ import type { Caller } from '#io/kube/caller.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { abortableSleep } from '#io/process-timers.ts';
 import type { Topic } from '../../messages.ts';
-import { type Authorizer, listPermissionOf } from '../callers/rights.ts';
+import { type Authorizer, listPermissionOf } from '../callers/authorizer.ts';
 import type { ClusterRows, RowChange } from './cluster-rows.ts';
 import { TopicChanges } from './topic-changes.ts';
 

@@ -1,7 +1,7 @@
 // Buffers the row changes of one topic, such as Workflows, for one connected browser, and filters them by the user's
 // permissions. `RowStream` takes the events to send from it.
 import type { Topic } from '../../messages.ts';
-import type { NamespaceScope } from '../callers/rights.ts';
+import type { NamespaceScope } from '../callers/authorizer.ts';
 import type { ClusterRows, RowChange } from './cluster-rows.ts';
 
 /** Maximum number of rows in one event of a snapshot, so that the page can show the first rows early. */

@@ -2,10 +2,10 @@
 import { defined } from '#core/base/defined.ts';
 import type { WorkerPool, WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import { failedEntries } from '#core/why/beat-trouble.ts';
-import { describeScalingDecision } from '#core/why/decision-text.ts';
+import { describeScalingDecision } from '#core/why/scaling-decision-text.ts';
 import type { ObservedPool } from '#core/why/why.ts';
 import type { PoolRow } from '../../messages.ts';
-import { identityOf, isConditionTrue, rowMetadataOf, rowSentenceOf } from './row-of.ts';
+import { identityOf, isConditionTrue, rowMetadataOf, rowSentenceOf } from './row-fields.ts';
 
 export function poolRow(pool: WorkerPool): PoolRow {
   const { spec, status = {} } = pool;

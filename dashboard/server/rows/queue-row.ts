@@ -4,7 +4,7 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { parseRatePerSecond } from '#core/traffic/queue-flow.ts';
 import { conditionOf, type ObservedQueue } from '#core/why/why.ts';
 import type { QueueRow } from '../../messages.ts';
-import { identityOf, isConditionTrue, rowMetadataOf } from './row-of.ts';
+import { identityOf, isConditionTrue, rowMetadataOf } from './row-fields.ts';
 
 export function queueRow(queue: TaskQueue): QueueRow {
   const { spec, status = {} } = queue;

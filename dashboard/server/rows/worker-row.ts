@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import { poolLabel } from '#core/resources/worker-labels.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { WorkerRow } from '../../messages.ts';
-import { isConditionTrue, rowMetadataOf, rowSentenceOf, falseConditionMessage } from './row-of.ts';
+import { isConditionTrue, rowMetadataOf, rowSentenceOf, falseConditionMessage } from './row-fields.ts';
 
 interface ReasonAndMessage {
   readonly reason?: string;

@@ -4,10 +4,10 @@ import { defined } from '#core/base/defined.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { queuesBlocking } from '#core/why/run-troubles.ts';
-import { isRunBlocked } from '#core/why/shown-cause.ts';
+import { isRunBlocked } from '#core/why/cause-in-status.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
-import { rowMetadataOf, rowSentenceOf } from './row-of.ts';
+import { rowMetadataOf, rowSentenceOf } from './row-fields.ts';
 
 /** Maximum number of labels in a row. An object can have thousands. */
 const maxLabels = 20;

@@ -3,14 +3,14 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 import type { Forwarder } from '#io/kube/forwarder.ts';
-import type { Authorizer } from '../callers/rights.ts';
-import type { AuthenticatedUser, Authenticator } from '../callers/sign-in.ts';
+import type { Authorizer } from '../callers/authorizer.ts';
+import type { AuthenticatedUser, Authenticator } from '../callers/authenticator.ts';
 import { type ChangeStreamContext, sendChanges } from '../changes/send-changes.ts';
-import { proxyToKubernetes } from '../kube/pass-on.ts';
-import { type StaticFiles, sendStaticFile } from './page-files.ts';
+import { proxyToKubernetes } from '../kube/proxy.ts';
+import { type StaticFiles, sendStaticFile } from './static-files.ts';
 import { sendJson } from './send-json.ts';
 import { type SessionSources, sessionOf } from './session.ts';
-import type { StreamLimiter } from './stream-places.ts';
+import type { StreamLimiter } from './stream-limiter.ts';
 
 /** The dependencies of all handlers. */
 export interface ServerContext extends Omit<ChangeStreamContext, 'signal'>, SessionSources {

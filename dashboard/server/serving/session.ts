@@ -3,7 +3,7 @@
 import { dataApiGroup } from '#core/resources/queue-contents/data-api-group.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import type { Session, Topic } from '../../messages.ts';
-import { type Permission, type Authorizer, listPermissionOf } from '../callers/rights.ts';
+import { type Permission, type Authorizer, listPermissionOf } from '../callers/authorizer.ts';
 import type { ClusterRows } from '../changes/cluster-rows.ts';
 
 export interface SessionSources {

@@ -7,7 +7,7 @@ import { markLost, type Loss } from '#core/celery/redelivery.ts';
 import { suspicionIn } from '#core/celery/suspicion.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { Broker, ControlHandler, DeadLetter, Delivery, Publication, WorkerEnd } from '../broker.ts';
-import { findTaskHolders, type TaskHolders } from '../census.ts';
+import { findTaskHolders, type TaskHolders } from '../task-holders.ts';
 import { parseTag } from '../delivery-tag.ts';
 import { lossOf, hadStarted } from '../lost-messages.ts';
 import { messageId, messagePriority } from '../message-text.ts';

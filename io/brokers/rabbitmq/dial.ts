@@ -5,7 +5,7 @@ import { connect, type ChannelModel, type Options } from 'amqplib';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
 import { AddressNotAllowed, guardedLookup, type AddressGuard } from '../../redis/guarded-connector.ts';
-import { trustedCaOptions } from '../../trusted-authorities.ts';
+import { trustedCaOptions } from '../../trusted-cas.ts';
 import { installHeaderParser } from './content-header.ts';
 
 const CONNECT_TIMEOUT_MS = 5_000;

@@ -9,7 +9,7 @@ import type { ManagementAddress } from '#core/connection/management-address.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
 import { readBody } from '../../http-body.ts';
 import { AddressNotAllowed, guardedLookup, type AddressGuard } from '../../redis/guarded-connector.ts';
-import { trustedCaOptions } from '../../trusted-authorities.ts';
+import { trustedCaOptions } from '../../trusted-cas.ts';
 import { describeConnectFailure } from '../../server-failure.ts';
 import type { QueueSettings } from './queue-settings.ts';
 

@@ -2,8 +2,8 @@
 // `eta` on RabbitMQ quorum queues.
 import type { Channel } from 'amqplib';
 import { isForbidden, isMissing } from './amqp-failure.ts';
-import { ReopeningChannel } from './live-channel.ts';
-import type { ReconnectingConnection } from './live-connection.ts';
+import { ReopeningChannel } from './reopening-channel.ts';
+import type { ReconnectingConnection } from './reconnecting-connection.ts';
 import { tableOf } from './write-table.ts';
 
 /** The exchange that delivers a message when it is due. */

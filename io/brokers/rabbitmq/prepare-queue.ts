@@ -3,8 +3,8 @@
 import { errorText } from '#core/base/error-text.ts';
 import type { QueueDeclaration } from '../operator-broker.ts';
 import { isMissing, unavailable } from './amqp-failure.ts';
-import { ReopeningChannel } from './live-channel.ts';
-import type { ReconnectingConnection } from './live-connection.ts';
+import { ReopeningChannel } from './reopening-channel.ts';
+import type { ReconnectingConnection } from './reconnecting-connection.ts';
 import { bindToDelays, prepareDelays } from './prepare-delays.ts';
 import { tableOf } from './write-table.ts';
 

@@ -1,13 +1,13 @@
 // Publishes task messages to RabbitMQ with publisher confirms, and reports an outcome for each. It does not retry:
-// `sure-sender.ts` does.
+// `reliable-sender.ts` does.
 import type { ConfirmChannel, Message } from 'amqplib';
 import { defined } from '#core/base/defined.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { amqpFromText, type AmqpMessage } from '#core/celery/amqp-message.ts';
 import { processTimers } from '../../process-timers.ts';
 import { ConnectionBlocked, unavailable } from './amqp-failure.ts';
-import { ReopeningChannel } from './live-channel.ts';
-import type { ReconnectingConnection } from './live-connection.ts';
+import { ReopeningChannel } from './reopening-channel.ts';
+import type { ReconnectingConnection } from './reconnecting-connection.ts';
 import { tableOf } from './write-table.ts';
 
 const CONFIRM_TIMEOUT_MS = 15_000;

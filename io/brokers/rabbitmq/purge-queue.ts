@@ -1,6 +1,6 @@
 import { unavailable, isMissing } from './amqp-failure.ts';
-import { ReopeningChannel } from './live-channel.ts';
-import type { ReconnectingConnection } from './live-connection.ts';
+import { ReopeningChannel } from './reopening-channel.ts';
+import type { ReconnectingConnection } from './reconnecting-connection.ts';
 
 /** Deletes all waiting messages of a RabbitMQ queue. Resolves to their number, or 0 if there is no such queue. */
 export async function purgeQueue(connection: ReconnectingConnection, queue: string): Promise<number> {

@@ -1,8 +1,8 @@
 // Counts the waiting messages and the consumers of RabbitMQ queues with passive declarations, which need no
 // permissions.
 import { isMissing, unavailable } from './amqp-failure.ts';
-import { ReopeningChannel } from './live-channel.ts';
-import type { ReconnectingConnection } from './live-connection.ts';
+import { ReopeningChannel } from './reopening-channel.ts';
+import type { ReconnectingConnection } from './reconnecting-connection.ts';
 
 export interface QueueCounts {
   /** The number of messages that are ready for delivery. */

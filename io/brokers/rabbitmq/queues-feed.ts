@@ -3,10 +3,10 @@
 import { weightedShuffle } from '#core/traffic/weighted-order.ts';
 import { processTimers } from '../../process-timers.ts';
 import { unavailable } from './amqp-failure.ts';
-import { IdleConsumers } from './queue-listeners.ts';
-import { QueueReader, type AmqpDelivery, type QueueReaderOptions } from './queue-tap.ts';
+import { IdleConsumers } from './idle-consumers.ts';
+import { QueueReader, type AmqpDelivery, type QueueReaderOptions } from './queue-reader.ts';
 
-export type { AmqpDelivery } from './queue-tap.ts';
+export type { AmqpDelivery } from './queue-reader.ts';
 
 /** Messages that woke the worker are requeued if it does not claim them within this time. */
 const UNCLAIMED_TIMEOUT_MS = 2_000;

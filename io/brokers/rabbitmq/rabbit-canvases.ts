@@ -16,12 +16,12 @@ import {
 } from '../canvas-broker.ts';
 import { DeclaredTasks, type DeclaredTasksReply, type PoolApps } from '../declared-tasks.ts';
 import { messageId } from '../message-text.ts';
-import { withBrokerErrors } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/broker-errors.ts';
 import { markWithdrawnScript } from '../redis/scripts.ts';
-import { queryEarlierRevokes } from '../revoked-before.ts';
-import type { WorkerInspector } from '../worker-replies.ts';
+import { queryEarlierRevokes } from '../earlier-revokes.ts';
+import type { WorkerInspector } from '../worker-inspector.ts';
 import type { AmqpDelivery, AmqpTransport } from './amqp-transport.ts';
-import { PrefetchedCanvases } from './held-canvases.ts';
+import { PrefetchedCanvases } from './prefetched-canvases.ts';
 import { RabbitControl } from './rabbit-control.ts';
 
 const markAll = redisScript(markWithdrawnScript);

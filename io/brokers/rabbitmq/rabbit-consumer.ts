@@ -5,19 +5,19 @@ import { processTimers } from '../../process-timers.ts';
 import type { Consumer, ControlHandler, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { workerTagPrefix } from '../delivery-tag.ts';
-import type { RunningPrimaries, PrimaryEnd } from '../key-lines/key-lines.ts';
+import type { RunningPrimaries, PrimaryEnd } from '../keyed-queues/key-queues.ts';
 import { openRedisConsumer, type RedisConsumer, type RedisConsumerOptions } from '../redis/redis-consumer.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
-import { SingleActiveLocks } from './active-queues.ts';
+import { SingleActiveLocks } from './single-active-locks.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
-import { mayBeCopy, overSeconds } from './held-messages/message-books.ts';
-import { isAckOnly, dropsLaterCopies } from './held-messages/settlement-kinds.ts';
-import { ClaimedMessages, type ClaimedMessage } from './held-messages/taken-messages.ts';
-import { WaitingCopies } from './held-messages/waiting-copies.ts';
+import { mayBeCopy, overSeconds } from './in-flight/in-flight-recorder.ts';
+import { isAckOnly, dropsLaterCopies } from './in-flight/settlement-kinds.ts';
+import { ClaimedMessages, type ClaimedMessage } from './in-flight/claimed-messages.ts';
+import { WaitingCopies } from './in-flight/waiting-copies.ts';
 import { WorkerParking } from './parking/worker-parking.ts';
 import { RabbitControl } from './rabbit-control.ts';
-import { openWorkerPublisher, type RabbitWorkerPublisher } from './rabbit-courier.ts';
-import { DeclaredQueues } from './wished-queues.ts';
+import { openWorkerPublisher, type RabbitWorkerPublisher } from './worker-publisher.ts';
+import { DeclaredQueues } from './declared-queues.ts';
 
 /**
  * RabbitMQ closes the channel of a message that is not acknowledged within 30 minutes, and redelivers it. So a long

@@ -8,7 +8,7 @@ import type { BrokerDepths, DepthsRequest } from '../broker-depths.ts';
 import type { BrokerTraits, OperatorBroker, QueueDeclaration } from '../operator-broker.ts';
 import type { OutboxEntry } from '../outbox-entry.ts';
 import { messagePriority } from '../message-text.ts';
-import { withBrokerErrors } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/broker-errors.ts';
 import { QueueLists } from '../redis/queue-lists.ts';
 import { readOldest } from '../redis/read-oldest.ts';
 import { AbsentMessages } from './absent-messages.ts';
@@ -21,9 +21,9 @@ import { RabbitCanvases } from './rabbit-canvases.ts';
 import { contentsOnRabbit } from './rabbit-contents.ts';
 import { scheduleOnRabbit } from './rabbit-schedule.ts';
 import { openRabbitWorkers } from './rabbit-workers.ts';
-import { Republisher } from './send-back.ts';
-import { ReliableSender, type OutgoingMessage } from './sure-sender.ts';
-import { DeclaredQueues } from './wished-queues.ts';
+import { Republisher } from './republish.ts';
+import { ReliableSender, type OutgoingMessage } from './reliable-sender.ts';
+import { DeclaredQueues } from './declared-queues.ts';
 import { withdrawWaiting } from './withdraw-waiting.ts';
 
 export interface RabbitOperatorBrokerOptions {

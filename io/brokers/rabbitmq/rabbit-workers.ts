@@ -8,15 +8,15 @@ import { drainingNodenameOf, eventNodenameOf, revokeRequest } from '#core/celery
 import { eventExchange } from '#core/celery/event.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { BrokerUnavailable, type Broker } from '../broker.ts';
-import type { TaskHolders } from '../census.ts';
-import { TaskHolderQuery } from '../inquiry.ts';
+import type { TaskHolders } from '../task-holders.ts';
+import { TaskHolderQuery } from '../task-holder-query.ts';
 import type { OperatorBroker, ShutdownListener } from '../operator-broker.ts';
-import type { WorkerInspector } from '../worker-replies.ts';
+import type { WorkerInspector } from '../worker-inspector.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 import { CeleryExchanges, receivedText } from './celery-exchange.ts';
-import { respondToMingle } from './greet-workers.ts';
+import { respondToMingle } from './mingle-responder.ts';
 import { KnownWorkers } from './known-workers.ts';
-import { RabbitInspector } from './rabbit-questions.ts';
+import { RabbitInspector } from './rabbit-inspector.ts';
 
 /** How many ids one request contains. A worker looks up each of them before it does anything else. */
 const REVOKE_BATCH_SIZE = 100;

@@ -4,15 +4,15 @@
 import type { Redis } from 'ioredis';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
-import { isEarly } from '#core/scaling/early-work.ts';
+import { isEarly } from '#core/scaling/early-messages.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { attemptKey, messageEta, messageId, messagePriority } from '../message-text.ts';
-import { withBrokerErrors } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/broker-errors.ts';
 import { sampleLimits } from '../schedule.ts';
 import type { AmqpDelivery, AmqpTransport } from './amqp-transport.ts';
-import { callOf } from './held-messages/call-of.ts';
-import type { QueueReader } from './queue-tap.ts';
+import { callOf } from './in-flight/call-identity.ts';
+import type { QueueReader } from './queue-reader.ts';
 
 export interface SamplePorts {
   readonly transport: Pick<AmqpTransport, 'tap' | 'publish'>;
@@ -82,7 +82,7 @@ async function hasRun({ client, prefix, resultPrefix = '' }: SamplePorts, text: 
   const keys = new BrokerKeys(prefix);
   const found = await Promise.all([
     client.exists(resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix + id, keys.call(callOf(text, id).call)),
-    // The keys of older workers (`held-messages/older-workers.lua`).
+    // The keys of older workers (`in-flight/older-workers.lua`).
     client.zscore(`${prefix}arp:retried`, attempt),
     client.zscore(`${prefix}arp:done`, `${id}.${attempt.split('.', 1).join('')}`),
   ]).catch(() => [true]);

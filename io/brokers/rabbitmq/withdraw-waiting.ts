@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { MARKED_SECONDS, type BrokerKeys } from '../broker-keys.ts';
 import type { Broker } from '../broker.ts';
-import { withBrokerErrors } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/broker-errors.ts';
 import { markWithdrawnScript } from '../redis/scripts.ts';
 import type { RabbitWorkers } from './rabbit-workers.ts';
 

@@ -1,10 +1,10 @@
 // Redis scripts for a queue's list of dead letters: one sends a dead letter's message to its queue again, and one
 // deletes the dead letters that exceed the retention.
 import type { Redis } from 'ioredis';
-import { failedReason } from '#core/execution/failed-letter.ts';
+import { failedReason } from '#core/execution/failed-dead-letter.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { DeadLetterRetention } from '../queue-contents.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 import { entryScript, takeEntry } from './list-contents.ts';
 import { ringLua } from '../lua-scripts.ts';
 

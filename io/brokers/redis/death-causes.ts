@@ -6,7 +6,7 @@ import { incarnationIn, type ContainerEnd } from '#core/deaths/container-end.ts'
 import type { StoredDeathCause } from '#core/deaths/death-cause.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { KEPT_STARTS, type BrokerKeys } from '../broker-keys.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 /**
  * In a pod's hash, the field `<n>` has the start time of worker process n, and the field with this prefix has its cause

@@ -2,10 +2,10 @@
 // entry is identified by a fingerprint, its `mark`. All work is done in batches, so that large messages do not block
 // the server.
 import type { Redis } from 'ioredis';
-import { markLength } from '#core/queue-contents/content-name.ts';
+import { markLength } from '#core/queue-contents/entry-name.ts';
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import { redisScript, type RedisScript } from '../../redis/redis-script.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 /** A larger entry is read without its middle. */
 export const WHOLE_BYTES = 64 * 1024;

@@ -2,7 +2,7 @@
 // `QueueEntries`, through which users list what a queue contains.
 import type { Redis } from 'ioredis';
 import type { EntryRange, PositionedEntry, QueueEntries, RemovableEntry } from '../queue-contents.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 import { dropEntry, findEntry, readEntries } from './list-contents.ts';
 import { countMessages } from './queue-backlog.ts';
 

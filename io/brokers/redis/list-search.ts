@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { CANVAS_BATCH_SIZE } from '../canvas-broker.ts';
 import { searchListLua } from '../lua-scripts.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 const searchList = redisScript(searchListLua);
 const PAGE_BYTES = 1024 * 1024;

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 /** A message that is too large to read. Only its id and its first characters are known. */
 export interface OversizedMessage {

@@ -1,7 +1,7 @@
 // Counts or purges all waiting messages in the Redis lists of a queue, atomically. A key that is not a list is ignored.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 /** Returns the number of messages, and deletes them if ARGV[1] is `drop`. KEYS: the lists of a queue. */
 const countAll = redisScript(`

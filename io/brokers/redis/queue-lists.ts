@@ -13,7 +13,7 @@ import {
 } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 /** How often bindings are reread, at one command for each queue. Only an app with another separator changes them. */
 const BINDINGS_REFRESH_MS = 5_000;

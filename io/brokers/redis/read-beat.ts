@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import type { StoredBeatState } from '#core/resources/beat-status.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 /** Reads what `python/arpeggio_launcher/beat/state_store.py` writes. Throws `BrokerUnavailable`. */
 export async function readBeat(client: Redis, keys: BrokerKeys, app: string): Promise<StoredBeatState> {

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 /** Maximum number of messages that are searched in each priority list. */
 const MAX_MESSAGES = 10_000;

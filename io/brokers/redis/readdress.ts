@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { messagePriority } from '../message-text.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 import type { QueueLists } from './queue-lists.ts';
 import { readOldest } from './read-oldest.ts';
 

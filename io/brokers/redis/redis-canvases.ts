@@ -2,10 +2,10 @@
 // in its list until the operator removes it, so a crash loses nothing.
 import type { Redis } from 'ioredis';
 import { revokedIds, terminates } from '#core/celery/control-message.ts';
-import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
+import { revokeUniqueCommand } from '#core/celery/running-primary.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
-import { CallBatcher } from '../../redis/joined-calls.ts';
+import { CallBatcher } from '../../redis/call-batcher.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, MAX_DEAD_LETTERS } from '../broker-keys.ts';
 import type { DeadLetter } from '../broker.ts';
@@ -18,17 +18,17 @@ import {
   type WaitingMessage,
 } from '../canvas-broker.ts';
 import { DeclaredTasks, type DeclaredTasksReply, type PoolApps } from '../declared-tasks.ts';
-import { queryEarlierRevokes } from '../revoked-before.ts';
-import { withBrokerErrors } from './answered.ts';
-import { subscribeToRedisRevokes } from './hear-revokes.ts';
-import { ListWatcher } from './list-alarms.ts';
+import { queryEarlierRevokes } from '../earlier-revokes.ts';
+import { withBrokerErrors } from './broker-errors.ts';
+import { subscribeToRedisRevokes } from './subscribe-to-revokes.ts';
+import { ListWatcher } from './list-watcher.ts';
 import { ListSearch } from './list-search.ts';
 import { findOversized, removeOversized } from './oversized-message.ts';
 import { QueueLists } from './queue-lists.ts';
 import { readOldest } from './read-oldest.ts';
 import { RedisBroker } from './redis-broker.ts';
 import { RedisControl } from './redis-control.ts';
-import { RedisInspector } from './worker-questions.ts';
+import { RedisInspector } from './redis-inspector.ts';
 
 export interface RedisCanvasesOptions {
   readonly client: Redis;

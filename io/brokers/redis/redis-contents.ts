@@ -2,7 +2,7 @@
 // and manages its dead letters. The data API uses it to show users what a queue contains.
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../broker-keys.ts';
-import { ParkedContents } from '../key-lines/parked-contents.ts';
+import { ParkedContents } from '../keyed-queues/parked-contents.ts';
 import type { DeadLetterEntries, QueueContents } from '../queue-contents.ts';
 import { pruneDeadLetters, resendDeadLetter, type ResendTarget } from './dead-letters.ts';
 import { entriesOfLists } from './list-entries.ts';

@@ -14,7 +14,7 @@ import { LogicalClock } from '#core/celery/logical-clock.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { BrokerUnavailable, type ControlHandler } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 /** kombu's separator (`sep`) between the parts of a binding: routing key, pattern, queue. */
 export const BINDING_SEPARATOR = '\x06\x16';

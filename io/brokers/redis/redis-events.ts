@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { encodeEvent, encodeTaskEvents, eventExchange, type CeleryEvent } from '#core/celery/event.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 export interface RedisEventsOptions {
   readonly client: Redis;

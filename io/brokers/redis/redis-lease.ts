@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 import { renewScript } from './scripts.ts';
 
 /** How long a lease lasts. It is renewed every two seconds. */

@@ -9,7 +9,7 @@ import { BrokerUnavailable, type Publication } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { messagePriority } from '../message-text.ts';
 import type { EarlyMessage, ScheduleReading, StoreVerdict, UpcomingMessages, WorkerSchedule } from '../schedule.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 import type { QueueLists } from './queue-lists.ts';
 import { scheduleScript } from './schedule-script.ts';
 

@@ -5,7 +5,7 @@ import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { ResultStore, ResultWrite } from '../../results/result-store.ts';
 import type { Publication, Settlement } from '../broker.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 import type { SendDue } from './redis-schedule.ts';
 import { settleScript } from './scripts.ts';
 import {

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { sampleLimits } from '../schedule.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 /**
  * Reads messages at even intervals, so that each list counts by its length. The body cannot match the pattern, since

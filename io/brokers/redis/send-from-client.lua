@@ -4,7 +4,7 @@
 -- ARGV: the queue, the list, the queue's wake-up list (`bell`), the key of all rules (empty unless the messages are
 -- canvases), then the messages. None of these is in KEYS, because Redis would then require the permission to write the
 -- rules.
---include ring.lua
+--include wake-worker.lua
 local queue, list, bell, rules = unpack(ARGV, 1, 4)
 if rules ~= '' and string.match(redis.call('HGET', rules, queue) or '', '^%S+ %S+ %S+ %S+ (%S+)') ~= '1' then
   return 0

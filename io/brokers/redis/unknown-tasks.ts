@@ -1,13 +1,13 @@
 // Lets a worker report in Redis a task that it received but has not registered. The operator, which knows all workers
 // of the queue, replies whether the task is registered elsewhere or nowhere.
 import type { Redis } from 'ioredis';
-import type { TaskAvailability } from '#core/routing/where-known.ts';
-import { claimKey } from '../../redis/claim.ts';
+import type { TaskAvailability } from '#core/routing/task-availability.ts';
+import { claimKey } from '../../redis/database-claim.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import type { TaskLocationStatus, TaskLocationReply, UnknownTask } from '../task-places.ts';
-import { withBrokerErrors } from './answered.ts';
+import type { TaskLocationStatus, TaskLocationReply, UnknownTask } from '../task-locations.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 
 /** How long reports are retained, and with them which workers have not registered a task. */
 const REPORT_TTL_MS = 30_000;

@@ -5,7 +5,7 @@ import { storedRulesText, type TrafficRules } from '#core/traffic/traffic-rules.
 import { withBoundedWrites } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
-import { withBrokerErrors } from './answered.ts';
+import { withBrokerErrors } from './broker-errors.ts';
 import { ringLua } from '../lua-scripts.ts';
 
 /**

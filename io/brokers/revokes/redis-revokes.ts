@@ -3,11 +3,11 @@
 // checks them when a message is claimed.
 import type { Redis } from 'ioredis';
 import { revokedIds, revokedStamps, type ControlRequest } from '#core/celery/control-message.ts';
-import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
+import { revokeUniqueCommand } from '#core/celery/running-primary.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { RedisKeyQueues, type RedisKeyQueuesOptions } from '../key-lines/redis-lines.ts';
+import { RedisKeyQueues, type RedisKeyQueuesOptions } from '../keyed-queues/redis-key-queues.ts';
 import { expireRevokesLua } from '../lua-scripts.ts';
-import { withBrokerErrors } from '../redis/answered.ts';
+import { withBrokerErrors } from '../redis/broker-errors.ts';
 import type { RedisSchedule } from '../redis/redis-schedule.ts';
 import type { OperatorSchedule, QueueActivity } from '../schedule.ts';
 

@@ -1,7 +1,7 @@
 -- Part of the schedule's script (`redis/schedule-script.ts`): applies a revoke to the messages that are parked in keyed
 -- queues. That script defines `markRevoked` first.
 
---include ../key-lines/open-lines.lua
+--include ../keyed-queues/open-key-queues.lua
 
 -- Marks the parked messages with these ids as withdrawn, and dispatches them outside all limits, because only a worker
 -- can store their result and notify a chord.

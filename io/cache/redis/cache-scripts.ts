@@ -3,7 +3,7 @@
 import { reserveLua } from '#io/brokers/lua-scripts.ts';
 import { withReserve } from '#io/redis/full-redis.ts';
 import { redisScript } from '#io/redis/redis-script.ts';
-import { valueRunsKey } from '#io/values/redis/value-books.ts';
+import { valueRunsKey } from '#io/values/redis/value-index.ts';
 import { maxCacheReplyBytes } from '../cache-store.ts';
 
 /**

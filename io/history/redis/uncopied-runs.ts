@@ -1,7 +1,7 @@
 // The backlog of ended runs that the operator still has to copy from the history in Redis to PostgreSQL.
 import { encodePastRunPart, parseSummary } from '#core/history/past-run.ts';
-import { withBrokerErrors } from '../../brokers/redis/answered.ts';
-import { CostStore } from '../../cost/kept-costs.ts';
+import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
+import { CostStore } from '../../cost/cost-store.ts';
 import { costSettlesWithinMs, pastRunsWithCosts } from '../../cost/with-costs.ts';
 import type { CopiedRun } from '../postgres/postgres-history.ts';
 import { historyKeys } from './history-keys.ts';

@@ -2,7 +2,7 @@
 // from the ExecCredential that it prints.
 import { z } from 'zod';
 import { errorText } from '#core/base/error-text.ts';
-import { checkCredentialPluginPolicy } from './helper-policy.ts';
+import { checkCredentialPluginPolicy } from './credential-plugin-policy.ts';
 import { KubeconfigError } from './kubeconfig-error.ts';
 import type { ClusterEntry, ExecEntry } from './kubeconfig-file.ts';
 import { runLoginProgram, type Login, type LoginContext } from './login.ts';

@@ -2,7 +2,7 @@
 // ServiceAccount. This is the entry point of the folder, for the kubectl plugin, the SDK and the programs in the
 // cluster.
 import type { CredentialSource } from '../credentials.ts';
-import { validateContext } from './check-choice.ts';
+import { validateContext } from './validate-context.ts';
 import { chooseContext, type SelectedContext, type KubectlFlags } from './choose-context.ts';
 import { environmentProxy } from './environment-proxy.ts';
 import { execLogin } from './exec-login.ts';
@@ -11,7 +11,7 @@ import { withoutEmpty } from './kubeconfig-file.ts';
 import type { Login, LoginContext } from './login.ts';
 import { mergeFiles } from './merge-files.ts';
 import { oidcLogin } from './oidc-login.ts';
-import { inClusterConfig, type InClusterConfig } from './own-pod.ts';
+import { inClusterConfig, type InClusterConfig } from './in-cluster-config.ts';
 import { UserCredentials } from './user-credentials.ts';
 
 /** The cluster and user that kubectl would use with the same flags and environment. */

@@ -8,7 +8,7 @@ import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { withReserve, writeWithReserve, type RedisCommand } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { ResultStoreUnavailable } from '../result-store.ts';
-import { LegacyKeyPrefix } from './older-place.ts';
+import { LegacyKeyPrefix } from './legacy-key-prefix.ts';
 import { RESULT_EXPIRES_SECONDS } from './redis-result-store.ts';
 
 /** Lifetime of a claim on the body, as in Celery. If its holder dies, the next report after this time gets the body. */

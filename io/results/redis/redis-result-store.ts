@@ -22,9 +22,9 @@ import {
   type ResultStore,
   type ResultWrite,
 } from '../result-store.ts';
-import { LegacyKeyPrefix } from './older-place.ts';
+import { LegacyKeyPrefix } from './legacy-key-prefix.ts';
 import { previewScript, storeScript } from './store-script.ts';
-import { decodeResultBytes } from './stored-text.ts';
+import { decodeResultBytes } from './decode-result.ts';
 
 /** Celery's default for `result_expires`. */
 export const RESULT_EXPIRES_SECONDS = 86_400;

@@ -7,7 +7,7 @@ import type { Destination } from '#core/workflow/state/destination.ts';
 import { restore, type RestoreResponse, type RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import { run48Candidates } from '../run-keys.ts';
-import { CopyOnWrite } from './own-writing.ts';
+import { CopyOnWrite } from './copy-on-write.ts';
 import { RunStoreUnavailable, type BeginResponse, type BeginRequest, type RunKey, type RunStore } from '../run-store.ts';
 
 export interface MemoryRunStoreOptions {

@@ -5,7 +5,7 @@ import type { Destination } from '#core/workflow/state/destination.ts';
 import { slotWords, type Slot, type SlotWords } from '#core/workflow/state/slots.ts';
 import type { QueueAddress } from '../../brokers/operator-broker.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
-import { mapField } from './stored-reply.ts';
+import { mapField } from './decode-run.ts';
 
 export interface AdvanceContext {
   readonly addressOf: (destination: Destination) => QueueAddress;

@@ -1,6 +1,6 @@
 import { ringLua } from '../../brokers/lua-scripts.ts';
-import { groupedPlanSuffix } from './stored-reply.ts';
-import { readRunLua, expandedMapsLua } from './stored-lua.ts';
+import { groupedPlanSuffix } from './decode-run.ts';
+import { readRunLua, expandedMapsLua } from './shared-lua.ts';
 
 /**
  * The Lua script through which every state change of a run goes: it records task outcomes and pushes the next messages

@@ -1,4 +1,4 @@
-import { indexLua, readRunLua } from './stored-lua.ts';
+import { indexLua, readRunLua } from './shared-lua.ts';
 
 /**
  * The Lua script that creates the stored state of a run in Redis and claims a 48-bit run id for it, or returns the run

@@ -1,4 +1,4 @@
-import { backlogCountsLua } from './stored-lua.ts';
+import { backlogCountsLua } from './shared-lua.ts';
 
 /**
  * The Lua script that marks a run as ended: it leaves the registry of live runs, its backlog counts are cleared, its

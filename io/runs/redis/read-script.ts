@@ -1,4 +1,4 @@
-import { readRunLua } from './stored-lua.ts';
+import { readRunLua } from './shared-lua.ts';
 
 /** The Lua script that reads the stored state of a run from Redis atomically. KEYS: head, slots, kept, outbox. */
 export const readScript = `

@@ -5,12 +5,12 @@ import { chunksOf } from '#core/base/chunks.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
-import { retainedField } from '#core/workflow/state/kept-field.ts';
-import { withBrokerErrors } from '../../brokers/redis/answered.ts';
+import { retainedField } from '#core/workflow/state/retained-field.ts';
+import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { RunKeys } from '../run-keys.ts';
 import { readTextsResolvingReferences } from './retention/references.ts';
-import { decodeRun48, decodeStoredRun } from './stored-reply.ts';
+import { decodeRun48, decodeStoredRun } from './decode-run.ts';
 
 /** Where a run is stored. */
 export interface RunLocation {

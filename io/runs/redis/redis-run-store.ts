@@ -8,7 +8,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { checkRequest, type AdvanceResponse, type AdvanceRequest, type StoredRun } from '#core/workflow/state/advance.ts';
 import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
-import { retainedField } from '#core/workflow/state/kept-field.ts';
+import { retainedField } from '#core/workflow/state/retained-field.ts';
 import { addressesOf } from '../../brokers/redis/queue-address.ts';
 import { QueueLists } from '../../brokers/redis/queue-lists.ts';
 import { withBoundedWrites, withReserve, writeBounded } from '../../redis/full-redis.ts';
@@ -25,7 +25,7 @@ import { readScript } from './read-script.ts';
 import { releaseReferences } from './retention/references.ts';
 import { revisionsScript } from './revisions-script.ts';
 import { watchServer } from './watch-server.ts';
-import { decodeRun48, decodeStoredRun, unfetchedFailureSlots } from './stored-reply.ts';
+import { decodeRun48, decodeStoredRun, unfetchedFailureSlots } from './decode-run.ts';
 
 const revisionBatchSize = 1_000;
 const textBatchSize = 1_000;

@@ -2,10 +2,10 @@
 // back after Redis has lost data.
 import type { RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import { isInnerMap } from '#core/workflow/state/expanded-map.ts';
-import { retainedField } from '#core/workflow/state/kept-field.ts';
+import { retainedField } from '#core/workflow/state/retained-field.ts';
 import type { RunKey } from '../run-store.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
-import { groupsField, mapField, groupedPlanSuffix } from './stored-reply.ts';
+import { groupsField, mapField, groupedPlanSuffix } from './decode-run.ts';
 
 export function restoreArguments(
   run: RunKey,

@@ -1,4 +1,4 @@
-import { indexLua, backlogCountsLua, readRunLua } from './stored-lua.ts';
+import { indexLua, backlogCountsLua, readRunLua } from './shared-lua.ts';
 
 /**
  * The Lua script that writes a whole run back after Redis has lost data. It never overwrites the same or a newer

@@ -5,7 +5,7 @@
 -- runs to keep; how many recent names to remember; and the `FinishedRun`s as JSON. Returns the names of those that were
 -- live.
 --include records.lua
---include unlist.lua
+--include remove-from-indexes.lua
 --include ../../redis/reserve.lua
 
 local prefix, index, results, maxFinished, maxNames = unpack(ARGV, 1, 5)

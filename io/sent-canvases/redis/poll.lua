@@ -7,7 +7,7 @@
 -- for each TaskQueue the names of runs that were promised a Workflow.
 --include records.lua
 --include read-record.lua
---include unlist.lua
+--include remove-from-indexes.lua
 
 local prefix, index, request = ARGV[1], ARGV[2], cjson.decode(ARGV[3])
 local records, isRead, backlog, owed = {}, {}, {}, {}

@@ -5,14 +5,14 @@ import type { Redis } from 'ioredis';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { addRecordsLua, removeRecordsLua, requestOfRecordLua } from '../../brokers/lua-scripts.ts';
-import { withBrokerErrors } from '../../brokers/redis/answered.ts';
-import type { CanvasRunRequest } from '../../objectless/run-queries.ts';
+import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
+import type { CanvasRunRequest } from '../../canvas-runs/run-queries.ts';
 import { ADMISSION_SHARE, withReserve } from '../../redis/full-redis.ts';
-import { CallBatcher } from '../../redis/joined-calls.ts';
+import { CallBatcher } from '../../redis/call-batcher.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { RedisChordCounter } from '../../results/redis/redis-chord-counter.ts';
 import type { AddVerdict, NewRecord } from '../record-store.ts';
-import { backlogMember } from './record-text.ts';
+import { backlogMember } from './record-codec.ts';
 
 const addFromClient = redisScript(addRecordsLua);
 /**

@@ -5,10 +5,10 @@ import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
 import { BrokerKeys } from '../../brokers/broker-keys.ts';
 import * as lua from '../../brokers/lua-scripts.ts';
-import { withBrokerErrors } from '../../brokers/redis/answered.ts';
-import { maxRecentNames } from '../../objectless/objectless-store.ts';
-import type { CanvasRunRequest, RunListCursor, RunListQuery } from '../../objectless/run-queries.ts';
-import { readListPage } from '../../objectless/redis/read-marks.ts';
+import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
+import { maxRecentNames } from '../../canvas-runs/canvas-run-store.ts';
+import type { CanvasRunRequest, RunListCursor, RunListQuery } from '../../canvas-runs/run-queries.ts';
+import { readListPage } from '../../canvas-runs/redis/read-list-page.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
 import { endedRunTtlSeconds } from '../../runs/run-keys.ts';
 import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '../record-store.ts';
@@ -21,7 +21,7 @@ import type {
   PollRequest,
   RecordStore,
 } from '../record-store.ts';
-import { backlogMember, parseBacklogMember, parseRecord } from './record-text.ts';
+import { backlogMember, parseBacklogMember, parseRecord } from './record-codec.ts';
 import { RecordWriter, currentResultKeyPrefix, type RecordLocation } from './record-writer.ts';
 
 const scripts = {

@@ -2,6 +2,6 @@
 -- operator's audit does not start the canvas.
 -- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, then the names.
 --include records.lua
---include unlist.lua
+--include remove-from-indexes.lua
 removeRecords(ARGV[1], ARGV[2], {unpack(ARGV, 3)})
 return #ARGV - 2

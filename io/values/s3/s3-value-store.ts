@@ -10,13 +10,13 @@ import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
 import type { ObjectStoreAccount, ObjectStoreAddress } from '#core/connection/value-address.ts';
-import { classifyStoreError } from '#core/connection/value-store-refusals.ts';
+import { classifyStoreError } from '#core/connection/value-store-errors.ts';
 import { readBody } from '../../http-body.ts';
 import { AddressNotAllowed, guardedLookup, type AddressGuard } from '../../redis/guarded-connector.ts';
 import { describeConnectFailure } from '../../server-failure.ts';
-import { trustedCaOptions } from '../../trusted-authorities.ts';
+import { trustedCaOptions } from '../../trusted-cas.ts';
 import { pathOf, ValueStoreFailure, type ValueLocation, type ValueStore } from '../value-store.ts';
-import { TemporaryCredentials, type S3Credentials } from './temporary-keys.ts';
+import { TemporaryCredentials, type S3Credentials } from './temporary-credentials.ts';
 
 /** A server that sends nothing for this long counts as unreachable. */
 const IDLE_TIMEOUT_MS = 30_000;

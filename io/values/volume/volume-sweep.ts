@@ -1,7 +1,7 @@
 // A background loop in each worker that deletes large values that are no longer needed from the shared volume. The
 // operator does not mount the volume, so it leaves deletion requests in Redis.
 import type { Timers } from '#core/base/timers.ts';
-import type { ValueIndex } from '../redis/value-books.ts';
+import type { ValueIndex } from '../redis/value-index.ts';
 import type { ValueStore } from '../value-store.ts';
 
 const checkIntervalMs = 15_000;

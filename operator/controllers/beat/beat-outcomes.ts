@@ -7,13 +7,13 @@ import {
   withLatestRun,
   type BeatEntryRuns,
   type PendingBeatRun,
-} from '#core/attempts/entry-runs.ts';
-import { otherTasks } from '#core/attempts/fold/kept-limits.ts';
-import { unpackAttempts, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
+} from '#core/attempts/beat-entry-runs.ts';
+import { otherTasks } from '#core/attempts/aggregate/retention-limits.ts';
+import { unpackAttempts, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
 import { defined } from '#core/base/defined.ts';
 import type { BeatEntry, BeatStatus } from '#core/resources/beat-status.ts';
 import { searchRing } from '#io/attempts/find-attempts.ts';
-import type { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
+import type { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 
 /** Maximum normal delay between the end of an attempt and its appearance in the aggregated attempt data. */
 const maxAggregationDelayMs = 30_000;

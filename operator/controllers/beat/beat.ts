@@ -5,7 +5,7 @@ import { fail, type Result } from '#core/base/result.ts';
 import { beatEntriesOf, beatStatusOf, type StoredBeatState, type BeatStatus } from '#core/resources/beat-status.ts';
 import { beatNameOf } from '#core/resources/worker-labels.ts';
 import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
-import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Reflector } from '#io/kube/reflector.ts';

@@ -1,6 +1,6 @@
 // Creates the Workflow for one scheduled time of a CronWorkflow. It is idempotent: a retry finds the Workflow that an
 // earlier try created.
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
@@ -15,7 +15,7 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError, KubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
-import type { ParsedCronWorkflow } from './schedule-readings.ts';
+import type { ParsedCronWorkflow } from './parsed-schedules.ts';
 
 type Created = Result<Workflow, ScheduleState>;
 

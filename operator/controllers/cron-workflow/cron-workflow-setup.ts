@@ -2,7 +2,7 @@
 // and the clock.
 import { keyOf } from '#io/kube/object.ts';
 import { templateGroup } from '../../observed/object-groups.ts';
-import type { Partition } from '../../shares/share.ts';
+import type { Partition } from '../../partitions/partition.ts';
 import type { ControllerSetup } from '../controller-deps.ts';
 import { onClockJump } from './clock-jumps.ts';
 import { CronWorkflowController } from './cron-workflow.ts';

@@ -13,7 +13,7 @@ import { StatusWriter } from '../../control/status-writer.ts';
 import { createScheduledRun } from './create-run.ts';
 import type { OwnedWorkflows } from './owned-workflows.ts';
 import type { ScheduleDeps } from './schedule-deps.ts';
-import { ParsedSchedules } from './schedule-readings.ts';
+import { ParsedSchedules } from './parsed-schedules.ts';
 import { recordSkips, scheduleStatus } from './schedule-status.ts';
 
 /** Maximum delay until the next reconcile. A Node timer that is set for more than 24 days fires immediately. */

@@ -6,7 +6,7 @@ import { skipReasons, type SkipReason } from '#core/resources/schedules/schedule
 import { scheduleColumnsOf } from '#core/schedules/decide-schedule.ts';
 import type { ScheduleDecision } from '#core/schedules/schedule-decision.ts';
 import { resources } from '#io/kube/resource.ts';
-import { timeZoneDataVersion } from '#io/process/time-zone-edition.ts';
+import { timeZoneDataVersion } from '#io/process/time-zone-data.ts';
 import { buildConditions, formatConditionTime } from '../../conditions/condition-list.ts';
 import type { ScheduleDeps } from './schedule-deps.ts';
 

@@ -5,8 +5,8 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Verdict } from '../../conditions/condition-list.ts';
 import { judgeMessagesKept } from '../../conditions/messages-kept.ts';
 import type { ConnectionState } from '../../connections/connection-state.ts';
-import type { BrokerFacts } from '../../depths/broker-facts.ts';
-import { wireNameOf } from '../../observed/routed-queue.ts';
+import type { BrokerFacts } from '../../maintenance/depths/broker-facts.ts';
+import { wireNameOf } from '../../observed/task-queues.ts';
 
 /**
  * The `MessagesKept` condition. Undefined if the broker never drops messages, is not connected, or has not replied yet.

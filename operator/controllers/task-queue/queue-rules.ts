@@ -7,9 +7,9 @@ import { storedRulesText, type TrafficRules } from '#core/traffic/traffic-rules.
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import type { ConnectionFailure, ConnectionRef } from '../../connections/connection-state.ts';
-import type { DepthReading } from '../../depths/depth-reading.ts';
+import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
 import { queueNameGroup } from '../../observed/object-groups.ts';
-import { isLive, isOlder, wireNameOf } from '../../observed/routed-queue.ts';
+import { isLive, isOlder, wireNameOf } from '../../observed/task-queues.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 type RulesDeps = Pick<ControllerDeps, 'connections' | 'depths' | 'reflectors'>;

@@ -1,6 +1,6 @@
 // Scales a WorkerPool in without interrupting tasks. It first cordons the surplus workers, so that they take no more
 // tasks, and lets Kubernetes remove a pod only once it is idle.
-import type { ScalingSpec } from '#core/scaling/decide.ts';
+import type { ScalingSpec } from '#core/scaling/decide-replicas.ts';
 import { planScaleIn, type ScaleInPlan } from '#core/scaling/scale-in.ts';
 import { isOpenToWorkers, type OpenConnection } from '../../connections/connection-state.ts';
 import { deletionCostAnnotation, type WorkerPod } from '../../observed/worker-pods.ts';

@@ -2,18 +2,18 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { resources } from '#io/kube/resource.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
-import { ClockSkewCorrector } from '../../observed/future-times.ts';
+import { ClockSkewCorrector } from '../../observed/clock-skew-corrector.ts';
 import { OnlineWorkers } from '../../observed/online-workers.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { DeploymentApplier } from './deployment-applier.ts';
 import { DeviceMeter } from './device-meter.ts';
-import { IdleDetector } from './lasting-idleness.ts';
+import { IdleDetector } from './idle-detector.ts';
 import type { PodAnnotator } from './pod-annotator.ts';
-import { EvictionAnnotations } from './pod-notes.ts';
-import { PodStartTimer } from './pod-starts.ts';
-import { StartAheadScaler, type AheadDeps } from './pool-ahead.ts';
+import { EvictionAnnotations } from './eviction-annotations.ts';
+import { PodStartTimer } from './pod-start-timer.ts';
+import { StartAheadScaler, type AheadDeps } from './start-ahead-scaler.ts';
 import type { Decisions } from './scaling-decision.ts';
-import { PoolAutoscaler } from './scaling-memory.ts';
+import { PoolAutoscaler } from './pool-autoscaler.ts';
 import { SecretRefresh } from './secret-refresh.ts';
 
 const minStatusWriteIntervalMs = 1_000;

@@ -5,7 +5,7 @@ import type { DeviceTime } from '#core/resources/device-time.ts';
 import { selectorTextOfPool } from '#core/resources/worker-labels.ts';
 import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import { beatTroubles } from '#core/why/beat-trouble.ts';
-import { faultInConditions } from '#core/why/pool-stop.ts';
+import { faultInConditions } from '#core/why/pool-blockers.ts';
 import { buildConditions, formatConditionTime, type Verdict } from '../../conditions/condition-list.ts';
 import { judgePodsSchedulable } from '../../conditions/pods-schedulable.ts';
 import type { PoolReadyFacts } from '../../conditions/pool-ready-facts.ts';
@@ -14,7 +14,7 @@ import { judgeStuck, withStuck } from '../../conditions/pool-stuck.ts';
 import { judgeScalingLimited } from '../../conditions/scaling-limited.ts';
 import { judgeSettingsSafe, withoutStaleSettingsSafe } from '../../conditions/settings-safe.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
-import type { PoolReconcileResult } from './pool-pass.ts';
+import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 import type { Decisions } from './scaling-decision.ts';
 
 /** Returns the complete status. `decisions` are the scaling decisions to show. */

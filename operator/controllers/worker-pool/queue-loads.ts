@@ -2,10 +2,10 @@
 // rate and concurrency limits would let start soon.
 import { defined } from '#core/base/defined.ts';
 import { startableKeyedLoad } from '#core/scaling/keyed-demand.ts';
-import type { QueueLoad } from '#core/scaling/share-demand.ts';
+import type { QueueLoad } from '#core/scaling/divide-demand.ts';
 import { startingSoon } from '#core/scaling/starting-soon.ts';
 import { parseTrafficRules } from '#core/traffic/traffic-rules.ts';
-import type { DepthReading } from '../../depths/depth-reading.ts';
+import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
 
 interface LoadSources {
   readonly reading: DepthReading;

@@ -1,6 +1,6 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
-import type { PoolReconcileResult } from './pool-pass.ts';
+import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 
 /**
  * Counts a scale-up or scale-down of a WorkerPool in the metrics. Call it after the Deployment's replica count has

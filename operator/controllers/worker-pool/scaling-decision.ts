@@ -3,10 +3,10 @@
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { EarlierDecision, ScalingDecision } from '#core/resources/scaling-decision.ts';
-import { describePredictions } from '#core/scaling/ahead/guess-text.ts';
-import type { ScalingSpec, WaitTarget } from '#core/scaling/decide.ts';
+import { describePredictions } from '#core/scaling/ahead/prediction-text.ts';
+import type { ScalingSpec, WaitTarget } from '#core/scaling/decide-replicas.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
-import type { PoolReconcileResult } from './pool-pass.ts';
+import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 
 /** The latest decision about the size of a pool, and the sizes that it had before. */
 export interface Decisions {

@@ -5,11 +5,11 @@ import type { Change } from '#io/kube/object-store.ts';
 import type { RunningController } from '../../control/controller.ts';
 import { GroupWaker } from '../../control/group-waker.ts';
 import { Forecasts } from '../../forecast/forecasts.ts';
-import { LastTaskTimes } from '../../observed/last-tasks.ts';
+import { LastTaskTimes } from '../../observed/last-task-times.ts';
 import { podUidGroup, poolKeyOf } from '../../observed/reflectors.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { TaskTimes } from '../../observed/task-times.ts';
-import { queuesOf, queuesOnWire, wireNameOf } from '../../observed/routed-queue.ts';
+import { queuesOf, queuesOnWire, wireNameOf } from '../../observed/task-queues.ts';
 import { poolsSharingWork, poolsNaming } from '../../observed/serving-pools.ts';
 import { WorkerPoolController } from './worker-pool.ts';
 

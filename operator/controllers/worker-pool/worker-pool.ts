@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { typicalStartMs } from '#core/scaling/pod-start.ts';
+import { typicalStartMs } from '#core/scaling/pod-start-time.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { judgeStuck } from '../../conditions/pool-stuck.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
@@ -11,29 +11,29 @@ import { failureOf, isOpenToWorkers, type ConnectionState } from '../../connecti
 import type { Controller, Requeue } from '../../control/controller.ts';
 import { type ConnectionMounts, mountsIn, mountsOf } from '../../desired/connection-volume.ts';
 import { buildDeployment } from '../../desired/deployment.ts';
-import { keepLauncher } from '../../desired/kept-launcher.ts';
+import { keepLauncher } from '../../desired/keep-launcher.ts';
 import { withReadinessProbe } from '../../desired/readiness-probe.ts';
-import type { LastTaskTimes } from '../../observed/last-tasks.ts';
+import type { LastTaskTimes } from '../../observed/last-task-times.ts';
 import { findRuntimeConflict } from '../../observed/mixed-runtimes.ts';
 import { poolsNaming } from '../../observed/serving-pools.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import type { TaskTimes } from '../../observed/task-times.ts';
-import { isUnderKueue } from '../../observed/under-kueue.ts';
+import { isUnderKueue } from '../../observed/kueue.ts';
 import { findForbiddenAnnotation, findForbiddenLabel } from '../../desired/pod-annotations.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import { scalingSpecOf } from './pool-demand.ts';
 import { PodAnnotator } from './pod-annotator.ts';
-import type { AheadDeps } from './pool-ahead.ts';
+import type { AheadDeps } from './start-ahead-scaler.ts';
 import { PoolScaleIn, cordonPollIntervalMs } from './pool-scale-in.ts';
 import { observePool, type PoolObservation } from './pool-observation.ts';
-import type { PoolReconcileResult } from './pool-pass.ts';
+import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 import { newPoolState, type PoolState } from './pool-state.ts';
 import { secretVersionOf } from './secret-refresh.ts';
 import { buildPoolStatus, readyFactsOf } from './pool-status.ts';
 import { reportResize } from './report-resize.ts';
 import { buildDecisions } from './scaling-decision.ts';
-import { EtaSampler } from './unsorted-queues.ts';
+import { EtaSampler } from './eta-sampler.ts';
 
 /**
  * How soon a pool with a problem is reconciled again. Some causes are not watched, so no event reports that they are

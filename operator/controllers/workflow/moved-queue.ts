@@ -5,7 +5,7 @@ import { leftBehindText } from '#core/why/left-behind.ts';
 import { readSlot, slotBytes, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
 import type { RunReport } from '#core/workflow/status/status.ts';
 import { movedGroup } from '../../observed/object-groups.ts';
-import type { RunDriver } from '../../runs/driver/run-driver.ts';
+import type { RunDriver } from '../../engine/driver/run-driver.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 /** The time of a move is truncated to whole seconds, so one second is added. */

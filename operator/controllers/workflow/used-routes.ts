@@ -5,7 +5,7 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { isGlob, matchesGlob } from '#core/routing/glob.ts';
 import { fallbackQueueName } from '#core/routing/route-table.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
-import { wireNameOf } from '../../observed/routed-queue.ts';
+import { wireNameOf } from '../../observed/task-queues.ts';
 import { NamespaceRoutes, type Routes } from './workflow-router.ts';
 
 /** Maximum number of tracked names, since users choose them. Beyond it, every change is assumed to affect runs. */

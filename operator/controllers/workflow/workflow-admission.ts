@@ -1,14 +1,14 @@
 // Admission control for Workflows. It estimates the memory that each run needs in the operator, and makes new runs wait
 // with the reason `OperatorFull` while the memory budget is used up. A run that has started is never stopped.
-import { isStoredCanvasRun } from '#core/resources/objectless-run.ts';
+import { isStoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { RunAdmission, runMemoryBudgetOf, type AdmissionRequest } from '#core/workflow/admission/run-admission.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
-import { typicalCachedWorkflowBytes, estimateWorkflowMemory } from '#core/workflow/admission/workflow-weight.ts';
+import { typicalCachedWorkflowBytes, estimateWorkflowMemory } from '#core/workflow/admission/memory-estimate.ts';
 import { keyOf } from '#io/kube/object.ts';
-import type { RunEngine } from '../../runs/run-engine.ts';
-import { isChildCanvas, largeBytesOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
+import type { RunEngine } from '../../engine/run-engine.ts';
+import { isChildCanvas, largeBytesOf, sentCanvasOf } from '../../sent-canvases/intake/canvas-workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { StartDelay } from './workflow-home.ts';
 import { isLive } from './workflow-settings.ts';

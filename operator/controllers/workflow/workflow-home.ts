@@ -9,9 +9,9 @@ import {
   hasReserve,
   type OpenConnection,
 } from '../../connections/connection-state.ts';
-import type { Router } from '../../runs/ports/route.ts';
-import type { RunEngine } from '../../runs/run-engine.ts';
-import { sentCanvasOf } from '../canvas/canvas-workflow.ts';
+import type { Router } from '../../engine/ports/route.ts';
+import type { RunEngine } from '../../engine/run-engine.ts';
+import { sentCanvasOf } from '../../sent-canvases/intake/canvas-workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
 import { runRouter, type Routes } from './workflow-router.ts';

@@ -14,8 +14,8 @@ import { outlineOf, type RunOutline } from '#core/workflow/admission/run-outline
 import { frozenSpecText } from '#core/workflow/publish/digest.ts';
 import { lateEtaError } from '#core/workflow/decide/late-eta.ts';
 import { canvasOfSpec, isReference, outlinedSpec } from '#io/compression/packed-canvas.ts';
-import { resultExpiryOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
-import { callerOf } from '../canvas/template-caller.ts';
+import { resultExpiryOf, sentCanvasOf } from '../../sent-canvases/intake/canvas-workflow.ts';
+import { callerOf } from '../../sent-canvases/intake/template-caller.ts';
 
 /** A valid Workflow with its compiled plan. */
 export interface PlannedWorkflow {

@@ -10,9 +10,9 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { buildRouteTable, resolveQueue, type RoutedQueue, type RouteTable } from '#core/routing/route-table.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
-import type { NoRoute, Route, Router } from '../../runs/ports/route.ts';
-import { queuesWithOwnResults } from '../../observed/own-results.ts';
-import { routedQueueOf } from '../../observed/routed-queue.ts';
+import type { NoRoute, Route, Router } from '../../engine/ports/route.ts';
+import { queuesWithOwnResults } from '../../observed/app-result-backend.ts';
+import { routedQueueOf } from '../../observed/task-queues.ts';
 
 /** A route to a TaskQueue, before its connection is considered. */
 export interface RouteToQueue {

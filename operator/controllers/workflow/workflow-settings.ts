@@ -7,8 +7,8 @@ import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { scheduleLabel } from '#core/schedules/scheduled-run.ts';
 import { traceHeadersOf } from '#core/telemetry/trace.ts';
 import { mayRunAgain } from '#core/why/next-round.ts';
-import type { RunSettings } from '../../runs/ports/run-settings.ts';
-import { runSettingsOf } from '../../runs/ports/run-settings-of.ts';
+import type { RunSettings } from '../../engine/ports/run-settings.ts';
+import { runSettingsOf } from '../../engine/ports/run-settings-of.ts';
 
 /**
  * The label that assigns a Workflow to a team. Teams get equal fractions of a queue, however many Workflows each has.

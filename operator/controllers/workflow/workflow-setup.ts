@@ -8,7 +8,7 @@ import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { RunningController } from '../../control/controller.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { causeOfStall } from '../../observed/stall-cause.ts';
-import { OrphanedRuns } from './forgotten-runs.ts';
+import { OrphanedRuns } from './orphaned-runs.ts';
 import { onListed } from './scheduled-runs.ts';
 import { UsedRoutes } from './used-routes.ts';
 import { WorkflowController } from './workflow.ts';

@@ -1,6 +1,6 @@
 // Writes the status of Workflows to the API server, and that of CanvasRuns to Redis. It throttles the writes, and never
 // overwrites a newer status than the one that a write was computed from.
-import { isStoredCanvasRun } from '#core/resources/objectless-run.ts';
+import { isStoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
@@ -11,10 +11,10 @@ import { withGitOpsCondition } from '#core/workflow/status/gitops-conditions.ts'
 import { isStateTransition, minStatusIntervalMs, reportDueMs, statusDue, type StatusDue } from '#core/workflow/status/status-due.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
-import { patchStatus } from '#io/kube/status.ts';
+import { patchStatus } from '#io/kube/patch-status.ts';
 import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { WriteRateLimiter } from './write-turns.ts';
+import { WriteRateLimiter } from './write-rate-limiter.ts';
 
 /**
  * The status fields that describe a run in progress. They are wrong once the Workflow has ended, even if its run is

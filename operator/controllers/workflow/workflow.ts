@@ -2,7 +2,7 @@
 // engine of its home connection, passes on spec changes such as `cancel`, writes status, and cleans up when the run has
 // ended. The engine sends the tasks.
 import { defined } from '#core/base/defined.ts';
-import { isStoredCanvasRun } from '#core/resources/objectless-run.ts';
+import { isStoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -11,22 +11,22 @@ import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { slotBytes, tickMs } from '#core/workflow/state/slots.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
-import { NotBegun } from '../../runs/recovery/not-begun.ts';
-import type { RunDriver } from '../../runs/driver/run-driver.ts';
-import type { RunEngine } from '../../runs/run-engine.ts';
-import { ActiveRuns } from './begun-runs.ts';
+import { NotBegun } from '../../engine/recovery/not-begun.ts';
+import type { RunDriver } from '../../engine/driver/run-driver.ts';
+import type { RunEngine } from '../../engine/run-engine.ts';
+import { ActiveRuns } from './active-runs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { copyTemplate } from './copy-template.ts';
-import { UndrivenStatusWriter } from './runless-statuses.ts';
+import { UndrivenStatusWriter } from './undriven-status-writer.ts';
 import { isUnlisted } from './scheduled-runs.ts';
-import { dataLostFailure, runFromStatus } from './shown-run.ts';
+import { dataLostFailure, runFromStatus } from './run-from-status.ts';
 import type { WorkflowAdmission } from './workflow-admission.ts';
 import { WorkflowEvents } from './workflow-events.ts';
 import { expireIfDue } from './workflow-expiry.ts';
 import { homeOf, routerFor, type FoundHome, type HomeDeps } from './workflow-home.ts';
-import { planWithOffloadedCanvas } from './planned-with-apart.ts';
+import { planWithOffloadedCanvas } from './plan-offloaded-workflow.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
-import { withCheckpoint, emptyStatus, runStatus, restoredStatus, waitingStatus } from './workflow-report.ts';
+import { withCheckpoint, emptyStatus, runStatus, restoredStatus, waitingStatus } from './workflow-status.ts';
 import { isRetryBlockedByCancel, isLive, settingsOf } from './workflow-settings.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 

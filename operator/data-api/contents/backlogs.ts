@@ -17,7 +17,7 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { ParkedCount } from '#io/brokers/queue-contents.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { findStrayQueues } from '../waiting/stray-queues.ts';
-import type { OpenQueue, QueueGateway } from './queue-door.ts';
+import type { OpenQueue, QueueGateway } from './queue-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /**

@@ -1,16 +1,16 @@
 // Serves the CacheEntry resource of the data API (`kubectl get cacheentries`): the cached results of tasks with
 // `cache`, read from the Redis of each connection. Deleting an entry invalidates it.
-import { cacheEntryColumns, toCacheEntryObject, type CacheEntryObject } from '#core/cache/show-entry.ts';
+import { cacheEntryColumns, toCacheEntryObject, type CacheEntryObject } from '#core/cache/cache-entry-object.ts';
 import { isSelected } from '#core/queue-contents/selector.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { cacheEntrySchema } from '#core/resources/queue-contents/cache-entry.ts';
 import type { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
 import { resultsLocationOf } from '../../connections/connection-state.ts';
-import { cacheStoreOf } from '../../engines/cache-on-redis.ts';
+import { cacheStoreOf } from '../../engine/registry/cache-on-redis.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
-import type { QueueGateway } from './queue-door.ts';
+import type { QueueGateway } from './queue-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** The approximate maximum page size, which also applies to requests without a limit. */

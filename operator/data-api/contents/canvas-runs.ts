@@ -1,7 +1,7 @@
 // Serves the CanvasRun resource of the data API (`kubectl get canvasruns`): the runs of sent canvases that have no
 // Workflow object and exist only in Redis. A patch asks the operator to cancel, retry or promote one.
 import { errorText } from '#core/base/error-text.ts';
-import { uidOfPatch, actionOfPatch } from '#core/queue-contents/canvas-run-change.ts';
+import { uidOfPatch, actionOfPatch } from '#core/queue-contents/canvas-run-patch.ts';
 import {
   canvasRunSelectionOf,
   canvasRunListNames,
@@ -15,17 +15,17 @@ import {
   type CanvasRun,
 } from '#core/queue-contents/show-canvas-run.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
-import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import { canvasRunSchema } from '#core/resources/queue-contents/canvas-run.ts';
-import { withQueueBlockers } from '#core/why/small-hold.ts';
+import { withQueueBlockers } from '#core/why/small-run-blockers.ts';
 import { canvasRunsWithCosts } from '#io/cost/with-costs.ts';
-import type { RunListQuery } from '#io/objectless/run-queries.ts';
-import { withMutableSpecOnly } from '#io/objectless/objectless-text.ts';
+import type { RunListQuery } from '#io/canvas-runs/run-queries.ts';
+import { withMutableSpecOnly } from '#io/canvas-runs/canvas-run-codec.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
-import { sentCanvasOf } from '../../controllers/canvas/canvas-workflow.ts';
+import { sentCanvasOf } from '../../sent-canvases/intake/canvas-workflow.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
-import type { CanvasRunGateway, CanvasRunLocation } from './objectless-door.ts';
+import type { CanvasRunGateway, CanvasRunLocation } from './canvas-run-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */

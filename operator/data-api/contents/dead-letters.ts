@@ -8,9 +8,9 @@ import {
 } from '#core/queue-contents/show-dead-letter.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { deadLetterSchema } from '#core/resources/queue-contents/dead-letter.ts';
-import { requireSendAgain } from './asked-change.ts';
-import { findDeadLetterEntry, type EntryFinderDeps, type FoundEntry } from './find-entry-of.ts';
-import { pageOfEntries, type ListedKind } from './page-of-entries.ts';
+import { requireSendAgain } from './resend-check.ts';
+import { findDeadLetterEntry, type EntryFinderDeps, type FoundEntry } from './find-entry.ts';
+import { pageOfEntries, type ListedKind } from './dead-letter-pages.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 import { argumentsInDetail, argumentsInList } from './shown-arguments.ts';
 import type { WorkflowNames } from './workflow-names.ts';

@@ -4,7 +4,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { TextsLeft } from '#core/workflow/state/left-texts.ts';
+import { TextsLeft } from '#core/workflow/state/unfetched-texts.ts';
 import { itemsWithoutValues, itemsWithValues } from '#core/workflow/status/member-items.ts';
 import type { TaskSlot } from '#core/workflow/status/step-rows.ts';
 import { isUnavailable } from '#core/workflow/values/value-failure.ts';

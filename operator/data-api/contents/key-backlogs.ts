@@ -6,7 +6,7 @@ import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { keyBacklogSchema } from '#core/resources/queue-contents/backlog.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { countBacklog, countKeys, openOrFail, selectedQueues } from './backlogs.ts';
-import type { OpenQueue, QueueGateway } from './queue-door.ts';
+import type { OpenQueue, QueueGateway } from './queue-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** Separate from Backlog, because keys are user data and Kubernetes grants rights by kind. */

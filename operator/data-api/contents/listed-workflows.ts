@@ -2,7 +2,7 @@
 // knows which runs to open for a list of tasks. The result is cached for two seconds.
 import type { KubeClient } from '#io/kube/client.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
-import type { CanvasRunGateway } from './objectless-door.ts';
+import type { CanvasRunGateway } from './canvas-run-gateway.ts';
 
 export interface ListedWorkflow {
   readonly name: string;

@@ -5,7 +5,7 @@ import type { PastDetails } from '#core/history/past-run.ts';
 import { parsePastWorkflowName } from '#core/queue-contents/show-past-workflow.ts';
 import { latestFirst, type PastRunKey, type StoredSummary } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { historyLocationsOf, type HistoryDeps, type NamespaceHistoryStore } from './history-places.ts';
+import { historyLocationsOf, type HistoryDeps, type NamespaceHistoryStore } from './history-stores.ts';
 import type { ObjectRef } from './served-resource.ts';
 
 /** An ended run, and the store that has it. */

@@ -7,7 +7,7 @@ import { pastWorkflowSchema } from '#core/resources/queue-contents/past-workflow
 import type { PastRunKey } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
-import type { HistoryDeps } from './history-places.ts';
+import type { HistoryDeps } from './history-stores.ts';
 import { findPastRun, pastRuns } from './past-runs.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 

@@ -3,10 +3,10 @@
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
 import { latestAttempts } from '#io/attempts/find-attempts.ts';
-import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
-import type { OpenRun } from './run-door.ts';
+import type { OpenRun } from './run-gateway.ts';
 
 /** The allowed clock skew. Attempts have the times of the workers' clocks, and a run has those of the operator's. */
 const MAX_CLOCK_SKEW_MS = 60_000;

@@ -4,15 +4,15 @@ import { decodeResultMeta, type StoredResult } from '#core/celery/result-meta.ts
 import { showWorkflowTask, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
 import { buildRouteTable, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
-import { workerOf } from '#core/workflow/decide/observe-meta.ts';
+import { workerOf } from '#core/workflow/decide/observe-result.ts';
 import { hasEnded, slotStateAt } from '#core/workflow/state/slots.ts';
 import { taskStatusFieldsOf, type TaskSlot } from '#core/workflow/status/step-rows.ts';
-import { readStoredResults } from '#io/results/redis/kept-results.ts';
+import { readStoredResults } from '#io/results/redis/browse-results.ts';
 import { readTexts } from '#io/runs/redis/read-slots.ts';
-import { routedQueueOf } from '../../observed/routed-queue.ts';
+import { routedQueueOf } from '../../observed/task-queues.ts';
 import { FailedItems } from './failed-items.ts';
-import type { QueueGateway } from './queue-door.ts';
-import type { OpenRun } from './run-door.ts';
+import type { QueueGateway } from './queue-gateway.ts';
+import type { OpenRun } from './run-gateway.ts';
 
 /** How much of a task is shown. */
 interface DetailLevel {

@@ -11,10 +11,10 @@ import {
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskResultSchema } from '#core/resources/queue-contents/task-result.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
-import { scanResultIds, readStoredResults, type ResultStoreLocation } from '#io/results/redis/kept-results.ts';
+import { scanResultIds, readStoredResults, type ResultStoreLocation } from '#io/results/redis/browse-results.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { ContentsOptions } from './dead-letters.ts';
-import type { OpenQueue } from './queue-door.ts';
+import type { OpenQueue } from './queue-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /**

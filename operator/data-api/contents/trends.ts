@@ -7,13 +7,13 @@ import { poolTrendSchema, queueTrendSchema } from '#core/resources/queue-content
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { poolMeasures, queueMeasures, type Measure, type Sample } from '#core/trends/measures.ts';
-import { minuteMs } from '#core/trends/trend-text.ts';
+import { minuteMs } from '#core/trends/trend-codec.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import type { QueueGateway } from './queue-door.ts';
+import type { QueueGateway } from './queue-gateway.ts';
 import type { ObjectRef, ServedResource } from './served-resource.ts';
 
 /** An object that has a trend, and the TaskQueue whose connection stores it. */

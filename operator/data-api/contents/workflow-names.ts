@@ -1,11 +1,11 @@
 // Resolves the UIDs and run ids in task messages to the names of their Workflows or CanvasRuns, so that the data API
 // can show to which run a task belongs. Names are cached for a few seconds per namespace.
 import { run48Of } from '#core/base/task-id.ts';
-import { promotionOriginOf } from '#core/resources/objectless-run.ts';
+import { promotionOriginOf } from '#core/resources/stored-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
-import type { CanvasRunGateway } from './objectless-door.ts';
+import type { CanvasRunGateway } from './canvas-run-gateway.ts';
 
 /** How long the names of a namespace's Workflows are cached. */
 const CACHE_TTL_MS = 5_000;

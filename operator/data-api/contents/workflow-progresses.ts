@@ -11,8 +11,8 @@ import {
 import { stepRowsOf } from '#core/workflow/status/step-rows.ts';
 import { countTasks } from '#core/workflow/status/summary.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import type { QueueGateway } from './queue-door.ts';
-import type { RunGateway } from './run-door.ts';
+import type { QueueGateway } from './queue-gateway.ts';
+import type { RunGateway } from './run-gateway.ts';
 import type { ObjectRef, ServedResource } from './served-resource.ts';
 
 type WorkflowProgress = ApiObject<'WorkflowProgress'> & WorkflowProgressFields;

@@ -6,16 +6,16 @@ import { workflowTaskColumns, type WorkflowTask } from '#core/queue-contents/sho
 import { parseWorkflowTaskName, taskPathName } from '#core/queue-contents/workflow-task-name.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { workflowTaskSchema } from '#core/resources/queue-contents/workflow-task.ts';
-import { memberOf } from '#core/workflow/state/begun-map.ts';
+import { memberOf } from '#core/workflow/state/map-instance.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import type { TaskSlot } from '#core/workflow/status/step-rows.ts';
 import { ApiFailure, type FailureReason } from '../serving/api-failure.ts';
 import type { ListedWorkflows } from './listed-workflows.ts';
-import type { QueueGateway } from './queue-door.ts';
-import type { OpenRun, RunGateway } from './run-door.ts';
+import type { QueueGateway } from './queue-gateway.ts';
+import type { OpenRun, RunGateway } from './run-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 import { TaskDetailsLoader, type WithStarts } from './task-details.ts';
-import { workflowTaskSelectionOf, encodeTaskCursor, type WorkflowTaskCursor, type WorkflowTaskSelection } from './task-selection.ts';
+import { workflowTaskSelectionOf, encodeTaskCursor, type WorkflowTaskCursor, type WorkflowTaskSelection } from './workflow-task-selection.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
 const MAX_PAGE_SIZE = 10_000;

@@ -4,7 +4,7 @@ import { dataApiGroup, dataApiGroupVersion } from '#core/resources/queue-content
 import type { KubeClient } from '#io/kube/client.ts';
 import { requireAccess, requirePodLogs } from '../callers/access.ts';
 import type { ServedResource } from '../contents/served-resource.ts';
-import { handleResourceRequest } from './answer-objects.ts';
+import { handleResourceRequest } from './resource-handler.ts';
 import { ApiFailure } from './api-failure.ts';
 import { targetOf } from './api-path.ts';
 import { apiGroup, resourceList } from './discovery.ts';

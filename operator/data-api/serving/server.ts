@@ -3,7 +3,7 @@
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { FrontProxy } from '../callers/front-proxy.ts';
-import type { ServingCertificate } from '../certificates/certificate-keeper.ts';
+import type { ServingCertificate } from '../certificates/serving-certificate.ts';
 import { respond, type RespondOptions } from './respond.ts';
 
 export interface ApiServerOptions extends RespondOptions {

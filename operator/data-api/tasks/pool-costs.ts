@@ -6,8 +6,8 @@ import { poolCostColumns, showPoolCost, type PoolCost } from '#core/cost/show-po
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { poolCostSchema } from '#core/resources/queue-contents/pool-cost.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway } from './record-door.ts';
-import type { VisitOutcome } from './visit-results.ts';
+import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway } from './attempt-gateway.ts';
+import type { VisitOutcome } from './visit-result-stores.ts';
 
 const defaultPeriodMs = 30 * dayMs;
 

@@ -1,7 +1,7 @@
 // Serves the RunningTask resource of the data API: `kubectl get runningtask ID` shows the arguments of a running task,
 // and deleting it revokes the task.
-import { attemptName, type BegunAttempt } from '#core/attempts/fold/recorded-attempt.ts';
-import type { TrackedWorker } from '#core/attempts/fold/follow-worker.ts';
+import { attemptName, type BegunAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import type { TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
 import { taskObject } from '#core/attempts/show/task-object.ts';
 import { defined } from '#core/base/defined.ts';
 import type { ApiObject } from '#core/queue-contents/api-object.ts';
@@ -10,11 +10,11 @@ import type { Column } from '#core/queue-contents/table.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { runningTaskSchema, type RunningTaskFields } from '#core/resources/queue-contents/running-task.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
-import type { EntryFinderDeps } from '../contents/find-entry-of.ts';
+import type { EntryFinderDeps } from '../contents/find-entry.ts';
 import type { ObjectRef, Page, ServedResource } from '../contents/served-resource.ts';
 import { argumentsInDetail } from '../contents/shown-arguments.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { foundOrUnavailable, type AttemptGateway } from './record-door.ts';
+import { foundOrUnavailable, type AttemptGateway } from './attempt-gateway.ts';
 
 type RunningTask = ApiObject<'RunningTask'> & RunningTaskFields;
 

@@ -1,6 +1,6 @@
 // Serves the TaskAttempt resource of the data API (`kubectl get taskattempts`): the running, scheduled and ended
 // attempts of all tasks, whoever sent them, merged from all Redis servers into one sorted, paginated list.
-import { attemptName, latestAttemptsOf, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
+import { attemptName, latestAttemptsOf, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
 import {
   attemptSortKeyOf,
   showEndedAttempt,
@@ -17,8 +17,8 @@ import { attemptRings, findTraceback, searchTaskSamples, searchRing } from '#io/
 import type { ContentsOptions } from '../contents/dead-letters.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { invalidToken } from '../serving/continue-token.ts';
-import { searchAttempts, isAttemptWanted } from './attempts-of-place.ts';
-import { parseTaskSelection, foundOrUnavailable, type AttemptGateway, type RecordLocation } from './record-door.ts';
+import { searchAttempts, isAttemptWanted } from './search-attempts.ts';
+import { parseTaskSelection, foundOrUnavailable, type AttemptGateway, type RecordLocation } from './attempt-gateway.ts';
 
 const [defaultPageSize, maxPageSize] = [500, 2_000];
 /**

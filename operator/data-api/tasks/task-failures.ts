@@ -4,8 +4,8 @@ import { showFailure, taskFailureColumns, type TaskFailure } from '#core/attempt
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskFailureSchema } from '#core/resources/queue-contents/task-failure.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway } from './record-door.ts';
-import type { VisitOutcome } from './visit-results.ts';
+import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway } from './attempt-gateway.ts';
+import type { VisitOutcome } from './visit-result-stores.ts';
 
 interface FailureQuery {
   readonly namespace: string | undefined;

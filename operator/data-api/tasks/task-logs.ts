@@ -2,20 +2,20 @@
 // store in Redis so that it outlives their pods. Callers also need the right to read pod logs.
 import type { TaskSelection } from '#core/attempts/show/task-selection.ts';
 import { rangeOfRun, rangesOfStep, type IdRange } from '#core/logs/id-ranges.ts';
-import { logLimits } from '#core/logs/kept-log.ts';
-import { toTaskLogObject, taskLogColumns, type TaskLog } from '#core/logs/show-task-log.ts';
+import { logLimits } from '#core/logs/stored-log.ts';
+import { toTaskLogObject, taskLogColumns, type TaskLog } from '#core/logs/task-log-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskLogSchema } from '#core/resources/queue-contents/task-log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readClusterObject } from '#io/kube/verbs.ts';
-import { TaskLogStore } from '#io/logs/kept-logs.ts';
-import type { QueueGateway } from '../contents/queue-door.ts';
+import { TaskLogStore } from '#io/logs/log-store.ts';
+import type { QueueGateway } from '../contents/queue-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { parseTaskSelection, foundOrUnavailable } from './record-door.ts';
-import { visitResultStores, type VisitOutcome } from './visit-results.ts';
+import { parseTaskSelection, foundOrUnavailable } from './attempt-gateway.ts';
+import { visitResultStores, type VisitOutcome } from './visit-result-stores.ts';
 
 /** Maximum number of logs per response, which keeps it within a few megabytes. */
 const maxLogs = 200;

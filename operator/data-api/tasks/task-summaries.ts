@@ -1,10 +1,10 @@
 // Serves the TaskSummary resource of the data API (`kubectl get tasksummaries`): the statistics of each task name in a
 // period, summed from the time buckets in Redis.
-import { attemptRetention, otherTasks } from '#core/attempts/fold/kept-limits.ts';
-import { knownSinceMs } from '#core/attempts/fold/record-gaps.ts';
-import { unpackAttempts } from '#core/attempts/fold/recorded-attempt.ts';
-import { addTally, emptyTally } from '#core/attempts/fold/tally.ts';
-import type { TimeBucket } from '#core/attempts/fold/time-steps.ts';
+import { attemptRetention, otherTasks } from '#core/attempts/aggregate/retention-limits.ts';
+import { knownSinceMs } from '#core/attempts/aggregate/record-gaps.ts';
+import { unpackAttempts } from '#core/attempts/aggregate/recorded-attempt.ts';
+import { addTally, emptyTally } from '#core/attempts/aggregate/tally.ts';
+import type { TimeBucket } from '#core/attempts/aggregate/time-buckets.ts';
 import {
   showSummary,
   bucketsSince,
@@ -16,8 +16,8 @@ import { safeObjectName } from '#core/attempts/show/task-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskSummarySchema } from '#core/resources/queue-contents/task-summary.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway, type RecordLocation } from './record-door.ts';
-import type { VisitOutcome } from './visit-results.ts';
+import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway, type RecordLocation } from './attempt-gateway.ts';
+import type { VisitOutcome } from './visit-result-stores.ts';
 
 const defaultPeriodMs = 3_600_000;
 /** The number of time buckets that are read concurrently. */

@@ -4,8 +4,8 @@ import { showWorker, taskWorkerColumns, type TaskWorker } from '#core/attempts/s
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskWorkerSchema } from '#core/resources/queue-contents/task-worker.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway } from './record-door.ts';
-import type { VisitOutcome } from './visit-results.ts';
+import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway } from './attempt-gateway.ts';
+import type { VisitOutcome } from './visit-result-stores.ts';
 
 /** Workers can be selected by pool. */
 export class TaskWorkers implements ServedResource<TaskWorker> {

@@ -1,13 +1,13 @@
 // Lists, searches or drops the waiting tasks of queues for the data API, one time-limited page per request. A search
 // that finds nothing but could not see everything fails, because an empty list would claim that there is no such task.
 import { showQueuedTask, type QueuedTask } from '#core/queue-contents/show-queued-task.ts';
-import { waitingFilterOf, type WaitingFilter } from '#core/queue-contents/waiting/waiting-choice.ts';
+import { waitingFilterOf, type WaitingFilter } from '#core/queue-contents/waiting/waiting-filter.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { whyStray } from '#core/why/why-stray.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { Drop, WaitingSearch } from '#io/brokers/waiting-search.ts';
 import { keyOf } from '#io/kube/object.ts';
-import type { OpenQueue, QueueGateway } from '../contents/queue-door.ts';
+import type { OpenQueue, QueueGateway } from '../contents/queue-gateway.ts';
 import type { Page, Selection } from '../contents/served-resource.ts';
 import { argumentsInList } from '../contents/shown-arguments.ts';
 import { ApiFailure } from '../serving/api-failure.ts';

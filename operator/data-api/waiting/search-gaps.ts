@@ -1,10 +1,10 @@
 // Builds the warnings that say which waiting tasks a list or search of the data API could not see, such as messages in
 // RabbitMQ, tasks held in the operator, or tasks that wait for their eta in workers.
-import { numberText } from '#core/queue-contents/waiting/waiting-words.ts';
-import type { WaitingFilter } from '#core/queue-contents/waiting/waiting-choice.ts';
+import { numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
+import type { WaitingFilter } from '#core/queue-contents/waiting/waiting-filter.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WaitingSearch } from '#io/brokers/waiting-search.ts';
-import type { OpenQueue } from '../contents/queue-door.ts';
+import type { OpenQueue } from '../contents/queue-gateway.ts';
 
 /**
  * Maximum number of tasks that are listed per queue. A queue may hold millions, and without a name or id to search for,

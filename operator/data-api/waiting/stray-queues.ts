@@ -7,7 +7,7 @@ import type { Stray } from '#core/resources/queue-contents/stray.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { OtherQueues } from '#io/brokers/queue-contents.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
-import type { OpenQueue, QueueGateway } from '../contents/queue-door.ts';
+import type { OpenQueue, QueueGateway } from '../contents/queue-gateway.ts';
 
 /** A queue in which tasks wait and that has no TaskQueue. */
 export interface StrayQueue extends OpenQueue {

@@ -1,7 +1,7 @@
 // Packs the launcher, the Python package that starts the worker in a Celery pod, into compressed arguments for `python
 // -c`. The user's image therefore needs nothing but Celery.
 import { deflateSync } from 'node:zlib';
-import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher-terms.ts';
+import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher-protocol.ts';
 import { pythonSources, type PythonSources } from './python-sources.ts';
 
 /** The launcher in the form in which it is embedded in a pod. */

@@ -1,1 +1,1 @@
-"""The record of the attempts that this worker has, in the format of `core/attempts/attempt-note.ts`."""
+"""The record of the attempts that this worker has, in the format of `core/attempts/attempt-event.ts`."""

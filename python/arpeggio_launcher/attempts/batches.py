@@ -1,4 +1,4 @@
-"""Makes the batches of the record, in the format of `core/attempts/note-batch.ts`."""
+"""Makes the batches of the record, in the format of `core/attempts/event-batch.ts`."""
 
 from __future__ import annotations
 

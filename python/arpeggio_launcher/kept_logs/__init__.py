@@ -1,1 +1,1 @@
-"""Keeps the end of what attempts log and print, in the format of `core/logs/kept-log.ts`."""
+"""Keeps the end of what attempts log and print, in the format of `core/logs/stored-log.ts`."""

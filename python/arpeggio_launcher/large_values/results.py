@@ -147,7 +147,7 @@ class LargeResults:
         backend.client.sadd(self._runs_key, run)
 
     def _report(self, backend: RedisBackend, trouble: str | None) -> None:
-        """Tells the operator what is wrong with a volume, as `io/values/volume/reported-volume.ts` does."""
+        """Tells the operator what is wrong with a volume, as `io/values/volume/report-volume-errors.ts` does."""
         if not isinstance(self._store, Volume) or not (trouble or self._has_reported):
             return
         self._has_reported = bool(trouble)

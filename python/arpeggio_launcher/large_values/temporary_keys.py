@@ -1,4 +1,4 @@
-"""The short-lived keys of the pod's identity, as `io/values/s3/temporary-keys.ts` fetches them."""
+"""The short-lived keys of the pod's identity, as `io/values/s3/temporary-credentials.ts` fetches them."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Moves the messages of a queue with `perKey` or `unique` from RabbitMQ into its lines, while the operator does not.
 
-That takes no slot, and Celery does not see these messages. `io/brokers/rabbitmq/held-messages/park.lua` has the rules.
+That takes no slot, and Celery does not see these messages. `io/brokers/rabbitmq/in-flight/park.lua` has the rules.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Records in Redis which messages of RabbitMQ this worker has, with the scripts that TypeScript workers call too.
 
-They are in `io/brokers/rabbitmq/held-messages/`, and explain their requests and answers.
+They are in `io/brokers/rabbitmq/in-flight/`, and explain their requests and answers.
 """
 
 from __future__ import annotations
@@ -68,7 +68,7 @@ class Held:
 class Batching(NamedTuple):
     # The queues whose tasks may be recorded in batches.
     queues: Collection[str]
-    # How long an answer of `record.lua` is trusted. A new rule or revoke takes at most this long to reach the worker.
+    # How long an answer of `record-batch.lua` is trusted. A new rule or revoke takes at most this long to reach the worker.
     permit_seconds: float
 
 

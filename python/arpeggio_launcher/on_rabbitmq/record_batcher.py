@@ -1,6 +1,6 @@
 """Lets plain tasks begin without a call to Redis, and writes their in-flight record in batches from a thread.
 
-A worker may skip `take.lua` only while it has a permit from `record.lua`, which says which first deliveries the
+A worker may skip `take.lua` only while it has a permit from `record-batch.lua`, which says which first deliveries the
 script would let run. Each batch renews the permit. A worker asks for one only when messages arrive in quick succession:
 a batch of one saves nothing, and so an idle worker neither polls Redis nor has an unrecorded task.
 

@@ -20,7 +20,7 @@ def tag_of(message: Message) -> str:
 
 
 def call_of(message: Message) -> str:
-    """What all copies of a message have in common. The same as in `io/brokers/rabbitmq/held-messages/call-of.ts`."""
+    """What all copies of a message have in common. The same as in `io/brokers/rabbitmq/in-flight/call-identity.ts`."""
     digest = hashlib.sha256(repr([message.headers.get(name) for name in TELLING_HEADERS]).encode())
     digest.update(_body_of(message))
     if SENT_AGAIN_HEADER in message.headers:  # A dead letter that is sent again is another call.

@@ -1,7 +1,7 @@
 """Returns a message to a quorum queue as a new one if it has come back before.
 
 Such a queue deletes a message that comes back more often than its delivery limit allows. A policy may set any limit,
-and a worker cannot ask for it. The same as in `io/brokers/rabbitmq/queue-tap.ts`.
+and a worker cannot ask for it. The same as in `io/brokers/rabbitmq/queue-reader.ts`.
 """
 
 from __future__ import annotations

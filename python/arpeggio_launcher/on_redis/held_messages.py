@@ -1,6 +1,6 @@
 """Moves messages between the lists of Redis and this worker's books, with the scripts that TypeScript workers call too.
 
-`io/brokers/redis/held-messages/take.lua` explains the inputs and the answer.
+`io/brokers/redis/in-flight/claim.lua` explains the inputs and the answer.
 """
 
 from __future__ import annotations

@@ -1,1 +1,1 @@
-"""Stands in for the chain, callbacks and chord that the message of a step lacks (`core/celery/stand-ins.ts`)."""
+"""Stands in for the chain, callbacks and chord that the message of a step lacks (`core/celery/continuation-placeholders.ts`)."""

@@ -1,6 +1,6 @@
 """Finds the unique calls that wait for a task, and marks the tasks of a replacement with them.
 
-`core/celery/running-survivor.ts` describes the header and the roles.
+`core/celery/running-primary.ts` describes the header and the roles.
 """
 
 from __future__ import annotations

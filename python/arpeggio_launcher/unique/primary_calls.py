@@ -1,4 +1,4 @@
-"""Reports the final end of a survivor to the lines of its queue (`io/brokers/key-lines/end-unique.lua`).
+"""Reports the final end of a survivor to the lines of its queue (`io/brokers/keyed-queues/end-unique.lua`).
 
 That comes before its result is stored and its callbacks are sent: whoever learns of the end and calls the task again
 gets a new run. A replaced survivor ends with its replacement (`awaiting_calls.py`).

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { translateBeat } from '#core/from-celery/beat/translate-beat.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
-import { parseCronExpression } from '#core/schedules/cron-line.ts';
+import { parseCronExpression } from '#core/schedules/cron-expression.ts';
 import { readTimetable, timesIn } from '#core/schedules/timetable.ts';
 import { Chance } from '../../../tools/simulation/kernel/chance.ts';
 import { celeryPython, cronLibraries } from '../../support/celery.ts';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import type { TaskLog } from '#core/logs/show-task-log.ts';
-import { TaskLogStore } from '#io/logs/kept-logs.ts';
+import type { TaskLog } from '#core/logs/task-log-object.ts';
+import { TaskLogStore } from '#io/logs/log-store.ts';
 import { call, chain, siteIn } from '../../support/canvas-site.ts';
 import { kubectlOf } from '../../support/kubectl.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../../support/plugin.ts';

@@ -6,9 +6,9 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vi
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
-import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '#io/brokers/keyed-queues/redis-key-queues.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
-import { viewRoleExplanation } from '../../../dashboard/page/text/evidence-words.ts';
+import { viewRoleExplanation } from '../../../dashboard/page/text/result-labels.ts';
 import { redisClient } from '../../support/run-stores.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
 import { tooWideIn } from './page-looks.ts';

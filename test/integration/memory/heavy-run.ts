@@ -6,8 +6,8 @@ import { decodeFailure } from '#core/workflow/state/failure.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
-import { memoryLimitsFor, payloadsWithin } from '#operator/runs/memory/memory-shares.ts';
-import { RunsMemory } from '#operator/runs/memory/runs-memory.ts';
+import { memoryLimitsFor, payloadsWithin } from '#operator/engine/memory/memory-limits.ts';
+import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
 import { RunWorld } from '../../scenarios/run-world.ts';
 import { redisClient } from '../../support/run-stores.ts';
 

@@ -1,6 +1,6 @@
 import { setTimeout as rest } from 'node:timers/promises';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
-import { InFlightRecorder } from '#io/brokers/rabbitmq/held-messages/message-books.ts';
+import { InFlightRecorder } from '#io/brokers/rabbitmq/in-flight/in-flight-recorder.ts';
 import { QueuesFeed } from '#io/brokers/rabbitmq/queues-feed.ts';
 
 /**

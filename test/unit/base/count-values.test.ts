@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { countJsonValues } from '#core/base/count-values.ts';
+import { countJsonValues } from '#core/base/count-json-values.ts';
 import { isPythonJson } from '#core/base/python-json.ts';
 
 test('lists and objects count beside what they hold, and keys do not', () => {

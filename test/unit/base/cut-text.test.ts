@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { truncateText } from '#core/base/cut-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
 
 test.each([
   { text: 'abcdef', most: 4, want: 'abcd' },

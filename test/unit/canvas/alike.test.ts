@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { routingRepresentativesOf } from '#core/canvas/alike.ts';
+import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { RunCanceller, type RunCancellerOptions } from '#cli/local/cancelling.ts';
+import { RunCanceller, type RunCancellerOptions } from '#cli/local/run-canceller.ts';
 
 test('a Ctrl-C that npm or a shell passes on again is the same one; one after a second leaves at once', () => {
   vi.useFakeTimers({ toFake: ['performance'] });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { AppInspection, CallToCheck, SignatureMismatch } from '#cli/check/app-answer.ts';
+import type { AppInspection, CallToCheck, SignatureMismatch } from '#cli/check/inspect-app.ts';
 import { checkApp } from '#cli/check/check-app.ts';
 import { checkManifests } from '#cli/check/check-manifests.ts';
 import { formatFinding, sortFindings } from '#cli/manifest/finding.ts';

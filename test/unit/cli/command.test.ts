@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseCommand } from '#cli/command.ts';
+import { parseCommand } from '#cli/parse-command.ts';
 import { usageOf } from '#cli/usage.ts';
 
 describe('the command line', () => {

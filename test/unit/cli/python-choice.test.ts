@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { splitTaskSources } from '#cli/local/python/python-choice.ts';
+import { splitTaskSources } from '#cli/local/python/select-python.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'arpeggio-choice-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { identitySourceOf } from '#core/connection/pod-identity.ts';
 import { parseObjectStoreLocation } from '#core/connection/value-address.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
-import { TemporaryCredentials } from '#io/values/s3/temporary-keys.ts';
+import { TemporaryCredentials } from '#io/values/s3/temporary-credentials.ts';
 
 const cases = JSON.parse(readFileSync(new URL('./aws-cases.json', import.meta.url), 'utf8')) as {
   domains: Record<string, string>;

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
-import { trackWorker, type TrackedWorker } from '#core/attempts/fold/follow-worker.ts';
-import { judgeLiveness } from '#core/attempts/fold/silent-worker.ts';
-import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
+import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-event.ts';
+import { trackWorker, type TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
+import { judgeLiveness } from '#core/attempts/aggregate/unresponsive-worker.ts';
+import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { chargeIdleTime, type ObservedPod } from '#core/cost/book-idle.ts';
-import { chargeWork, type PodWork } from '#core/cost/book-work.ts';
+import { chargeIdleTime, type ObservedPod } from '#core/cost/charge-idle.ts';
+import { chargeWork, type PodWork } from '#core/cost/charge-work.ts';
 import { Charges, costParts } from '#core/cost/charges.ts';
 import { openAccount, type PodHold, type PodAccount, type PodSize } from '#core/cost/pod-account.ts';
 import { packRunCost, runCostFromStatus, showRunCost, unpackRunCost, withCharges } from '#core/cost/run-cost.ts';

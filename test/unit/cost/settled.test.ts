@@ -3,7 +3,7 @@ import { runCostFromStatus } from '#core/cost/run-cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import { RunCosts, type RunCostsDeps } from '#operator/cost/run-costs.ts';
+import { RunCosts, type RunCostsDeps } from '#operator/reporting/cost/run-costs.ts';
 import { aRunView } from '../../support/run-view.ts';
 
 const [noop, other] = [aRunView({ task: 'noop' }).plan, aRunView({ task: 'noop', queue: 'gpu' }).plan];

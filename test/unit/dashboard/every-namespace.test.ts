@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mapSettled, readAcrossNamespaces } from '../../../dashboard/page/connection/every-namespace.ts';
+import { mapSettled, readAcrossNamespaces } from '../../../dashboard/page/connection/fan-out.ts';
 import { Problem } from '../../../dashboard/page/connection/problem.ts';
 
 const read = (namespace: string): Promise<readonly string[]> =>

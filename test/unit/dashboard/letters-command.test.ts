@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { deadLettersCommand } from '../../../dashboard/page/text/letters-command.ts';
+import { deadLettersCommand } from '../../../dashboard/page/text/dead-letters-command.ts';
 
 const known = [
   ['a', 'mail', 'send it', 'Failed'],

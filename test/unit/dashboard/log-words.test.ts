@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { storedLogHeading, describeMissingLog } from '#core/logs/log-words.ts';
+import { storedLogHeading, describeMissingLog } from '#core/logs/log-captions.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 
 test('below the logs of other attempts, nothing says that no log is kept', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { userFramesOf } from '../../../dashboard/page/text/own-frames.ts';
+import { userFramesOf } from '../../../dashboard/page/text/user-frames.ts';
 
 const packages = '/usr/local/lib/python3.12/site-packages';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linesOfTask } from '../../../dashboard/page/workflow/own-lines.ts';
+import { linesOfTask } from '../../../dashboard/page/workflow/task-log-lines.ts';
 
 const by = (process: string, text: string): string => `[2026-12-26 08:23:38,973: INFO/${process}] ${text}`;
 const [main, one, two] = ['MainProcess', 'ForkPoolWorker-1', 'ForkPoolWorker-2'];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Poller } from '../../../dashboard/page/connection/reading.ts';
+import { Poller } from '../../../dashboard/page/connection/poller.ts';
 
 test('a slow server is asked once at a time, and once more for everybody who asked meanwhile', async () => {
   const answers: ((value: number) => void)[] = [];

@@ -4,8 +4,8 @@ import { graphOf, numberedElements } from '#core/canvas/graph-element.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { elementStates } from '../../../cli/kubectl/runs/element-states.ts';
-import { byUrgency, elementAt } from '../../../dashboard/page/workflow/folding.ts';
-import { elementStatusesOf } from '../../../dashboard/page/workflow/standings.ts';
+import { byUrgency, elementAt } from '../../../dashboard/page/workflow/collapsed-groups.ts';
+import { elementStatusesOf } from '../../../dashboard/page/workflow/element-statuses.ts';
 
 const step = (path: string, state: string, more: Partial<StepStatus> = {}): StepStatus => ({
   id: 0,

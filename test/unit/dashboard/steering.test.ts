@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { withNeededRole } from '#core/resources/needed-role.ts';
-import { createBulkRunner } from '../../../dashboard/page/actions/for-many.ts';
+import { createBulkRunner } from '../../../dashboard/page/actions/bulk-actions.ts';
 import { Problem } from '../../../dashboard/page/connection/problem.ts';
-import { viewRoleExplanation } from '../../../dashboard/page/text/evidence-words.ts';
-import { taskDurationsOf } from '../../../dashboard/page/workflow/task-spans.ts';
+import { viewRoleExplanation } from '../../../dashboard/page/text/result-labels.ts';
+import { taskDurationsOf } from '../../../dashboard/page/workflow/task-durations.ts';
 
 const at = (seconds: number): string => new Date(seconds * 1_000).toISOString();
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { problemOf } from '../../../dashboard/page/connection/problem.ts';
-import { stateStyleOf } from '../../../dashboard/page/text/state-signs.ts';
-import { formatTimeAgo, formatTimeUntil, formatTimeSpan, parseTimestamp } from '../../../dashboard/page/text/time-words.ts';
-import { formatLogLine } from '../../../dashboard/page/workflow/task-log.ts';
+import { stateStyleOf } from '../../../dashboard/page/text/state-styles.ts';
+import { formatTimeAgo, formatTimeUntil, formatTimeSpan, parseTimestamp } from '../../../dashboard/page/text/format-time.ts';
+import { formatLogLine } from '../../../dashboard/page/workflow/pod-log.ts';
 
 test('spans and moments are said in words', () => {
   expect([420, 12_345, 192_000, 7_500_000, 273_600_000].map(formatTimeSpan)).toEqual([

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { containerEndAt, incarnationIn, type ContainerEnd } from '#core/deaths/container-end.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import { recordDeathCauses } from '#operator/maintenance/keep-death-causes.ts';
-import { containerEndsOf } from '#operator/observed/container-ends.ts';
-import { TerminationHistory } from '#operator/observed/ended-containers.ts';
+import { recordDeathCauses } from '#operator/maintenance/record-death-causes.ts';
+import { containerEndsOf } from '#operator/observed/container-terminations.ts';
+import { TerminationHistory } from '#operator/observed/termination-history.ts';
 import type { Reflectors } from '#operator/observed/reflectors.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 import { benchOf } from '../../support/job-bench.ts';

@@ -2,7 +2,7 @@ import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CommanderError } from 'commander';
 import { errorText } from '#core/base/error-text.ts';
-import { parseCommand } from '../../../cli/command.ts';
+import { parseCommand } from '../../../cli/parse-command.ts';
 import { toCommanderSyntax } from '../../../cli/kubectl/cluster-options.ts';
 import { buildProgram } from '../../../cli/kubectl/program.ts';
 import type { Subcommand } from '../../../cli/kubectl/subcommand.ts';

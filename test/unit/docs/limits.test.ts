@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#core/base/limits.ts';
-import { memoryLimitsFor } from '#operator/runs/memory/memory-shares.ts';
+import { memoryLimitsFor } from '#operator/engine/memory/memory-limits.ts';
 
 const page = readFileSync(new URL('../../../docs/look-up/limits.md', import.meta.url), 'utf8');
 

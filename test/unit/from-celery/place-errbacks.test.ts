@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Element } from '#core/canvas/element.ts';
-import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-text.ts';
+import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-canvas-codec.ts';
 import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
 
 /** A task has its name as its id, except for the errbacks `e` and `f`. */

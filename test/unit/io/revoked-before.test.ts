@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ControlReply } from '#core/celery/control-message.ts';
-import { queryEarlierRevokes } from '#io/brokers/revoked-before.ts';
+import { queryEarlierRevokes } from '#io/brokers/earlier-revokes.ts';
 
 const quick: ControlReply = { nodename: 'celery@quick', ticket: 't', answer: ['common'] };
 const busy: ControlReply = { nodename: 'celery@busy', ticket: 't', answer: ['common', 'unwanted'] };

@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
-import { IndexedValueStore, ValueIndex } from '#io/values/redis/value-books.ts';
+import { IndexedValueStore, ValueIndex } from '#io/values/redis/value-index.ts';
 
 test('a value is found again if its run was removed while it was being stored', async () => {
   const entered = new Set<string>();

@@ -5,8 +5,8 @@ import {
   probeRetryIntervalMs,
   podStartTimeoutMs,
   type UnreportedPool,
-} from '#operator/controllers/canvas/app-inquiries.ts';
-import { workerReplyTimeoutMs } from '#operator/controllers/canvas/task-options.ts';
+} from '#operator/sent-canvases/intake/routing-probes.ts';
+import { workerReplyTimeoutMs } from '#operator/sent-canvases/intake/declared-task-options.ts';
 
 function silent(name: string, spec: object = {}, facts: Partial<UnreportedPool> = {}): UnreportedPool {
   const pool = { metadata: { name, uid: name }, spec } as WorkerPool;

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { CanvasBroker, CanvasSearchOptions } from '#io/brokers/canvas-broker.ts';
 import type { AmqpDelivery, AmqpFeed } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { PrefetchedCanvases } from '#io/brokers/rabbitmq/held-canvases.ts';
+import { PrefetchedCanvases } from '#io/brokers/rabbitmq/prefetched-canvases.ts';
 import { judgeTakesCanvases } from '#operator/conditions/takes-canvases.ts';
-import { emptyRunCounts, capacityOf, type RunCounts } from '#operator/controllers/canvas/canvas-room.ts';
-import { ChildCanvasSearch } from '#operator/controllers/canvas/inner-canvases.ts';
-import { PermitLoans } from '#operator/controllers/canvas/lent-places.ts';
+import { emptyRunCounts, capacityOf, type RunCounts } from '#operator/sent-canvases/intake/canvas-queue-capacity.ts';
+import { ChildCanvasSearch } from '#operator/sent-canvases/intake/child-canvas-search.ts';
+import { PermitLoans } from '#operator/sent-canvases/intake/permit-loans.ts';
 import { canvasFacts } from '../../support/sent-canvas.ts';
 
 const queueWith = (canvases: object): TaskQueue => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { workflowsToPrune } from '#operator/controllers/canvas/delete-surplus.ts';
+import { workflowsToPrune } from '#operator/sent-canvases/intake/prune-finished-workflows.ts';
 
 const ended = (name: string, second: number, spec: object = { ttlAfterFinished: '24h' }): Workflow =>
   ({

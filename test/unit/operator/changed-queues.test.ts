@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changedQueues, type DepthReading } from '#operator/depths/depth-reading.ts';
+import { changedQueues, type DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
 
 test.each([
   ['its time comes near: pods are needed', 10_200, 9_900, ['slow']],

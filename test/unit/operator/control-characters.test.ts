@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { beatEntriesOf } from '#core/resources/beat-status.ts';
 import { buildConditions } from '#operator/conditions/condition-list.ts';
 import type { ServedResource } from '#operator/data-api/contents/served-resource.ts';
-import { handleResourceRequest } from '#operator/data-api/serving/answer-objects.ts';
+import { handleResourceRequest } from '#operator/data-api/serving/resource-handler.ts';
 import type { ApiRequest } from '#operator/data-api/serving/respond.ts';
 
 /** `kubectl describe` prints texts as they are. */

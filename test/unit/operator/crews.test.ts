@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { workerGroupsOn, mayKnowUnknownTask } from '#operator/observed/crews.ts';
+import { workerGroupsOn, mayKnowUnknownTask } from '#operator/observed/worker-groups.ts';
 import type { Reflectors } from '#operator/observed/reflectors.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultPriority, Backpressure } from '#operator/runs/window/window.ts';
+import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
 
 const queue = 'shared';
 const [warmUp, counted] = [1_000, 1_000];

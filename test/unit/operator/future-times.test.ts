@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { PodFacts } from '#operator/conditions/pool-pods.ts';
-import { ClockSkewCorrector } from '#operator/observed/future-times.ts';
+import type { PodFacts } from '#operator/conditions/pod-facts.ts';
+import { ClockSkewCorrector } from '#operator/observed/clock-skew-corrector.ts';
 
 const pod = (times: Partial<PodFacts>): PodFacts => ({
   name: 'a',

@@ -2,7 +2,7 @@ import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import { requeueLostMessages } from '#operator/maintenance/return-lost-messages.ts';
+import { requeueLostMessages } from '#operator/maintenance/requeue-lost-messages.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 import { settle } from '../../support/hand-clock.ts';
 import { benchOf, refusal } from '../../support/job-bench.ts';

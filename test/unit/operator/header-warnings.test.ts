@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
 import { parseLeases } from '#io/brokers/redis/depths/parse-depths.ts';
-import { findHeaderWarnings } from '#operator/conditions/key-rules-kept.ts';
+import { findHeaderWarnings } from '#operator/conditions/keyed-queue-problems.ts';
 
 test.each<[string, KeyedSpec, readonly string[]]>([
   ['compares headers', { unique: [{ task: 'a', ignoreHeaders: ['*'] }, { task: 'b' }] }, ['WorkersIgnoreHeaders']],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { OpenConnection } from '#operator/connections/connection-state.ts';
-import { EngineRegistry, type EngineRegistryOptions } from '#operator/engines/engine-registry.ts';
-import { maintainEngine } from '#operator/maintenance/keep-engine.ts';
+import { EngineRegistry, type EngineRegistryOptions } from '#operator/engine/registry/engine-registry.ts';
+import { maintainEngine } from '#operator/maintenance/maintain-engine.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 import { benchOf } from '../../support/job-bench.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { launcherProtocol } from '#core/celery/launcher-terms.ts';
+import { launcherProtocol } from '#core/celery/launcher-protocol.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import { buildDeployment, type DesiredDeployment } from '#operator/desired/deployment.ts';
-import { keepLauncher } from '#operator/desired/kept-launcher.ts';
+import { keepLauncher } from '#operator/desired/keep-launcher.ts';
 import { launcher, withoutWhiteSpace, type Launcher } from '#operator/desired/runtimes/launcher.ts';
 import type { Deployment } from '#operator/observed/observed-objects.ts';
 

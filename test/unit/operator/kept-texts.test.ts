@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { RetainedBudget } from '#operator/runs/memory/held-room.ts';
-import { RetainedTexts } from '#operator/runs/memory/kept-texts.ts';
+import { RetainedBudget } from '#operator/engine/memory/retained-budget.ts';
+import { RetainedTexts } from '#operator/engine/memory/retained-texts.ts';
 
 const text = (length: number): JsonText => `"${'x'.repeat(length - 2)}"` as JsonText;
 

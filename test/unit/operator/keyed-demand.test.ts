@@ -5,13 +5,13 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { KeyQueuesDepth } from '#io/brokers/broker-depths.ts';
 import { findDemand, findQueueCapacities, type DemandSources } from '#operator/controllers/worker-pool/pool-demand.ts';
-import type { DepthReading } from '#operator/depths/depth-reading.ts';
-import { StalledQueues } from '#operator/depths/stalled-queues.ts';
+import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
+import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
 import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
-import { maintainKeyedQueues } from '#operator/maintenance/tend-lines.ts';
+import { maintainKeyedQueues } from '#operator/maintenance/maintain-keyed-queues.ts';
 import { queueNameGroup } from '#operator/observed/object-groups.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
-import { hasFirstVersionWorker, keyRulesVersionOf } from '#operator/observed/too-old-workers.ts';
+import { hasFirstVersionWorker, keyRulesVersionOf } from '#operator/observed/worker-capabilities.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 const mutex = { perKey: { key: 'task', maxInFlight: 1 } };

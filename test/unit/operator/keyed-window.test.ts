@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { maxParkedMessages, type KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
-import { defaultPriority, Backpressure } from '#operator/runs/window/window.ts';
+import { maxParkedMessages, type KeyedQueueLoad } from '#core/workflow/decide/backpressure.ts';
+import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
 /** Ten slots, so the usual window has 46 messages. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { PastTimes } from '#core/history/expected-end.ts';
-import { PastTimesCache } from '#operator/history/known-times.ts';
+import { PastTimesCache } from '#operator/reporting/history/past-times-cache.ts';
 
 const times = (seconds: number): readonly PastTimes[] => [{ seconds, ends: {} }];
 

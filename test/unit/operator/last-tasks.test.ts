@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { DepthChange } from '#operator/depths/depths.ts';
-import { LastTaskTimes } from '#operator/observed/last-tasks.ts';
+import type { DepthChange } from '#operator/maintenance/depths/depths.ts';
+import { LastTaskTimes } from '#operator/observed/last-task-times.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 
 /** One reading of the only pod: the messages that it has claimed, and what its lease says. */

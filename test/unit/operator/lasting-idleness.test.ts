@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { IdleDetector } from '#operator/controllers/worker-pool/lasting-idleness.ts';
+import { IdleDetector } from '#operator/controllers/worker-pool/idle-detector.ts';
 
 const withTasks = (inFlight: number) => ({ currentReplicas: 1, demand: { waiting: 0, held: 0, inFlight } });
 

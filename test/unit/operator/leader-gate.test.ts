@@ -3,7 +3,7 @@ import type { Log } from '#core/base/log.ts';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { Lease } from '#io/kube/lease.ts';
-import { leaseTimes, runLeaderElection } from '#operator/control/leader-gate.ts';
+import { leaseTimes, runLeaderElection } from '#operator/control/leader-election.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 
 const silent: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };

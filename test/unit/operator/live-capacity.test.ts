@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { Reflectors } from '#operator/observed/reflectors.ts';
-import type { DepthReading } from '#operator/depths/depth-reading.ts';
-import { LiveCapacity } from '#operator/depths/live-capacity.ts';
+import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
+import { LiveCapacity } from '#operator/maintenance/depths/live-capacity.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 let nowMs: number;

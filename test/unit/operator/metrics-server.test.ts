@@ -3,7 +3,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import type { RunningServer } from '#io/process/http-server.ts';
 import { PrometheusMetrics } from '#io/telemetry/prometheus.ts';
 import { openMetricsServer, type MetricsServerOptions } from '#operator/metrics-server.ts';
-import { allNamespaces } from '#operator/shares/share.ts';
+import { allNamespaces } from '#operator/partitions/partition.ts';
 
 let server: RunningServer | undefined;
 afterEach(() => server?.close());

@@ -1,7 +1,7 @@
 import { setImmediate as tick } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { sparePermits } from '#core/base/namespace-turns.ts';
-import { CallLimiter } from '#io/kube/call-turns.ts';
+import { sparePermits } from '#core/base/namespace-fair-queue.ts';
+import { CallLimiter } from '#io/kube/call-limiter.ts';
 import { eventLoopSlice } from '#io/time-slice.ts';
 import { WorkQueue, type WorkQueueOptions } from '#operator/control/work-queue.ts';
 

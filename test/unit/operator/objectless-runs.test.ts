@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { afterEach, expect, test } from 'vitest';
-import { promotedRunAnnotation } from '#core/resources/objectless-run.ts';
+import { promotedRunAnnotation } from '#core/resources/stored-canvas-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { processTimers } from '#io/process-timers.ts';
-import { TokenBucket } from '#operator/objectless/allowance.ts';
-import { LiveCanvasRuns } from '#operator/objectless/live-shelf.ts';
-import type { CanvasRunOptions } from '#operator/objectless/objectless-options.ts';
-import { CanvasRunRegistry } from '#operator/objectless/objectless-runs.ts';
-import { newCanvasRunUid, connectionTagOf } from '#operator/objectless/objectless-uid.ts';
+import { TokenBucket } from '#operator/sent-canvases/canvas-runs/token-bucket.ts';
+import { LiveCanvasRuns } from '#operator/sent-canvases/canvas-runs/live-canvas-runs.ts';
+import type { CanvasRunOptions } from '#operator/sent-canvases/canvas-runs/canvas-run-options.ts';
+import { CanvasRunRegistry } from '#operator/sent-canvases/canvas-runs/canvas-run-registry.ts';
+import { newCanvasRunUid, connectionTagOf } from '#operator/sent-canvases/canvas-runs/canvas-run-uid.ts';
 import { MemoryObjectlessStore } from '../../../tools/simulation/stores/memory-objectless-store.ts';
 import { noObjectlessData } from '../../../tools/simulation/stores/objectless-data.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PodFacts } from '#operator/conditions/pool-pods.ts';
+import type { PodFacts } from '#operator/conditions/pod-facts.ts';
 import { OnlineWorkers } from '#operator/observed/online-workers.ts';
 
 const pod: PodFacts = { name: 'a', isUnscheduled: false, isReady: true, restarts: 0 };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { DueAttempt } from '#operator/runs/window/due-attempts.ts';
-import { RunPermits } from '#operator/runs/window/in-flight.ts';
-import { defaultPriority, Backpressure } from '#operator/runs/window/window.ts';
+import type { DueAttempt } from '#operator/engine/backpressure/due-attempts.ts';
+import { RunPermits } from '#operator/engine/backpressure/run-permits.ts';
+import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 
 const queue = 'gpu';

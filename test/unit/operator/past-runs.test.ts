@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseSummary } from '#core/history/past-run.ts';
 import type { StoredSummary } from '#io/history/history-store.ts';
 import { pastRuns } from '#operator/data-api/contents/past-runs.ts';
-import type { HistoryDeps } from '#operator/data-api/contents/history-places.ts';
+import type { HistoryDeps } from '#operator/data-api/contents/history-stores.ts';
 
 /** As many namespaces, each with a hundred runs in PostgreSQL. Counts the runs that were read. */
 function historyOf(namespaces: number): { history: HistoryDeps; read: () => number } {

@@ -3,13 +3,13 @@ import type { AheadStatus } from '#core/resources/start-ahead.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import type { EndingWork, ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
-import type { PredictionOutcome } from '#core/scaling/ahead/guess.ts';
+import type { PredictionOutcome } from '#core/scaling/ahead/prediction.ts';
 import { noTelemetry } from '#core/telemetry/telemetry.ts';
-import { PodStartTimer } from '#operator/controllers/worker-pool/pod-starts.ts';
-import { StartAheadScaler } from '#operator/controllers/worker-pool/pool-ahead.ts';
+import { PodStartTimer } from '#operator/controllers/worker-pool/pod-start-timer.ts';
+import { StartAheadScaler } from '#operator/controllers/worker-pool/start-ahead-scaler.ts';
 import { scalingSpecOf } from '#operator/controllers/worker-pool/pool-demand.ts';
 import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';
-import { PoolAutoscaler } from '#operator/controllers/worker-pool/scaling-memory.ts';
+import { PoolAutoscaler } from '#operator/controllers/worker-pool/pool-autoscaler.ts';
 
 /** What a pool sees in one second. */
 interface Second {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { buildConditions } from '#operator/conditions/condition-list.ts';
-import type { PodFacts } from '#operator/conditions/pool-pods.ts';
+import type { PodFacts } from '#operator/conditions/pod-facts.ts';
 import { judgePoolReady } from '#operator/conditions/pool-ready.ts';
 import { judgePodsSchedulable } from '#operator/conditions/pods-schedulable.ts';
 import { judgeScalingLimited } from '#operator/conditions/scaling-limited.ts';

@@ -3,7 +3,7 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 import { observePool } from '#operator/controllers/worker-pool/pool-observation.ts';
-import type { DepthReading } from '#operator/depths/depth-reading.ts';
+import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
 
 const metadata = { namespace: 'ml', name: 'gpu', uid: 'u', generation: 1, creationTimestamp: '2026-01-01T00:00:00Z' };
 const pool = { metadata, spec: { queues: ['train'], concurrency: 2 } } as unknown as WorkerPool;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { PodFacts } from '#operator/conditions/pool-pods.ts';
+import type { PodFacts } from '#operator/conditions/pod-facts.ts';
 import { judgeStuck, type StuckVerdict } from '#operator/conditions/pool-stuck.ts';
 import { podFactsOf } from '#operator/observed/pod-facts.ts';
 import { StuckPools } from '#operator/observed/stuck-pools.ts';

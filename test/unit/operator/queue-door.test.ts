@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { KubeError } from '#io/kube/kube-error.ts';
-import { QueueGateway, type QueueGatewayOptions } from '#operator/data-api/contents/queue-door.ts';
+import { QueueGateway, type QueueGatewayOptions } from '#operator/data-api/contents/queue-gateway.ts';
 
 const queue = { metadata: { namespace: 'ml', name: 'mail' }, spec: { connection: 'arpeggio' } };
 

@@ -4,7 +4,7 @@ import { setRedisGauges } from '#core/telemetry/redis-gauges.ts';
 import { findTroubles } from '#core/why/troubles.ts';
 import type { Verdict } from '#operator/conditions/condition-list.ts';
 import { judgeRedisMemory } from '#operator/conditions/redis-memory-available.ts';
-import { ConnectionFindings } from '#operator/connections/connection-board.ts';
+import { ConnectionFindings } from '#operator/connections/connection-findings.ts';
 import { watchRedisMemory } from '#operator/maintenance/watch-redis-memory.ts';
 import { attentionItemsOf } from '../../../dashboard/page/rows/attention.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';

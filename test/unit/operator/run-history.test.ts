@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { isWorthRetrying, RunHistory } from '#operator/history/run-history.ts';
+import { isWorthRetrying, RunHistory } from '#operator/reporting/history/run-history.ts';
 import { realPorts } from '#operator/term-ports.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 
 /** Client and driver are not reached, because the connection comes first. */
 test('an ended run waits a moment for its record, but not for ever', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConnectionFindings } from '#operator/connections/connection-board.ts';
+import { ConnectionFindings } from '#operator/connections/connection-findings.ts';
 import type { ConnectionWork, Job, JobScope } from '#operator/maintenance/job.ts';
 import { settle } from '../../support/hand-clock.ts';
 import { benchOf } from '../../support/job-bench.ts';

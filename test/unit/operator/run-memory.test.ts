@@ -4,7 +4,7 @@ import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { withSlots } from '#core/workflow/state/slots.ts';
-import { RunStateCache } from '#operator/runs/run/run-memory.ts';
+import { RunStateCache } from '#operator/engine/run/run-state-cache.ts';
 import { push, request, slot } from '../../support/run-requests.ts';
 
 const begunAtMs = 1;

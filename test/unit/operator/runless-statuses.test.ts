@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { UndrivenStatusWriter } from '#operator/controllers/workflow/runless-statuses.ts';
+import { UndrivenStatusWriter } from '#operator/controllers/workflow/undriven-status-writer.ts';
 
 const workflow = (uid: string) => ({ metadata: { namespace: 'a', name: 'w', uid }, spec: { task: 'a' } }) as Workflow;
 

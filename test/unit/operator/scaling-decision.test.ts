@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PoolReconcileResult } from '#operator/controllers/worker-pool/pool-pass.ts';
+import type { PoolReconcileResult } from '#operator/controllers/worker-pool/pool-reconcile-result.ts';
 import { buildDecisions, type Decisions } from '#operator/controllers/worker-pool/scaling-decision.ts';
 
 function passOf(replicas: number, reason = 'Demand'): PoolReconcileResult {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ScalingSpec } from '#core/scaling/decide.ts';
-import { PoolAutoscaler } from '#operator/controllers/worker-pool/scaling-memory.ts';
+import type { ScalingSpec } from '#core/scaling/decide-replicas.ts';
+import { PoolAutoscaler } from '#operator/controllers/worker-pool/pool-autoscaler.ts';
 
 const spec: ScalingSpec = {
   kind: 'Auto',

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { isNodeLost } from '#operator/observed/lost-node.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
-import { ConnectionFindings } from '#operator/connections/connection-board.ts';
-import { findUnresponsiveWorkers } from '#operator/maintenance/find-silent-workers.ts';
-import type { UnresponsiveWorker } from '#operator/observed/silent-worker.ts';
+import { ConnectionFindings } from '#operator/connections/connection-findings.ts';
+import { findUnresponsiveWorkers } from '#operator/maintenance/find-unresponsive-workers.ts';
+import type { UnresponsiveWorker } from '#operator/observed/unresponsive-worker.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 import { benchOf, refusal } from '../../support/job-bench.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { StalledQueues } from '#operator/depths/stalled-queues.ts';
+import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 const queue = { ref, queueName: 'gpu' };

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { causeFields } from '#core/why/shown-cause.ts';
+import { causeFields } from '#core/why/cause-in-status.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import type { StuckPool } from '#operator/conditions/pool-stuck.ts';
 import { stallCauseOf } from '#operator/controllers/workflow/stalled-tasks.ts';
-import { StalledQueues } from '#operator/depths/stalled-queues.ts';
-import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
+import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { copiesOf } from '../../support/object-copies.ts';
 
 const namespace = 'ml';

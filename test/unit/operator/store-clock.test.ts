@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { StoreClock } from '#operator/runs/ports/store-clock.ts';
+import { StoreClock } from '#operator/engine/ports/store-clock.ts';
 
 /** One question and its answer: when asked and answered by our clock, and what the server's clock said. */
 interface Question {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import type { RetainedText } from '#core/workflow/state/left-texts.ts';
-import { RetainedBudget } from '#operator/runs/memory/held-room.ts';
-import { RetainedTexts } from '#operator/runs/memory/kept-texts.ts';
-import { TextFetcher, type TextFetcherOptions } from '#operator/runs/run/supplies.ts';
-import { WorkBudget } from '#operator/runs/memory/work-room.ts';
+import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
+import { RetainedBudget } from '#operator/engine/memory/retained-budget.ts';
+import { RetainedTexts } from '#operator/engine/memory/retained-texts.ts';
+import { TextFetcher, type TextFetcherOptions } from '#operator/engine/run/text-fetcher.ts';
+import { WorkBudget } from '#operator/engine/memory/work-budget.ts';
 
 test('a list of many large results is fetched in several answers, for a Redis may not answer without end', async () => {
   const length = limits.fetchedBytes / 4;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { engineFailure } from '#core/workflow/state/failure.ts';
-import { TaskReports } from '#operator/runs/run/task-reports.ts';
+import { TaskReports } from '#operator/engine/run/task-reports.ts';
 import { aRunView } from '../../support/run-view.ts';
 
 const worker = 'cpu@cpu-1-2';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { NarrowRunActivity, PassPacer } from '#operator/runs/driver/turn-pace.ts';
-import { fullPass, shortPass } from '#operator/runs/run/turn.ts';
+import { NarrowRunActivity, PassPacer } from '#operator/engine/driver/pass-pacer.ts';
+import { fullPass, shortPass } from '#operator/engine/run/pass.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 
 test.each([

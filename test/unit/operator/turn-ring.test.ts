@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { RoundRobin } from '#operator/runs/window/turn-ring.ts';
+import { RoundRobin } from '#operator/engine/backpressure/round-robin.ts';
 
 function ringOf(...all: readonly string[]): RoundRobin<string> {
   const ring = new RoundRobin<string>();

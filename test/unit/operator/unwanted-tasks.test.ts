@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { stopTasksOfDeletedNamespaces } from '#operator/maintenance/stop-unwanted-tasks.ts';
+import { stopTasksOfDeletedNamespaces } from '#operator/maintenance/stop-tasks-of-deleted-namespaces.ts';
 import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
 import { settle } from '../../support/hand-clock.ts';
 import { benchOf } from '../../support/job-bench.ts';

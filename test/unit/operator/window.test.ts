@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { maxExpeditedMessages, allowedUnclaimed } from '#core/workflow/decide/share-window.ts';
-import { defaultPriority, Backpressure } from '#operator/runs/window/window.ts';
+import { maxExpeditedMessages, allowedUnclaimed } from '#core/workflow/decide/backpressure.ts';
+import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 
 const queue = 'gpu';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { WorkReservation } from '#operator/runs/memory/heavy-work.ts';
-import { WorkBudget } from '#operator/runs/memory/work-room.ts';
+import { WorkReservation } from '#operator/engine/memory/work-reservation.ts';
+import { WorkBudget } from '#operator/engine/memory/work-budget.ts';
 
 const mib = 1024 * 1024;
 

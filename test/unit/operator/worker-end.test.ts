@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Pod } from '#operator/observed/observed-objects.ts';
-import { workerEndOf } from '#operator/observed/worker-end.ts';
+import { workerEndOf } from '#operator/observed/worker-exit.ts';
 
 type Status = NonNullable<Pod['status']>;
 type Container = NonNullable<Status['containerStatuses']>[number];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { WriteRateLimiter } from '#operator/controllers/workflow/write-turns.ts';
+import { WriteRateLimiter } from '#operator/controllers/workflow/write-rate-limiter.ts';
 
 test('as many as a second allows pass at once, the others wait for their turns in the order of asking', () => {
   const turns = new WriteRateLimiter(5);

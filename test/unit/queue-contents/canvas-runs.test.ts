@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { actionOfPatch } from '#core/queue-contents/canvas-run-change.ts';
+import { actionOfPatch } from '#core/queue-contents/canvas-run-patch.ts';
 import { canvasRunSelectionOf } from '#core/queue-contents/select-canvas-runs.ts';
 import { parseSelector } from '#core/queue-contents/selector.ts';
 import type { CanvasRun } from '#core/queue-contents/show-canvas-run.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fail } from '#core/base/result.ts';
-import { encodeTaskCursor } from '#operator/data-api/contents/task-selection.ts';
+import { encodeTaskCursor } from '#operator/data-api/contents/workflow-task-selection.ts';
 import { WorkflowTasks } from '#operator/data-api/contents/workflow-tasks.ts';
 
 test.each([

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { parseSelector } from '#core/queue-contents/selector.ts';
 import { expectedWaitSeconds } from '#core/queue-contents/waiting/expected-wait.ts';
 import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
-import { waitingFilterOf } from '#core/queue-contents/waiting/waiting-choice.ts';
-import { namesText, waitText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { waitingFilterOf } from '#core/queue-contents/waiting/waiting-filter.ts';
+import { namesText, waitText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import { recordFlowReading, ratesOf, takenRateOf, type QueueFlow } from '#core/traffic/queue-flow.ts';
 import { withBacklogWait } from '#core/why/backlog-wait.ts';
 

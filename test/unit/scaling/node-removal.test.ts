@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { continuedPeriod, decideEvictionState } from '#core/scaling/node-removal.ts';
+import { continuedPeriod, decideEvictionState } from '#core/scaling/eviction-annotation.ts';
 
 test.each([
   {

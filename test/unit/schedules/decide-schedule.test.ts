@@ -4,7 +4,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { decideSchedule, withStarted } from '#core/schedules/decide-schedule.ts';
 import type { ScheduleState } from '#core/schedules/schedule-decision.ts';
 import { surplusRuns } from '#core/schedules/ended-runs.ts';
-import { validateSchedule } from '#core/schedules/read-schedule.ts';
+import { validateSchedule } from '#core/schedules/validate-schedule.ts';
 import { awaitsItsSchedule, runMetadata } from '#core/schedules/scheduled-run.ts';
 import { scheduleStatus } from '#operator/controllers/cron-workflow/schedule-status.ts';
 import { dueAtOf } from '#operator/forecast/schedule-forecasts.ts';

@@ -16,7 +16,7 @@ import type { ClaimVerdict, StepOutcome } from '#core/sent-canvases/step-claim.t
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
 import { readSlot, slotStateAt, ticksSince } from '#core/workflow/state/slots.ts';
-import { readCanvas } from '#operator/controllers/canvas/read-canvas.ts';
+import { readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
 import { ENDING, EngineCapacity } from '#operator/sent-canvases/engine-capacity.ts';
 import { canvasFacts, chain, chord, group, runMessage, sig } from '../../support/sent-canvas.ts';
 

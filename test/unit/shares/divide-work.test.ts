@@ -5,9 +5,9 @@ import { errorOfResponse, KubeError } from '#io/kube/kube-error.ts';
 import { readLease, patchLease } from '#io/kube/lease-object.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
-import { runPartitioned } from '#operator/shares/divide-work.ts';
-import { partitionTimes } from '#operator/shares/hold-share.ts';
-import { LocalPartition, type WatchCache } from '#operator/shares/own-share.ts';
+import { runPartitioned } from '#operator/partitions/run-partitioned.ts';
+import { partitionTimes } from '#operator/partitions/hold-partition.ts';
+import { LocalPartition, type WatchCache } from '#operator/partitions/local-partition.ts';
 import { FakeApiServer } from '../../../tools/simulation/servers/fake-api-server.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { mergeNamespaceGroups, assignNamespaces, rebalancePartitions, withoutOperators, type NamespaceDemand } from '#core/shares/divide.ts';
-import { parsePartitions, encodePartitions } from '#core/shares/shares-text.ts';
-import { completeMoves, type Partitions } from '#core/shares/shares.ts';
+import { mergeNamespaceGroups, assignNamespaces, rebalancePartitions, withoutOperators, type NamespaceDemand } from '#core/partitions/assign-namespaces.ts';
+import { parsePartitions, encodePartitions } from '#core/partitions/partitions-codec.ts';
+import { completeMoves, type Partitions } from '#core/partitions/partitions.ts';
 
 const sharesOf = (text: string): Partitions => parsePartitions(text.replaceAll('; ', '\n'));
 const textOf = (shares: Partitions): string => encodePartitions(shares).trimEnd().replaceAll('\n', '; ');

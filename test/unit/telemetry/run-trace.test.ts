@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { encodeTaskId, run48Of } from '#core/base/task-id.ts';
 import type { EndedSpan, Tracing } from '#core/telemetry/trace.ts';
-import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
-import { RunTrace } from '#operator/runs/run/run-trace.ts';
+import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
+import { RunTrace } from '#operator/engine/run/run-trace.ts';
 
 const traceId = '0af7651916cd43dd8448eb211c80319c';
 const traceparent = `00-${traceId}-b7ad6b7169203331-01`;

@@ -5,7 +5,7 @@ import { whyPool } from '#core/why/why-pool.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
 import type { CauseName } from '#core/why/why.ts';
-import { poolHealth, queueHealth } from '../../../dashboard/page/rows/causes.ts';
+import { poolHealth, queueHealth } from '../../../dashboard/page/rows/queue-pool-health.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';
 import { atItsLimit, condition, pool, queue, ready, workflow } from '../../support/why-objects.ts';

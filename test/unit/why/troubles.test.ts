@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { withClusterFlags } from '#cli/kubectl/typed-context.ts';
+import { withClusterFlags } from '#cli/kubectl/suggested-commands.ts';
 import { resourceKinds } from '#core/resources/api-group.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import { setTroubleGauges } from '#core/telemetry/trouble-gauges.ts';
 import { observedRunOf } from '#core/why/run-troubles.ts';
-import { flattenWhy, formatWhyOnOneLine } from '#core/why/together.ts';
+import { flattenWhy, formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
 import { findTroubles, type ObservedNamespace } from '#core/why/troubles.ts';
 import { whyPool } from '#core/why/why-pool.ts';
 import { whySchedule } from '#core/why/why-schedule.ts';

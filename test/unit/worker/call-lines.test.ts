@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { QuickCallBatcher } from '#worker/runtime/call-lines.ts';
-import { BatchGate } from '#worker/tasks/line-gate.ts';
+import { QuickCallBatcher } from '#worker/runtime/quick-call-batcher.ts';
+import { BatchGate } from '#worker/tasks/batch-gate.ts';
 import type { TaskCall } from '#worker/tasks/call.ts';
 
 function linesOf(lines: QuickCallBatcher, tasks: string): readonly string[] {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { DeferredStartReports } from '#worker/runtime/late-starts.ts';
+import { DeferredStartReports } from '#worker/runtime/deferred-start-reports.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
 function watched() {

@@ -9,12 +9,12 @@ import { keyHeader, onLostHeader } from '#core/celery/task-message.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
 import { settle } from '#core/execution/settle.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
-import type { PrimaryEnd } from '#io/brokers/key-lines/key-lines.ts';
+import type { PrimaryEnd } from '#io/brokers/keyed-queues/key-queues.ts';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
-import { DelayBuffer, delayedLimits } from '../../../worker-image/runtime/delayed.ts';
+import { DelayBuffer, delayedLimits } from '../../../worker-image/runtime/delay-buffer.ts';
 import { LargeValues } from '../../../worker-image/runtime/large-values.ts';
-import { triageMessage } from '../../../worker-image/runtime/receive.ts';
-import { reportPrimaryEnd } from '../../../worker-image/runtime/report-survivor.ts';
+import { triageMessage } from '../../../worker-image/runtime/triage-message.ts';
+import { reportPrimaryEnd } from '../../../worker-image/runtime/report-primary.ts';
 import type { WorkerPorts } from '../../../worker-image/runtime/worker-ports.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 

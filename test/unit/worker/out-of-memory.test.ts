@@ -7,7 +7,7 @@ import { maxDeathsHeader } from '#core/celery/task-message.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { systemClock } from '#io/system-clock.ts';
-import { TaskExecutor } from '#worker/runtime/task-runs.ts';
+import { TaskExecutor } from '#worker/runtime/task-executor.ts';
 
 const nothing = (): void => undefined;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { encodeException } from '#core/celery/exception.ts';
-import { toRaisedError } from '#worker/tasks/raised-by.ts';
+import { toRaisedError } from '#worker/tasks/to-celery-exception.ts';
 
 class Timeout extends Error {}
 class ReadTimeout extends Timeout {

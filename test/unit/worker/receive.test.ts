@@ -4,7 +4,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { markLost, markRequeued } from '#core/celery/redelivery.ts';
 import { markUnknownTask } from '#core/celery/unknown-since.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { triageMessage } from '#worker/runtime/receive.ts';
+import { triageMessage } from '#worker/runtime/triage-message.ts';
 
 const now = Date.UTC(2026, 0, 1);
 const tasks = new Map([['known', { name: 'known', inline: false, arity: 0, trackStarted: undefined }]]);

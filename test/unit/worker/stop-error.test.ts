@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toRaisedError } from '#worker/tasks/raised-by.ts';
+import { toRaisedError } from '#worker/tasks/to-celery-exception.ts';
 import { isHardStop, stopError } from '#worker/tasks/stop-error.ts';
 
 test('a soft time limit that a task throws on is told by its name, without frames of the worker', () => {

@@ -4,7 +4,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { uniqueHeader } from '#core/celery/merged-call.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { stateCopiesOf } from '#core/execution/state-copies.ts';
-import { PrimaryWatcher, type PrimaryWatcherPorts } from '../../../worker-image/runtime/survivor-watcher.ts';
+import { PrimaryWatcher, type PrimaryWatcherPorts } from '../../../worker-image/runtime/primary-watcher.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
 const message = { id: 'one', headers: new Map([[uniqueHeader, '"abc q"' as JsonText]]) } as unknown as TaskMessage;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import { defined } from '#core/base/defined.ts';
-import type { TaskLocationStatus } from '#io/brokers/task-places.ts';
+import type { TaskLocationStatus } from '#io/brokers/task-locations.ts';
 import { UnknownTasks } from '#worker/runtime/unknown-tasks.ts';
 import { settle } from '../../support/hand-clock.ts';
 

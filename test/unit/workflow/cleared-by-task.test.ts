@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { Clearable } from '#core/celery/stand-ins.ts';
+import type { Clearable } from '#core/celery/continuation-placeholders.ts';
 import { decide } from '#core/workflow/decide/decide.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { describeEndedChains } from '#core/workflow/status/ended-chains.ts';

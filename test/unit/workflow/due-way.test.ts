@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { routingRepresentativesOf } from '#core/canvas/alike.ts';
+import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { stepAt } from '#core/canvas/plan.ts';
-import { routingClassOf, stepOfRoutingClass } from '#core/workflow/evaluate/due-way.ts';
+import { routingClassOf, stepOfRoutingClass } from '#core/workflow/evaluate/routing-class.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';
 import { withSlots } from '#core/workflow/state/slots.ts';

@@ -6,7 +6,7 @@ import { normalise } from '#core/canvas/normalise.ts';
 import { decide } from '#core/workflow/decide/decide.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
-import { recordOf } from '#core/workflow/decide/record.ts';
+import { recordOf } from '#core/workflow/decide/task-transitions.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';
 import { readSlot, withSlots, type Slot } from '#core/workflow/state/slots.ts';
 

@@ -4,7 +4,7 @@ import type { RetryPolicy } from '#core/canvas/element.ts';
 import { celeryException, encodeException } from '#core/celery/exception.ts';
 import { describePoison } from '#core/celery/poison.ts';
 import { engineFailure, type Failure } from '#core/workflow/state/failure.ts';
-import { escalatesAfterDeath, shouldRetry } from '#core/workflow/decide/tried-again.ts';
+import { escalatesAfterDeath, shouldRetry } from '#core/workflow/decide/retry-policy.ts';
 
 function raised(type: string, module = 'builtins', bases: readonly string[] = [], message = 'no'): Failure {
   const messageText = JSON.stringify([message]) as JsonText;

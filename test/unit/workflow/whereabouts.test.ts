@@ -3,9 +3,9 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import { decodeFailure, encodeFailure, engineFailure } from '#core/workflow/state/failure.ts';
-import { observeResult } from '#core/workflow/decide/observe-meta.ts';
+import { observeResult } from '#core/workflow/decide/observe-result.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
-import { workerFieldsOf, withTaskLocations, type WorkersBySlot } from '#core/workflow/status/whereabouts.ts';
+import { workerFieldsOf, withTaskLocations, type WorkersBySlot } from '#core/workflow/status/task-locations.ts';
 import { aRunView, type Became } from '../../support/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };

@@ -1,6 +1,6 @@
 import { bucketsSince } from '#core/attempts/show/show-summary.ts';
 import { attemptRings, searchRing } from '#io/attempts/find-attempts.ts';
-import { AttemptStatsStore } from '#io/attempts/kept-attempts.ts';
+import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { fillTasks } from '../fill-tasks.ts';
 import { isBaseline } from '../baseline.ts';
 import type { Row } from '../row.ts';

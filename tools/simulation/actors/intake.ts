@@ -1,6 +1,6 @@
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import type { QueryTaskLocation } from '#io/brokers/task-places.ts';
+import type { QueryTaskLocation } from '#io/brokers/task-locations.ts';
 import { UnknownTasks } from '#worker/runtime/unknown-tasks.ts';
 import { isNewTask } from '../pools/new-tasks.ts';
 import { takeUp, type TakenUp } from './worker-judgement.ts';

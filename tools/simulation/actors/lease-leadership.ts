@@ -1,5 +1,5 @@
 import { objectPath, resources } from '#io/kube/resource.ts';
-import { leaseTimes } from '#operator/control/leader-gate.ts';
+import { leaseTimes } from '#operator/control/leader-election.ts';
 import { Actor } from '../kernel/actor.ts';
 import { plainGate } from '../shares/operator-gate.ts';
 import type { Surroundings } from '../surroundings.ts';

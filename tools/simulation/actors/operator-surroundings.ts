@@ -1,10 +1,10 @@
 import type { Log } from '#core/base/log.ts';
-import type { TaskHolders } from '#io/brokers/census.ts';
+import type { TaskHolders } from '#io/brokers/task-holders.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { KubeEventInput } from '#io/kube/event-recorder.ts';
 import type { Lease } from '#io/kube/lease.ts';
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
-import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
+import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import type { Chance } from '../kernel/chance.ts';
 import type { Faults } from '../kernel/faults.ts';
 import type { LinkOptions, Server } from '../kernel/link.ts';

@@ -1,7 +1,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
-import { RunEngine } from '#operator/runs/run-engine.ts';
+import { RunEngine } from '#operator/engine/run-engine.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { Link } from '../kernel/link.ts';

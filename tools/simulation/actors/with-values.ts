@@ -4,7 +4,7 @@ import { shouldUseValueStore, joinHeader, joinOf } from '#core/celery/join-heade
 import { referenceArgumentsHeader, markKey, referenceText } from '#core/celery/large-value.ts';
 import { resolveReferences } from '#core/celery/list-parts.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import { missingResultsMessage } from '#core/connection/value-store-refusals.ts';
+import { missingResultsMessage } from '#core/connection/value-store-errors.ts';
 import type { Performed } from './run-message.ts';
 import type { WorkerSurroundings } from './worker-surroundings.ts';
 

@@ -1,6 +1,6 @@
 import { fail, ok } from '#core/base/result.ts';
 import type { WorkerEnd } from '#io/brokers/broker.ts';
-import type { TaskHolders } from '#io/brokers/census.ts';
+import type { TaskHolders } from '#io/brokers/task-holders.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { elements } from '#core/base/json-span.ts';
 import { starmapTask } from '#core/celery/map-call.ts';

@@ -9,7 +9,7 @@ import { markUnknownTask } from '#core/celery/unknown-since.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { settle, celeryError } from '#core/execution/settle.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
-import { triageMessage, type TriageDecision, type TriageContext } from '#worker/runtime/receive.ts';
+import { triageMessage, type TriageDecision, type TriageContext } from '#worker/runtime/triage-message.ts';
 import type { BodyEnd, Performed } from './run-message.ts';
 
 /** A message as a worker takes it up. */

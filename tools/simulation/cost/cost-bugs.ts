@@ -1,7 +1,7 @@
-import { AttemptEventReader } from '#io/attempts/record-turns.ts';
-import { CostAggregator } from '#operator/cost/cost-folder.ts';
-import { CostWriter } from '#operator/cost/cost-writer.ts';
-import { AttemptEventBatcher } from '#worker/runtime/note-batches.ts';
+import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
+import { CostAggregator } from '#operator/reporting/cost/cost-aggregator.ts';
+import { CostWriter } from '#operator/reporting/cost/cost-writer.ts';
+import { AttemptEventBatcher } from '#worker/runtime/attempt-event-batcher.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import { replaced } from '../replaced.ts';

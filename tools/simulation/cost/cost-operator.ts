@@ -1,12 +1,12 @@
 import type { Log } from '#core/base/log.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { AttemptAggregator } from '#operator/attempts/attempt-folder.ts';
-import { AttemptClusterFacts } from '#operator/attempts/observed-attempts.ts';
+import { AttemptAggregator } from '#operator/reporting/attempts/attempt-aggregator.ts';
+import { AttemptClusterFacts } from '#operator/reporting/attempts/attempt-cluster-facts.ts';
 import type { OpenConnection } from '#operator/connections/connection-state.ts';
-import { openCosts } from '#operator/cost/open-costs.ts';
-import type { DepthChange } from '#operator/depths/depths.ts';
-import type { DepthReading } from '#operator/depths/depth-reading.ts';
+import { openCosts } from '#operator/reporting/cost/open-costs.ts';
+import type { DepthChange } from '#operator/maintenance/depths/depths.ts';
+import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
 import { openReflectors, type Reflectors } from '#operator/observed/reflectors.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { Actor } from '../kernel/actor.ts';

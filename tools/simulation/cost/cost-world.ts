@@ -1,6 +1,6 @@
 import { isoOf } from '#core/base/iso-date.ts';
 import { dayOf } from '#core/cost/cost-limits.ts';
-import { CostStore } from '#io/cost/kept-costs.ts';
+import { CostStore } from '#io/cost/cost-store.ts';
 import { Actor } from '../kernel/actor.ts';
 import { Chance } from '../kernel/chance.ts';
 import { Faults, type FaultKind } from '../kernel/faults.ts';

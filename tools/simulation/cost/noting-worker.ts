@@ -1,9 +1,9 @@
 import { encodeTaskId } from '#core/base/task-id.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { AttemptEventWriter, type AttemptEventWrite } from '#io/attempts/attempt-record.ts';
+import { AttemptEventWriter, type AttemptEventWrite } from '#io/attempts/attempt-event-writer.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
-import { AttemptEventReporter } from '#worker/runtime/attempt-notes.ts';
+import { AttemptEventReporter } from '#worker/runtime/attempt-events.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
 import type { Link } from '../kernel/link.ts';

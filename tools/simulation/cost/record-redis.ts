@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { writeAttemptEventsScript } from '#io/attempts/attempt-record.ts';
+import { writeAttemptEventsScript } from '#io/attempts/attempt-event-writer.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Link, Server } from '../kernel/link.ts';
 

@@ -1,5 +1,5 @@
 import type { Timers } from '#core/base/timers.ts';
-import type { Clock } from '#operator/runs/ports/run-ports.ts';
+import type { Clock } from '#operator/engine/ports/run-ports.ts';
 import type { Actor } from './actor.ts';
 import { TimedAgenda, type Agenda, type Happening } from './agenda.ts';
 import type { Chance } from './chance.ts';

@@ -1,5 +1,5 @@
 import type { KeyRules } from '#core/traffic/key-rules.ts';
-import type { DepthReader } from '#operator/depths/depth-reader.ts';
+import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
 import { MemoryCalls } from '../lines/memory-calls.ts';
 import { MemoryLines } from '../lines/memory-lines.ts';
 import { MemoryTurns } from '../lines/memory-turns.ts';

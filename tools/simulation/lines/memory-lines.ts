@@ -1,7 +1,7 @@
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { KeyRules } from '#core/traffic/key-rules.ts';
-import type { KeyQueuesReading } from '#io/brokers/key-lines/key-lines.ts';
+import type { KeyQueuesReading } from '#io/brokers/keyed-queues/key-queues.ts';
 import { inOrder, RANK, type Entry, type LineSurroundings } from './line-state.ts';
 import { MemoryCalls } from './memory-calls.ts';
 import { MemoryTurns, type Place } from './memory-turns.ts';
@@ -23,7 +23,7 @@ export interface Taker extends Pick<Place, 'worker' | 'tag'> {
 }
 
 /**
- * `open-lines.lua` for one queue, without a schedule, portions, families or second spellings of keys.
+ * `open-key-queues.lua` for one queue, without a schedule, portions, families or second spellings of keys.
  * `test/conformance/key-lines-twin.test.ts` compares the two.
  */
 export class MemoryLines {

@@ -16,7 +16,7 @@ export interface Place {
 
 const attemptOf = ({ id, retries }: Pick<Entry, 'id' | 'retries'>): string => `${id}.${retries}`;
 
-/** `turns.lua`, which explains the names. */
+/** `round-robin.lua`, which explains the names. */
 export class MemoryTurns {
   readonly #around: LineSurroundings;
   readonly #lines = new Map<string, Map<Entry, number>>();

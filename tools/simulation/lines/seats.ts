@@ -1,6 +1,6 @@
 import { inOrder } from './line-state.ts';
 
-/** The scores of keys in one of the sorted sets of `turns.lua`. */
+/** The scores of keys in one of the sorted sets of `round-robin.lua`. */
 export type Seats = Map<string, number>;
 
 export interface Seat {

@@ -1,7 +1,7 @@
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
-import { conditionEvaluatorOf } from '#core/workflow/decide/judge-conditions.ts';
+import { conditionEvaluatorOf } from '#core/workflow/decide/evaluate-conditions.ts';
 import { memberSlotOf } from '#core/workflow/state/layout.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 import { readSlot, type Slot } from '#core/workflow/state/slots.ts';

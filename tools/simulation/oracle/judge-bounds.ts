@@ -1,7 +1,7 @@
 import type { Plan } from '#core/canvas/plan.ts';
 import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
-import { mapInstancesOf, type MapInstance } from '#core/workflow/state/begun-map.ts';
-import { hasAborted } from '#core/workflow/state/given-up.ts';
+import { mapInstancesOf, type MapInstance } from '#core/workflow/state/map-instance.ts';
+import { hasAborted } from '#core/workflow/state/aborted.ts';
 import { forEachTaskSlot, slotOf } from '#core/workflow/state/layout.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { isInFlight, slotStateAt, type SlotState } from '#core/workflow/state/slots.ts';

@@ -1,8 +1,8 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
-import { mapInstanceAt } from '#core/workflow/state/begun-map.ts';
+import { mapInstanceAt } from '#core/workflow/state/map-instance.ts';
 import { decodeFailure } from '#core/workflow/state/failure.ts';
-import { hasAborted } from '#core/workflow/state/given-up.ts';
+import { hasAborted } from '#core/workflow/state/aborted.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import { isInFlight, type Slot } from '#core/workflow/state/slots.ts';
 import { ResultLost } from '#core/workflow/state/value-errors.ts';

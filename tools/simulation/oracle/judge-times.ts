@@ -1,4 +1,4 @@
-import type { RetainedText } from '#core/workflow/state/left-texts.ts';
+import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
 import { decodeFailure } from '#core/workflow/state/failure.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';

@@ -1,6 +1,6 @@
 import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
-import { inFlightOf, type DepthReading } from '#operator/depths/depth-reading.ts';
+import { inFlightOf, type DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { SimulatedPod } from '../pools/simulated-pod.ts';
 import { poolName } from '../pools/pool-objects.ts';

@@ -1,5 +1,5 @@
 import type { Plan } from '#core/canvas/plan.ts';
-import { mapInstanceAt } from '#core/workflow/state/begun-map.ts';
+import { mapInstanceAt } from '#core/workflow/state/map-instance.ts';
 import type { StepMember } from '#core/workflow/state/expanded-map.ts';
 import { hasEnded, type SlotState } from '#core/workflow/state/slots.ts';
 import type { Allowed } from './allowances.ts';

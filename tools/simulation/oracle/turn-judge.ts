@@ -2,7 +2,7 @@ import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts'
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import { decodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
-import { defaultPriority } from '#operator/runs/window/window.ts';
+import { defaultPriority } from '#operator/engine/backpressure/backpressure.ts';
 import type { Allowed } from './allowances.ts';
 import type { Coverage } from './coverage.ts';
 import type { Findings } from './findings.ts';

@@ -1,4 +1,4 @@
-import { PoolAutoscaler } from '#operator/controllers/worker-pool/scaling-memory.ts';
+import { PoolAutoscaler } from '#operator/controllers/worker-pool/pool-autoscaler.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import type { Swarm } from '../swarm.ts';
 import { replaced } from '../replaced.ts';

@@ -1,7 +1,7 @@
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
-import type { DepthReader } from '#operator/depths/depth-reader.ts';
-import type { DepthReading } from '#operator/depths/depth-reading.ts';
+import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
+import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
 import { StuckPools } from '#operator/observed/stuck-pools.ts';
 import { UnknownTasks } from '#worker/runtime/unknown-tasks.ts';
 import type { PlantedBug } from '../planted-bug.ts';

@@ -1,6 +1,6 @@
 import { MemoryTraffic } from '#io/brokers/memory/memory-traffic.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
-import type { DepthReader } from '#operator/depths/depth-reader.ts';
+import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import type { Swarm } from '../swarm.ts';
 import { replaced } from '../replaced.ts';

@@ -7,12 +7,12 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { Reflector } from '#io/kube/reflector.ts';
 import { resources, type Resource } from '#io/kube/resource.ts';
-import { patchStatus } from '#io/kube/status.ts';
+import { patchStatus } from '#io/kube/patch-status.ts';
 import { runController, type Controller } from '#operator/control/controller.ts';
 import { createCronWorkflowController } from '#operator/controllers/cron-workflow/cron-workflow-setup.ts';
 import type { ScheduleDeps } from '#operator/controllers/cron-workflow/schedule-deps.ts';
 import { isUnlisted, onListed } from '#operator/controllers/workflow/scheduled-runs.ts';
-import { allNamespaces } from '#operator/shares/share.ts';
+import { allNamespaces } from '#operator/partitions/partition.ts';
 import { linkedKubeClient, type LinkedKubeClientOptions } from '../servers/linked-kube-client.ts';
 
 export interface YearOperatorOptions extends LinkedKubeClientOptions {

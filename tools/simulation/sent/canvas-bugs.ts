@@ -1,6 +1,6 @@
-import { CanvasRunRegistry } from '#operator/objectless/objectless-runs.ts';
-import { RunningTimes } from '#operator/objectless/worked-times.ts';
-import { ClientIdResults } from '#operator/runs/given-ids/given-ends.ts';
+import { CanvasRunRegistry } from '#operator/sent-canvases/canvas-runs/canvas-run-registry.ts';
+import { RunningTimes } from '#operator/sent-canvases/canvas-runs/running-times.ts';
+import { ClientIdResults } from '#operator/engine/client-ids/client-id-results.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import { replaced } from '../replaced.ts';
 import { drivenWorlds } from './aimed-faults.ts';

@@ -1,5 +1,5 @@
 import type { CanvasBroker, WaitingMessage } from '#io/brokers/canvas-broker.ts';
-import type { CanvasRunStore } from '#io/objectless/objectless-store.ts';
+import type { CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import { MemoryObjectlessStore } from '../stores/memory-objectless-store.ts';
 import { MemoryRecordStore } from '../stores/memory-record-store.ts';

@@ -2,7 +2,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import type { CanvasRunRequest } from '#io/objectless/run-queries.ts';
+import type { CanvasRunRequest } from '#io/canvas-runs/run-queries.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';

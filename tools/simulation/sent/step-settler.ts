@@ -1,6 +1,6 @@
 // What a simulated worker does for a step of a worker-driven run. The product decides and performs it. Each call to a server
 // is a separate one, as in a Celery pool, so the worker can die between any two.
-import { eventTtlMs, eventTimes, type AttemptEvent } from '#core/attempts/attempt-note.ts';
+import { eventTtlMs, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
 import { entries } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
@@ -13,7 +13,7 @@ import { stepEndOf } from '#core/execution/settle-step.ts';
 import { canvasHeader, type ClaimVerdict, type StepClaim } from '#core/sent-canvases/step-claim.ts';
 import type { Delivery, Settlement } from '#io/brokers/broker.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
-import { applyEffects, type ApplyEffectsPorts } from '#worker/runtime/perform.ts';
+import { applyEffects, type ApplyEffectsPorts } from '#worker/runtime/apply-effects.ts';
 import type { Performed } from '../actors/run-message.ts';
 import type { WorkerSurroundings } from '../actors/worker-surroundings.ts';
 import type { Actor } from '../kernel/actor.ts';

@@ -1,5 +1,5 @@
 // Bugs in the claims of worker-driven runs, and in their takeover by the engine.
-import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { RunInspector } from '#operator/sent-canvases/run-inspector.ts';
 import { MemoryRecordStore } from '../stores/memory-record-store.ts';
 import type { PlantedBug } from '../planted-bug.ts';

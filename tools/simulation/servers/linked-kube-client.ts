@@ -1,6 +1,6 @@
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { errorOfResponse, KubeError } from '#io/kube/kube-error.ts';
-import type { PoolName } from '#io/kube/lanes.ts';
+import type { PoolName } from '#io/kube/connection-pools.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import { Link, type LinkOptions } from '../kernel/link.ts';
 import { refusal, type ApiAnswer } from './api-answer.ts';

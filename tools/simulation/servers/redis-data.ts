@@ -4,7 +4,7 @@ import type { Publication } from '#io/brokers/broker.ts';
 import type { NewPastRun } from '#io/history/redis/redis-history.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
-import { MemoryJoinCounter } from '#io/values/memory/memory-join-books.ts';
+import { MemoryJoinCounter } from '#io/values/memory/memory-join-counter.ts';
 import { MemoryInquiries } from '../stores/memory-inquiries.ts';
 import { MemoryObjectlessStore } from '../stores/memory-objectless-store.ts';
 import { FakeChords } from './fake-chords.ts';

@@ -1,5 +1,5 @@
 import { BrokerUnavailable, type Publication } from '#io/brokers/broker.ts';
-import type { TaskHolders } from '#io/brokers/census.ts';
+import type { TaskHolders } from '#io/brokers/task-holders.ts';
 import {
   ResultStoreUnavailable,
   type ResultSubscription,
@@ -12,7 +12,7 @@ import { RunStoreUnavailable, type BeginResponse, type RunKey, type RunStore } f
 import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
-import type { RunBroker, RunsCache } from '#operator/runs/ports/run-ports.ts';
+import type { RunBroker, RunsCache } from '#operator/engine/ports/run-ports.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { Link } from '../kernel/link.ts';

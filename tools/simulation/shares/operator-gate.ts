@@ -3,10 +3,10 @@ import type { Timers } from '#core/base/timers.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { Lease } from '#io/kube/lease.ts';
 import type { ObjectName } from '#io/kube/object.ts';
-import { leaseTimes, runLeaderElection } from '#operator/control/leader-gate.ts';
-import { runPartitioned } from '#operator/shares/divide-work.ts';
-import { LocalPartition, type WatchCache } from '#operator/shares/own-share.ts';
-import { allNamespaces, type Partition } from '#operator/shares/share.ts';
+import { leaseTimes, runLeaderElection } from '#operator/control/leader-election.ts';
+import { runPartitioned } from '#operator/partitions/run-partitioned.ts';
+import { LocalPartition, type WatchCache } from '#operator/partitions/local-partition.ts';
+import { allNamespaces, type Partition } from '#operator/partitions/partition.ts';
 import { ObjectCopy } from '../actors/object-copy.ts';
 import type { Division } from './division.ts';
 

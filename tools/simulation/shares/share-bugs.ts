@@ -1,6 +1,6 @@
-import { completeMoves, noPartitions } from '#core/shares/shares.ts';
+import { completeMoves, noPartitions } from '#core/partitions/partitions.ts';
 import { SharedLease } from '#io/kube/shared-lease.ts';
-import { partitionTimes } from '#operator/shares/hold-share.ts';
+import { partitionTimes } from '#operator/partitions/hold-partition.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 
 /** Bugs in how operators divide the namespaces. */

@@ -1,4 +1,4 @@
-import { partitionTimes } from '#operator/shares/hold-share.ts';
+import { partitionTimes } from '#operator/partitions/hold-partition.ts';
 import { LeaseLeadership, leaseName } from '../actors/lease-leadership.ts';
 import type { SimulatedOperator } from '../actors/simulated-operator.ts';
 import { Actor } from '../kernel/actor.ts';

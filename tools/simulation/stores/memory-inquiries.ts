@@ -1,4 +1,4 @@
-import type { TaskLocationStatus, TaskLocationReply, UnknownTask } from '#io/brokers/task-places.ts';
+import type { TaskLocationStatus, TaskLocationReply, UnknownTask } from '#io/brokers/task-locations.ts';
 
 /** How long questions are kept. */
 const ASKED_MS = 30_000;

@@ -1,5 +1,5 @@
 import { run48Of } from '#core/base/task-id.ts';
-import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import {
   trimBatchSize,
   endListOf,
@@ -12,9 +12,9 @@ import {
   type CanvasRunList,
   type CanvasRunRetention,
   type ListedCanvasRun,
-} from '#io/objectless/objectless-store.ts';
-import { oldestFirst, type CanvasRunRequest, type RunListQuery } from '#io/objectless/run-queries.ts';
-import { headText, parseCanvasRun, specText } from '#io/objectless/objectless-text.ts';
+} from '#io/canvas-runs/canvas-run-store.ts';
+import { oldestFirst, type CanvasRunRequest, type RunListQuery } from '#io/canvas-runs/run-queries.ts';
+import { headText, parseCanvasRun, specText } from '#io/canvas-runs/canvas-run-codec.ts';
 import { MemoryRecordStore, type RecordSurroundings } from './memory-record-store.ts';
 import { findEntry, removeEntry } from './record-data.ts';
 import { noObjectlessData, type Entry } from './objectless-data.ts';

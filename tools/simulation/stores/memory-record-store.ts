@@ -4,7 +4,7 @@ import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
 import { isRecordComplete, type RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
-import { oldestFirst, type CanvasRunRequest, type RunListCursor } from '#io/objectless/run-queries.ts';
+import { oldestFirst, type CanvasRunRequest, type RunListCursor } from '#io/canvas-runs/run-queries.ts';
 import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '#io/sent-canvases/record-store.ts';
 import type {
   AddVerdict,

@@ -1,4 +1,4 @@
-import type { PendingRunRequest, CanvasRunList } from '#io/objectless/objectless-store.ts';
+import type { PendingRunRequest, CanvasRunList } from '#io/canvas-runs/canvas-run-store.ts';
 import { noRecordData, type RecordData } from './record-data.ts';
 
 export interface Entry {

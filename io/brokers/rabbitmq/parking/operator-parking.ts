@@ -4,7 +4,7 @@ import { processTimers } from '../../../process-timers.ts';
 import type { BrokerDepths, KeyQueuesDepth } from '../../broker-depths.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import type { OperatorBroker } from '../../operator-broker.ts';
-import { withBrokerErrors } from '../../redis/answered.ts';
+import { withBrokerErrors } from '../../redis/broker-errors.ts';
 import type { AmqpTransport } from '../amqp-transport.ts';
 import type { QueueCounts } from '../queue-counter.ts';
 import { QueueParker } from './queue-parker.ts';

@@ -3,8 +3,8 @@
 import { processTimers, abortableSleep } from '../../../process-timers.ts';
 import { isForbidden } from '../amqp-failure.ts';
 import type { AmqpDelivery, AmqpTransport } from '../amqp-transport.ts';
-import type { QueueReader } from '../queue-tap.ts';
-import { ParkingBuffer, type ParkingState, type ParkingBufferOptions, type ParkerPresence } from './park-messages.ts';
+import type { QueueReader } from '../queue-reader.ts';
+import { ParkingBuffer, type ParkingState, type ParkingBufferOptions, type ParkerPresence } from './parking-buffer.ts';
 
 /** How long a parker's lock on the queue lasts after its last script call. */
 const LOCK_TTL_MS = 5_000;

@@ -9,9 +9,9 @@ import { redisScript } from '../../../redis/redis-script.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import { unparkLua } from '../../lua-scripts.ts';
 import { messagePriority } from '../../message-text.ts';
-import { withBrokerErrors } from '../../redis/answered.ts';
-import { callOf } from '../held-messages/call-of.ts';
-import type { SenderPorts } from '../sure-sender.ts';
+import { withBrokerErrors } from '../../redis/broker-errors.ts';
+import { callOf } from '../in-flight/call-identity.ts';
+import type { SenderPorts } from '../reliable-sender.ts';
 
 const unpark = redisScript(unparkLua);
 const endings = queueKeySuffixes([prioritySeparator]);

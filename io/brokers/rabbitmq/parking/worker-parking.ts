@@ -1,7 +1,7 @@
 // A worker's side of keyed queues on RabbitMQ. The worker must not run their messages straight from RabbitMQ, so this
 // takes those queues out of its feed. While nobody else does, it also parks their messages in the per-key queues in
 // Redis.
-import type { KeyedQueueParking } from '../../redis/held-messages/take-messages.ts';
+import type { KeyedQueueParking } from '../../redis/in-flight/redis-claims.ts';
 import type { AmqpFeed } from '../amqp-transport.ts';
 import { QueueParker, type QueueParkerOptions } from './queue-parker.ts';
 

@@ -7,7 +7,7 @@
 -- - dead: (queue, number of dead letters) for each queue that has any.
 -- - lines: (queue, `KeyQueuesDepth` as JSON) for each queue that has per-key queues.
 
---include ../../key-lines/open-lines.lua
+--include ../../keyed-queues/open-key-queues.lua
 
 local linedQueues, isLined = redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY'), {}
 for _, queue in ipairs(linedQueues) do isLined[queue] = true end

@@ -33,7 +33,7 @@ local function anyOf(keys)
 end
 
 --include queues.lua
---include held.lua
+--include in-flight.lua
 --include pods.lua
 
 -- Adds these fields to the reply:

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../../broker-keys.ts';
 import type { Drop } from '../../waiting-search.ts';
-import { withBrokerErrors } from '../answered.ts';
+import { withBrokerErrors } from '../broker-errors.ts';
 
 interface RedisLocation {
   readonly client: Redis;

@@ -4,7 +4,7 @@ import { prioritySeparator } from '#core/celery/queue-key.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import { BrokerUnavailable } from '../../broker.ts';
 import type { OtherQueues } from '../../queue-contents.ts';
-import { withBrokerErrors } from '../answered.ts';
+import { withBrokerErrors } from '../broker-errors.ts';
 import type { QueueListsOptions } from '../queue-lists.ts';
 import { contentsOnRedis } from '../redis-contents.ts';
 

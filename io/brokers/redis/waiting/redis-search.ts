@@ -10,7 +10,7 @@ import type { ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { scheduleFunctionsLua, searchParkedLua, searchQueueLua, searchScheduleLua } from '../../lua-scripts.ts';
 import type { FoundMessage, WaitingSearchOptions, SearchPosition, SearchStep, WaitingSearch } from '../../waiting-search.ts';
-import { withBrokerErrors } from '../answered.ts';
+import { withBrokerErrors } from '../broker-errors.ts';
 import { dropNamed } from './drops.ts';
 
 const searchQueue = redisScript(searchQueueLua);

@@ -5,7 +5,7 @@
 -- Returns the next cursor, and nothing more if the message was not located yet. Otherwise it also returns how many
 -- messages of the list and of the queue precede the page, the summaries, the wanted messages, how many could not be
 -- dropped, and 1 at the end of the list.
---include answer.lua
+--include search-reply.lua
 local list, passed, anchor = KEYS[1], tonumber(ARGV[3]), ARGV[4]
 local length = redis.call('LLEN', list)
 local function nth(number) return redis.call('LINDEX', list, -math.max(1, math.min(number, length))) or '' end

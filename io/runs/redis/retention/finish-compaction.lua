@@ -7,7 +7,7 @@ if ARGV[5] == '1' then
   redis.call('UNLINK', kept)
   redis.call('HSET', head, 'final', '1')
 end
--- A tombstone is the record of a worker-driven run with only the field `owner` (`io/objectless/redis/write.lua`).
+-- A tombstone is the record of a worker-driven run with only the field `owner` (`io/canvas-runs/redis/write.lua`).
 if ARGV[6] ~= '' and redis.call('HLEN', ARGV[6]) == 1 and redis.call('TTL', ARGV[6]) > TOMBSTONE_SECONDS then
   redis.call('EXPIRE', ARGV[6], TOMBSTONE_SECONDS)
 end

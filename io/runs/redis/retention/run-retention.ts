@@ -16,8 +16,8 @@ import {
 import * as lua from '../../../brokers/lua-scripts.ts';
 import { historyKeys } from '../../../history/redis/history-keys.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../../redis/redis-script.ts';
-import { joinCountsKey } from '../../../values/redis/redis-join-books.ts';
-import { valueRunsKey } from '../../../values/redis/value-books.ts';
+import { joinCountsKey } from '../../../values/redis/redis-join-counter.ts';
+import { valueRunsKey } from '../../../values/redis/value-index.ts';
 import { endedRunTtlSeconds, RunKeys } from '../../run-keys.ts';
 import { readSlots } from '../read-slots.ts';
 import { releaseReferences } from './references.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Invocation } from '#cli/kubectl/call.ts';
+import type { Invocation } from '#cli/kubectl/invocation.ts';
 import { handleDeadLetters } from '#cli/kubectl/fleet/dead-letters.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LogBuffer } from '#cli/kubectl/logs/held-lines.ts';
+import { LogBuffer } from '#cli/kubectl/logs/log-buffer.ts';
 
 test('of too many held lines the oldest go, and that is known', () => {
   const shown: string[] = [];

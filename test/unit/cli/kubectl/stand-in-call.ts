@@ -1,5 +1,5 @@
-import type { Invocation, CommandHandler } from '#cli/kubectl/call.ts';
-import { formatCommandError } from '#cli/kubectl/failure-text.ts';
+import type { Invocation, CommandHandler } from '#cli/kubectl/invocation.ts';
+import { formatCommandError } from '#cli/kubectl/format-error.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 

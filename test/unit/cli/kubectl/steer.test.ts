@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Invocation, CommandHandler } from '#cli/kubectl/call.ts';
-import { cancelRuns, retryRuns, suspendObjects } from '#cli/kubectl/runs/steer.ts';
+import type { Invocation, CommandHandler } from '#cli/kubectl/invocation.ts';
+import { cancelRuns, retryRuns, suspendObjects } from '#cli/kubectl/runs/control-commands.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { performed } from './stand-in-call.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Invocation } from '#cli/kubectl/call.ts';
+import type { Invocation } from '#cli/kubectl/invocation.ts';
 import { showResult } from '#cli/kubectl/runs/result.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import { KubeError } from '#io/kube/kube-error.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import type { Invocation } from '#cli/kubectl/call.ts';
+import type { Invocation } from '#cli/kubectl/invocation.ts';
 import { submitRun } from '#cli/kubectl/runs/submit.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { performed } from './stand-in-call.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { TaskLogParser } from '#cli/kubectl/logs/task-lines.ts';
+import { TaskLogParser } from '#cli/kubectl/logs/task-log-parser.ts';
 
 const run = '0123456789ab';
 const idOf = (step: number, of = run): string =>

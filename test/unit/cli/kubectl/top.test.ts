@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Invocation } from '#cli/kubectl/call.ts';
+import type { Invocation } from '#cli/kubectl/invocation.ts';
 import { showTop } from '#cli/kubectl/fleet/top.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 

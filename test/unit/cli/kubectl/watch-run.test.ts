@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import type { Invocation } from '#cli/kubectl/call.ts';
+import type { Invocation } from '#cli/kubectl/invocation.ts';
 import { watchRun } from '#cli/kubectl/runs/watch-run.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 

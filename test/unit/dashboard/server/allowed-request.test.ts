@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { checkAllowlist, canonicalPath, patchViolationOf } from '../../../../dashboard/server/kube/allowed-request.ts';
+import { checkAllowlist, canonicalPath, patchViolationOf } from '../../../../dashboard/server/kube/allowlist.ts';
 
 const shop = '/apis/arpeggio.dev/v1alpha1/namespaces/shop';
 const data = '/apis/data.arpeggio.dev/v1alpha1/namespaces/shop';

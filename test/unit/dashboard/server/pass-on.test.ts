@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
 import { fixedCredentials } from '#io/kube/credentials.ts';
 import { Forwarder } from '#io/kube/forwarder.ts';
-import { proxyToKubernetes } from '../../../../dashboard/server/kube/pass-on.ts';
+import { proxyToKubernetes } from '../../../../dashboard/server/kube/proxy.ts';
 
 const closing: (() => Promise<unknown>)[] = [];
 afterEach(async () => {

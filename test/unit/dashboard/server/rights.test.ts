@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
-import { Authorizer } from '../../../../dashboard/server/callers/rights.ts';
+import { Authorizer } from '../../../../dashboard/server/callers/authorizer.ts';
 import { sessionOf } from '../../../../dashboard/server/serving/session.ts';
 
 const caller = { user: 'ann', uid: '', groups: [], extra: {} };

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { KubeError } from '#io/kube/kube-error.ts';
 import type { RowChange } from '../../../../dashboard/server/changes/cluster-rows.ts';
 import { RowStream, type RowStreamOptions } from '../../../../dashboard/server/changes/row-stream.ts';
-import type { CachedRow } from '../../../../dashboard/server/rows/rows-of-cluster.ts';
+import type { CachedRow } from '../../../../dashboard/server/rows/topic-reflectors.ts';
 import type { Change } from '../../../../dashboard/messages.ts';
 import { HandClock, settle } from '../../../support/hand-clock.ts';
 

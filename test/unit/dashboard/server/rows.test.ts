@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { queueHealth } from '../../../../dashboard/page/rows/causes.ts';
+import { queueHealth } from '../../../../dashboard/page/rows/queue-pool-health.ts';
 import { runCategoryOf } from '../../../../dashboard/page/rows/workflow-filter.ts';
 import { poolRow } from '../../../../dashboard/server/rows/pool-row.ts';
 import { queueRow } from '../../../../dashboard/server/rows/queue-row.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
-import { Authenticator } from '../../../../dashboard/server/callers/sign-in.ts';
+import { Authenticator } from '../../../../dashboard/server/callers/authenticator.ts';
 
 /** An API server that knows the tokens in `good`, and counts what it is asked. */
 function signInAt(good: ReadonlySet<string>) {

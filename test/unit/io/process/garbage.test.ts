@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 
-const source = new URL('../../../../io/process/garbage.ts', import.meta.url).href;
+const source = new URL('../../../../io/process/force-gc.ts', import.meta.url).href;
 
 /** The size of the heap in MB before and after, in a process that has made garbage. */
 async function heapSizes(): Promise<readonly [before: number, after: number]> {

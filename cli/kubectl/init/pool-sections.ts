@@ -1,0 +1,121 @@
+// Builds the spec of the WorkerPool that `kubectl arpeggio init` generates for a Celery app, as sections of fields with
+// explanatory comments.
+import { defined } from '#core/base/defined.ts';
+import { celeryVariables } from '#core/resources/celery-worker.ts';
+import type { AppDescription } from './app-description.ts';
+import { beatSection } from './beat-section.ts';
+import type { SpecSection } from './commented-yaml.ts';
+import type { InitOptions } from './init-options.ts';
+
+/** The description of an app, and how Python was started in its image. */
+export interface InspectedApp {
+  readonly app: AppDescription;
+  readonly python: readonly string[];
+  readonly usesEntrypoint: boolean;
+  /** Why Python did not start through the image's ENTRYPOINT. */
+  readonly entrypointFailure?: string | undefined;
+}
+
+/** Maps the module names of Celery's execution pools to their values in `celery.pool`. */
+const pools: Readonly<Record<string, string>> = {
+  threads: 'threads',
+  thread: 'threads',
+  gevent: 'gevent',
+  eventlet: 'eventlet',
+  solo: 'solo',
+};
+const defaultConcurrency = 2;
+const defaultMaxReplicas = 4;
+// These comments ask the user about what the image does not reveal: how its worker is started, and what the app's
+// clients do.
+const workerOptionsComment =
+  'CHOOSE: the options of your celery worker are not known here. If it has -P gevent, eventlet, threads or solo, write that as pool into celery. Without it, the pool runs prefork.';
+const customStartComment =
+  'CHOOSE: if a program of the app starts your worker, and not celery -A, app must name a module that prepares the same.';
+const workerPingComment = 'If the app looks for a worker before it sends a task (inspect, ping), add minReplicas: 1.';
+
+/** Returns the spec of a pool that serves these TaskQueues. */
+export function poolSections(queues: readonly string[], found: InspectedApp, options: InitOptions): readonly SpecSection[] {
+  const { app } = found;
+  const { image, env: _, ...pod } = options.pod;
+  const pool = Object.hasOwn(pools, app.pool) ? pools[app.pool] : undefined;
+  const command = commandOf(found);
+  const kept = keepValuesOf(found);
+  const { beat, comments: aboutBeat } = beatSection(app);
+  const separatePoolsComment = 'CHOOSE: queues that need other nodes or another size belong in pools of their own: --pool-per-queue.';
+  return [
+    { comments: queues.length > 1 ? [separatePoolsComment] : [], fields: { queues, runtime: 'Celery', image } },
+    {
+      comments: [
+        ...kept.map((each) => keepComments[each]),
+        ...entrypointComments(found),
+        ...(pool === undefined ? [workerOptionsComment] : []),
+        customStartComment,
+        ...aboutBeat,
+      ],
+      fields: {
+        celery: { app: options.app, ...defined({ pool, command, keep: kept.length === 0 ? undefined : kept, beat }) },
+      },
+    },
+    { fields: pod },
+    envSection(options, kept.includes('ResultBackend')),
+    {
+      comments: [
+        'CHOOSE: how many tasks one pod runs at once, and how many pods there may be. Without work there is none.',
+        workerPingComment,
+      ],
+      fields: {
+        concurrency: pool === 'solo' ? 1 : (app.concurrency ?? defaultConcurrency),
+        autoscaling: { maxReplicas: defaultMaxReplicas },
+      },
+    },
+    { comments: ['CHOOSE: what one pod needs, such as', 'resources: { requests: { cpu: 500m, memory: 512Mi } }'] },
+    {
+      comments:
+        app.gpuModules.length === 0
+          ? []
+          : [
+              `CHOOSE: the app imports ${app.gpuModules.join(' and ')}. If these tasks need a GPU, add`,
+              'accelerator: { count: 1 }',
+            ],
+    },
+  ];
+}
+
+/** The startup probe runs without the ENTRYPOINT, so it would not find a virtualenv that the ENTRYPOINT activates. */
+function commandOf({ app, python, usesEntrypoint }: InspectedApp): readonly string[] | undefined {
+  if (usesEntrypoint && python.length === 1 && app.virtualenvPython !== null) return [app.virtualenvPython];
+  return python.join() === 'python' ? undefined : python;
+}
+
+const keepComments = {
+  ResultBackend: "ResultBackend: results stay in the app's own store, where its clients look for them.",
+  Entrypoint: "Entrypoint: the image's ENTRYPOINT, if it has one, runs before each worker.",
+  Home: "Home: Python finds its packages through the image's HOME.",
+} as const;
+
+export function keepValuesOf({ app, usesEntrypoint }: InspectedApp): readonly (keyof typeof keepComments)[] {
+  const hasOwnStore = !['', 'disabled', 'redis', 'rediss', 'sentinel'].includes(app.resultStore);
+  const needed = { ResultBackend: hasOwnStore, Entrypoint: usesEntrypoint, Home: app.needsHome };
+  return (['ResultBackend', 'Entrypoint', 'Home'] as const).filter((each) => needed[each]);
+}
+
+function entrypointComments({ entrypointFailure }: InspectedApp): readonly string[] {
+  if (entrypointFailure === undefined) return [];
+  return [
+    `CHOOSE: the image's ENTRYPOINT did not hand over to Python (${entrypointFailure}), so the pool skips it. If the workers need it, give it what it lacks or end it with exec "$@", and run init again.`,
+  ];
+}
+
+/** Omits the variables that a pool sets itself, because it rejects them in `env`. */
+function envSection({ pod: { env = [] } }: InitOptions, keepsResults: boolean): SpecSection {
+  const poolVariables = [...celeryVariables, 'REMAP_SIGTERM'].filter(
+    (name) => !keepsResults || name !== 'CELERY_RESULT_BACKEND',
+  );
+  const dropped = env.map(({ name }) => name).filter((name) => poolVariables.includes(name));
+  const kept = env.filter(({ name }) => !dropped.includes(name));
+  return {
+    comments: dropped.length === 0 ? [] : [`The pool sets ${dropped.join(', ')} itself.`],
+    fields: { env: kept.length === 0 ? undefined : kept },
+  };
+}

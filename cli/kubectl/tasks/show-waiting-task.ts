@@ -1,0 +1,104 @@
+// The part of `kubectl arpeggio tasks show ID` for a task that has no recorded attempt, or that waits for another one.
+// Prints its position in the queue, or else its stored result.
+import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
+import { plainLine } from '#core/base/plain-text.ts';
+import { aheadText, numberText, parkedText, positionText, waitText } from '#core/queue-contents/waiting/waiting-messages.ts';
+import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
+import { taskNotFoundText } from '#core/why/why-unqueued-task.ts';
+import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
+import type { KubeObject } from '#io/kube/object.ts';
+import { readObject } from '#io/kube/verbs.ts';
+import { Unusable } from '../../exit-code.ts';
+import type { Invocation } from '../invocation.ts';
+import { pluginExitCodes } from '../plugin-exit-codes.ts';
+import { printObjects } from '../print-objects.ts';
+import { dataResources } from '../runs/read-run.ts';
+import { findWaitingTask, type WaitingTask } from './find-waiting.ts';
+import { taskViews } from './task-views.ts';
+
+type Details = Readonly<Record<string, string | undefined>>;
+
+/**
+ * Shows a task that has no recorded attempt. `unavailable` is the error, if any, that prevented a complete read of the
+ * attempt records.
+ */
+export async function showTaskWithoutAttempt(call: Invocation, id: string, unavailable?: KubeError): Promise<number> {
+  const waiting = await findWaitingTask(call, id);
+  if (typeof waiting === 'object') {
+    if (!printObjects(call, taskViews.waiting.resource, { objects: [waiting], isOne: true }))
+      print(call, waitingTaskDetails(waiting));
+    return pluginExitCodes.Succeeded;
+  }
+  if (unavailable !== undefined) throw waiting === undefined ? unavailable : new Unusable(waiting);
+  const result = await readTaskResultObject(call, id);
+  if (result === undefined)
+    throw new Unusable(`no task ${id} is recorded in namespace ${call.cluster.namespace}; ${waiting ?? taskNotFoundText}`);
+  const { state, error, workflow, doneTime } = result;
+  if (!printObjects(call, dataResources.taskResults, { objects: [result], isOne: true }))
+    print(call, { Id: id, State: state, Error: error, Workflow: workflow, Ended: doneTime });
+  call.terminal.err(
+    `this is its stored result; no attempt is recorded${waiting === undefined ? '' : `, and ${waiting}`}\n`,
+  );
+  return pluginExitCodes.Succeeded;
+}
+
+/**
+ * Returns a 503 error as a value, and rethrows any other. One unavailable connection must not hide a task that waits on
+ * another connection.
+ */
+export function catchUnavailable(error: unknown): KubeError {
+  if (isKubeError(error) && error.status === 503) return error;
+  throw error;
+}
+
+/** Prints where a task is waiting if its last attempt was retried, lost or requeued. */
+export async function printNextAttempt(call: Invocation, { state, taskId }: TaskAttempt): Promise<void> {
+  if (!['Retried', 'Lost', 'Requeued'].includes(state)) return;
+  const waiting = await findWaitingTask(call, taskId);
+  if (typeof waiting === 'object') print(call, { Next: positionText(waiting) });
+  else if ((await readTaskResultObject(call, taskId))?.state === 'REVOKED') print(call, { Next: 'none, it is REVOKED' });
+}
+
+export async function readTaskResultObject(
+  { cluster }: Invocation,
+  name: string,
+): Promise<(TaskResultFields & KubeObject) | undefined> {
+  const { client, namespace } = cluster;
+  return readObject<TaskResultFields & KubeObject>(client, dataResources.taskResults, { namespace, name }).catch(
+    (error: unknown) => {
+      if (!isKubeError(error, 'Forbidden')) catchUnavailable(error);
+      return undefined;
+    },
+  );
+}
+
+function waitingTaskDetails(waiting: WaitingTask): Details {
+  const { task, taskId, workflow, queue, scheduled, eta, expires, parked } = waiting;
+  return {
+    ...{
+      Task: task,
+      Id: taskId,
+      State: scheduled === true ? 'Scheduled' : 'Waiting',
+      Workflow: workflow,
+      Queue: waiting.stray === undefined ? queue : `${queue}, which has no TaskQueue`,
+    },
+    ...(parked === undefined ? positionDetails(waiting) : { Waits: parkedText(parked) }),
+    ...{ Eta: eta, Expires: expires, Args: waiting.args, Kwargs: waiting.kwargs },
+  };
+}
+
+function positionDetails(waiting: WaitingTask): Details {
+  const { taskId, queue, position, scheduled, expectedWaitSeconds: seconds } = waiting;
+  return {
+    ...{ Place: scheduled === true ? undefined : numberText(position), Ahead: aheadText(waiting) },
+    Begins:
+      seconds === undefined
+        ? `not known; kubectl arpeggio why ${waiting.stray === undefined ? `queue/${queue}` : `task/${taskId}`} -n ${waiting.metadata.namespace} says what holds it`
+        : `in ${waitText(seconds)}, at the pace of the last minute`,
+  };
+}
+
+function print({ terminal }: Invocation, facts: Details): void {
+  for (const [title, value] of Object.entries(facts))
+    if (value !== undefined) terminal.out(`${`${title}:`.padEnd(10)}${plainLine(value)}\n`);
+}

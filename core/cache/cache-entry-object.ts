@@ -1,0 +1,46 @@
+// Presents an entry of the result cache as a Kubernetes-style CacheEntry object with table columns, for the data API
+// and `kubectl get`.
+import { defined } from '#core/base/defined.ts';
+import { isoOf } from '#core/base/iso-date.ts';
+import { apiObject, type ApiObject } from '#core/queue-contents/api-object.ts';
+import { markLength } from '#core/queue-contents/entry-name.ts';
+import { ageText, type Column } from '#core/queue-contents/table.ts';
+import type { CacheEntryFields } from '#core/resources/queue-contents/cache-entry.ts';
+import type { CacheEntryMetadata } from './cache-entry.ts';
+import { formatOriginImages } from './entry-images.ts';
+
+export type CacheEntryObject = ApiObject<'CacheEntry'> & CacheEntryFields;
+
+/** Builds the API object for an entry. It exposes neither the arguments nor the result. */
+export function toCacheEntryObject(entry: CacheEntryMetadata, namespace: string): CacheEntryObject {
+  const { key, origin, storedAtMs, expiresAtMs, bytes, largeBytes } = entry;
+  const { task, version, workflow } = origin;
+  const { metadata, ...type } = apiObject('CacheEntry', {
+    ...{ namespace, labels: { task, workflow }, createdAt: isoOf(storedAtMs) },
+    place: { queue: '', mark: key.slice(0, markLength) },
+  });
+  return {
+    ...{ ...type, metadata: { ...metadata, name: key }, task, version, workflow, bytes },
+    expiresAt: isoOf(expiresAtMs).replace(/[.+].*$/, 'Z'),
+    ...defined({ image: formatOriginImages(origin) }),
+    ...(largeBytes === 0 ? {} : { largeBytes }),
+  };
+}
+
+export const cacheEntryColumns: readonly Column<CacheEntryObject>[] = [
+  { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
+  { name: 'Version', description: 'Its cache.version.', cell: ({ version }) => version },
+  { name: 'Workflow', description: 'Where it ran.', cell: ({ workflow }) => workflow },
+  {
+    name: 'Bytes',
+    type: 'integer',
+    description: 'Its size, with its large value.',
+    cell: ({ bytes, largeBytes = 0 }) => bytes + largeBytes,
+  },
+  { name: 'Expires', description: 'When it goes at the latest.', cell: ({ expiresAt }) => expiresAt },
+  {
+    name: 'Age',
+    description: 'How long ago it was stored.',
+    cell: ({ metadata }, nowMs) => ageText(metadata.creationTimestamp ?? undefined, nowMs),
+  },
+];

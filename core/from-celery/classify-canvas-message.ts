@@ -1,0 +1,133 @@
+// Decides what the operator does with a message from a canvas queue: run the canvas that it carries, start a
+// WorkflowTemplate, or reject it with a result that the Celery client sees.
+import { defined } from '#core/base/defined.ts';
+import { JsonPart, parseLosslessJson } from '#core/base/json-part.ts';
+import { arrayOf, objectOf } from '#core/base/json-span.ts';
+import { parseJson, stringifyJson } from '#core/base/json-text.ts';
+import { msOf } from '#core/base/iso-date.ts';
+import { utf8Length } from '#core/base/utf8-length.ts';
+import type { Canvas } from '#core/canvas/element.ts';
+import type { SentRun, TemplateCaller } from '#core/canvas/sent-options.ts';
+import { isClientHeader } from '#core/celery/client-headers.ts';
+import { celeryException, type CeleryException } from '#core/celery/exception.ts';
+import type { TaskMessage } from '#core/celery/task-message.ts';
+import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import { readRunArguments } from './run-arguments.ts';
+import { headerSizeCheck } from './message-options.ts';
+import { templateCallOf } from './template-call.ts';
+import { translateCanvas, type TranslateOptions, type Translation } from './translate-canvas.ts';
+import { Untranslatable } from './untranslatable.ts';
+import type { Fields } from './wire-signature.ts';
+
+/** The task name under which Celery clients send canvases. No worker implements it. */
+export const runTask = 'arpeggio.run';
+
+/** `End` rejects the message: the status and exception are stored under its id. */
+export type CanvasVerdict =
+  | { readonly verdict: 'Run'; readonly canvas: Canvas; readonly translation: Translation }
+  | { readonly verdict: 'Template'; readonly call: TemplateCall; readonly caller: TemplateCaller }
+  | { readonly verdict: 'End'; readonly status: 'FAILURE' | 'REVOKED'; readonly exception: CeleryException };
+
+export interface CanvasContext extends Pick<TranslateOptions, 'taskQueueOf' | 'declaredOf' | 'servesHighestFirst'> {
+  readonly nowMs: number;
+  /** See `BrokerTraits`. Default: no limit. */
+  readonly maxHeaderBytes?: number;
+}
+
+export function classifyCanvasMessage(message: TaskMessage, { nowMs, ...context }: CanvasContext): CanvasVerdict {
+  const { task, expires } = message;
+  if (task !== runTask) return ended('FAILURE', celeryException('NotRegistered', task));
+  if (expires !== null && msOf(expires) <= nowMs)
+    return ended('REVOKED', celeryException('TaskRevokedError', 'expired'));
+  const args = JsonPart.of(message.argsText).items() ?? [];
+  const misuse = misuseOf(message, args);
+  if (misuse !== undefined) return refused(`${misuse}; write send_task('${runTask}', [canvas])`);
+  const [name] = /^\s*\[\s*"/.test(message.argsText) ? (parseJson(message.argsText) as string[]) : [];
+  return name === undefined
+    ? classifyCanvas(message, args[0], { nowMs, ...context })
+    : classifyTemplateCall(name, message, { nowMs, ...context });
+}
+
+/** The caller's headers are stored in an annotation, and all annotations of an object are limited to 256 KiB. */
+const maxCallerHeaderBytes = 64 * 1024;
+
+function classifyTemplateCall(name: string, message: TaskMessage, { nowMs, maxHeaderBytes }: CanvasContext): CanvasVerdict {
+  const call = templateCallOf(name, message, nowMs);
+  if (!call.ok) return refused(call.error);
+  const { headers } = sentRunOf(message, false);
+  const maxBytes = Math.min(maxHeaderBytes ?? Infinity, maxCallerHeaderBytes);
+  if (utf8Length(JSON.stringify(headers ?? {})) > maxBytes)
+    return refused(`the call has more than ${maxBytes} bytes of headers and stamps; pass them as parameters`);
+  return { verdict: 'Template', call: call.value, caller: defined({ headers }) };
+}
+
+function classifyCanvas(
+  message: TaskMessage,
+  canvas: JsonPart | string | undefined,
+  { nowMs, ...context }: CanvasContext,
+): CanvasVerdict {
+  const { eta, embed } = message;
+  const { as_celery: asCelery, finally: last, ...run } = parseLosslessJson(message.kwargsText) as Fields;
+  const options = new Map([
+    ['link', arrayOf(embed.callbacks)],
+    ['link_error', arrayOf(embed.errbacks)],
+  ]);
+  if (eta !== null && msOf(eta) > nowMs) options.set('eta', stringifyJson(eta));
+  return translated(canvas ?? '', sentRunOf(message, asCelery === true), {
+    ...{ ...context, run, options: objectOf(options) },
+    finally: last === undefined ? undefined : JsonPart.of(message.kwargsText).fields()?.get('finally'),
+    // `arpeggio_celery` has already applied the app's router.
+    ...(asCelery === true ? { asCelery, declaredOf: () => ({}) } : {}),
+  });
+}
+
+function sentRunOf({ id, rootId, parentId, headers, stamps, stampedHeaders }: TaskMessage, asCelery: boolean): SentRun {
+  const clientHeaders = [...headers].filter(([name]) => isClientHeader(name));
+  if (stamps !== '{}') clientHeaders.push(['stamped_headers', stampedHeaders], ['stamps', stamps]);
+  return {
+    id,
+    ...defined({ rootId: rootId === id ? undefined : rootId || undefined, parentId: parentId || undefined }),
+    ...(clientHeaders.length === 0 ? {} : { headers: Object.fromEntries(clientHeaders) }),
+    ...(asCelery ? { asCelery } : {}),
+  };
+}
+
+function misuseOf({ embed, group }: TaskMessage, args: readonly unknown[]): string | undefined {
+  if (embed.chain.length > 0 || embed.chord !== undefined || group !== null)
+    return `${runTask} is part of a canvas of Celery's own, which has to be sent as a whole`;
+  return args.length === 1 ? undefined : `${runTask} takes one canvas and was given ${args.length} arguments`;
+}
+
+function ended(status: 'FAILURE' | 'REVOKED', exception: CeleryException): CanvasVerdict {
+  return { verdict: 'End', status, exception };
+}
+
+function translated(
+  canvas: JsonPart | string,
+  sent: SentRun,
+  options: TranslateOptions & Pick<CanvasContext, 'maxHeaderBytes'>,
+): CanvasVerdict {
+  try {
+    const checkHeaders = headerSizeCheck(options.maxHeaderBytes ?? Infinity, sent.headers);
+    const result = translateCanvas(canvas, {
+      ...options,
+      checkHeaders,
+      run: readRunArguments(options.run ?? {}),
+    });
+    if (!result.ok) return refused(result.error);
+    const { root, finally: last } = result.value;
+    return { verdict: 'Run', canvas: { root, finally: last, sent }, translation: result.value };
+  } catch (error) {
+    if (error instanceof Untranslatable) return refused(error.message);
+    throw error;
+  }
+}
+
+function refused(reason: string): CanvasVerdict {
+  return ended('FAILURE', canvasError(reason));
+}
+
+/** The exception for a canvas that cannot be translated. Celery clients create the class dynamically. */
+export function canvasError(reason: string): CeleryException {
+  return { type: 'CanvasError', module: 'arpeggio', messageText: stringifyJson([reason]) };
+}

@@ -1,0 +1,75 @@
+// Evaluates the CEL `when` conditions of a run's elements against the results and states of the steps that ended before
+// them.
+import type { JsonText } from '#core/base/json-text.ts';
+import { limits } from '#core/base/limits.ts';
+import { evaluateCondition } from '#core/expressions/condition.ts';
+import type { Plan } from '#core/canvas/plan.ts';
+import { hasReference } from '#core/celery/large-value.ts';
+import { isDone } from '../evaluate/element-state.ts';
+import type { ConditionEvaluator, ConditionResult } from '../evaluate/evaluation.ts';
+import { slotOf } from '../state/layout.ts';
+import { TextsLeft } from '../state/unfetched-texts.ts';
+import { missingInputOf } from '../evaluate/missing-input.ts';
+import type { RunState } from '../state/run-state.ts';
+import { failureOfValue } from '../values/value-failure.ts';
+import { inputOf, valueOf } from '../values/value.ts';
+
+/** The fields of the run that a condition can read. */
+export interface RunFacts {
+  readonly name: string;
+  readonly namespace: string;
+  readonly uid: string;
+}
+
+/** Returns the condition evaluator for the current state of a run. */
+export function conditionEvaluatorOf(plan: Plan, state: RunState, run: RunFacts): ConditionEvaluator {
+  return (step, member, states): ConditionResult => {
+    const { when } = step;
+    if (when === undefined) return 'Holds';
+    const stateOf = (name: string) =>
+      states[slotOf(plan, state.maps, stepNamed(when.steps, name), member)] ?? 'Waiting';
+    try {
+      const evaluated = evaluateCondition(when.condition, {
+        result: when.condition.usesResult
+          ? readForCondition(() => inputOf(plan, state, { step: step.index, member }))
+          : undefined,
+        // `Continued` only concerns what follows the step. For a condition, the step failed.
+        stepState: (name) => (stateOf(name) === 'Continued' ? 'Failed' : stateOf(name)),
+        stepResult: (name) =>
+          isDone(stateOf(name))
+            ? readForCondition(() => valueOf(plan, state, { step: stepNamed(when.steps, name), member }))
+            : undefined,
+        run,
+      });
+      if (!evaluated.ok) return { error: evaluated.error };
+      return evaluated.value ? 'Holds' : 'Fails';
+    } catch (error) {
+      const missing = missingInputOf(plan, state, error);
+      if (missing !== undefined) return missing;
+      if (failureOfValue(error) === undefined) throw error;
+      return { error: (error as Error).message };
+    }
+  };
+}
+
+/**
+ * A placeholder for a long value that is still in the run's store or in the value store. Conditions reject a value of
+ * this length without reading it, so it need not be fetched.
+ */
+const tooLong = ' '.repeat(limits.conditionValueBytes + 1) as JsonText;
+
+function readForCondition(value: () => JsonText | undefined): JsonText | undefined {
+  try {
+    const text = value();
+    return text !== undefined && hasReference(text) ? tooLong : text;
+  } catch (error) {
+    if (error instanceof TextsLeft && error.length > limits.conditionValueBytes) return tooLong;
+    throw error;
+  }
+}
+
+function stepNamed(steps: ReadonlyMap<string, number>, name: string): number {
+  const step = steps.get(name);
+  if (step === undefined) throw new RangeError(`the condition names no step ${name}`);
+  return step;
+}

@@ -1,0 +1,46 @@
+// Translates a worker's attempt event into an observation for the engine. These events reveal what the result backend
+// does not: that a task has started, or that it ended without storing a result.
+import type { AttemptEvent, AttemptState } from '#core/attempts/attempt-event.ts';
+import { stringifyJson, nullText } from '#core/base/json-text.ts';
+import { engineFailure, type Failure } from '../state/failure.ts';
+import type { Observation } from './observation.ts';
+
+type AttemptAddress = Pick<Observation, 'step' | 'member' | 'attempt'>;
+
+const noResultMessages: Partial<Record<AttemptState, string>> = {
+  Ignored: 'the task raised Ignore, and so it stored no result',
+  Rejected: 'the task raised Reject, and so it stored no result',
+  Broken: 'a task of its replacement failed, and Celery stored no result for the step',
+  Unstored: 'the task has ended, and its worker stores no result for it (ignore_result or task_ignore_result)',
+};
+
+/**
+ * Whether the attempt is still active, whatever queues and other workers say: its worker runs it, or has replaced the
+ * task.
+ */
+export function isAttemptActive(event: AttemptEvent | undefined): boolean {
+  return event?.attempt === 'Begun' || event?.attempt === 'Replaced';
+}
+
+/** Whether the attempt is over although it may have no result. If it has one, that takes precedence over the event. */
+export function endsStep(event: AttemptEvent | undefined): boolean {
+  return event !== undefined && (event.attempt === 'Stopped' || event.attempt in noResultMessages);
+}
+
+/** Returns the observation for an attempt event, or undefined where the stored result says more. */
+export function observeAttemptEvent({ step, member, attempt }: AttemptAddress, event: AttemptEvent): Observation | undefined {
+  const at = { step, member, attempt, worker: event.worker };
+  if (isAttemptActive(event)) return { ...at, seen: 'Started' };
+  if (event.attempt === 'Retrying') return { ...at, seen: 'Retrying' };
+  if (event.attempt === 'Stopped') return { ...at, seen: 'Revoked', failure: revocationOf(event) };
+  const why = noResultMessages[event.attempt];
+  if (why === undefined) return undefined;
+  const error = event.error === undefined ? '' : `: ${event.error}`;
+  return { ...at, seen: 'Failed', failure: engineFailure('NoResult', why, error) };
+}
+
+/** Builds the failure of a revoked task, as Celery stores it. */
+function revocationOf({ error = 'revoked', worker }: AttemptEvent): Failure {
+  const exc = { exc_type: 'TaskRevokedError', exc_message: [error], exc_module: 'celery.exceptions' };
+  return { exc: stringifyJson(exc), traceback: nullText, worker };
+}

@@ -1,0 +1,96 @@
+// Makes the evaluation of wide runs incremental. The parallel members of a group or map are evaluated in blocks, and
+// the result of a block is reused until one of its state slots changes.
+import { hasInnerMaps, enclosingMapOf, type ExpandedMaps } from '../state/expanded-map.ts';
+import type { Readiness } from './readiness.ts';
+import type { DueTasks } from './due-tasks.ts';
+import type { ElementState, MemberSummary } from './element-state.ts';
+import { SlotRangeCache } from './slot-range-cache.ts';
+
+/** The result of evaluating a block: adjacent members of one element that run in parallel. */
+export interface EvaluatedBlock {
+  readonly fold: MemberSummary;
+  /** Absent if nothing is due. */
+  readonly due?: DueTasks;
+  readonly openHandlers: number;
+  readonly admission: Readiness;
+  readonly isCancelled: boolean;
+  readonly givenUp: number | undefined;
+  readonly stopping: number;
+  /** How many of its members were allowed to be in progress. */
+  readonly places: number;
+  /** The result is valid from this tick on, and before `nextDueTicks`. */
+  readonly sinceTicks: number;
+  readonly nextDueTicks: number | undefined;
+}
+
+/** When the tasks in a range of slots exceed their limits on waiting or running time. */
+export interface BlockDeadlines {
+  readonly isCancelled: boolean;
+  /** Valid from this tick on, and before `againTicks`. */
+  readonly sinceTicks: number;
+  readonly againTicks: number;
+  /** The earliest of these deadlines, or Infinity if no task in the range has one. */
+  readonly nextTicks: number;
+}
+
+const defaultBlockSize = 256;
+
+/**
+ * Caches what was computed from ranges of a run's slots. The cost of a pass then depends on what changed and what is
+ * due, not on the size of the run. An instance belongs to one array of slots, and every write to that array must be
+ * reported with `touch`.
+ */
+export class EvaluationCache {
+  /** The number of members in a block. */
+  readonly members: number;
+  readonly evaluated = new SlotRangeCache<EvaluatedBlock>(this);
+  readonly deadlines = new SlotRangeCache<BlockDeadlines>(this);
+  /** The number of the last change in each page. A page has as many slots as a block has members. */
+  readonly #touched: number[] = [];
+  #changes = 0;
+  #states: ElementState[] = [];
+
+  constructor(members = defaultBlockSize) {
+    this.members = members;
+  }
+
+  get changes(): number {
+    return this.#changes;
+  }
+
+  /**
+   * Reports that a slot was written, or that its map was expanded. In an inner map, that also invalidates the enclosing
+   * members.
+   */
+  touch(at: number, maps: ExpandedMaps): void {
+    this.#changes += 1;
+    this.#touched[this.#pageOf(at)] = this.#changes;
+    const enclosingMap = hasInnerMaps(maps) ? enclosingMapOf(maps, at) : undefined;
+    if (enclosingMap !== undefined) this.touch(enclosingMap, maps);
+  }
+
+  /** Whether no slot from `from` up to, not including, `to` was written after change number `since`. */
+  isUntouched(from: number, to: number, since: number): boolean {
+    const last = this.#pageOf(to - 1);
+    for (let page = this.#pageOf(from); page <= last; page += 1) if ((this.#touched[page] ?? 0) > since) return false;
+    return true;
+  }
+
+  /**
+   * Returns the element states of the last evaluation, by slot. The caller writes into this array. It grows when maps
+   * are expanded, and the caches stay valid. If there are fewer slots than before, the array is replaced and the caches
+   * are cleared.
+   */
+  statesOf(slots: number): ElementState[] {
+    if (this.#states.length < slots) this.#states.length = slots;
+    if (this.#states.length === slots) return this.#states;
+    this.#states = new Array<ElementState>(slots);
+    this.evaluated.clear();
+    this.deadlines.clear();
+    return this.#states;
+  }
+
+  #pageOf(at: number): number {
+    return Math.floor(at / this.members);
+  }
+}

@@ -1,0 +1,116 @@
+// Evaluates the parallel members of a wide group or map in blocks, as part of the tree walk in `evaluate.ts`. Blocks
+// whose slots have not changed are taken from the cache.
+import type { Plan } from '#core/canvas/plan.ts';
+import type { Readiness } from './readiness.ts';
+import type { EvaluatedBlock, EvaluationCache } from './evaluation-cache.ts';
+import { DueTasks } from './due-tasks.ts';
+import { mergeSummary, newMemberSummary, type MemberSummary } from './element-state.ts';
+import { maxChangesPerEvaluation, maxFetchesPerEvaluation, type EvaluationWalk } from './walk.ts';
+
+/** The members of one element that run in parallel. Their slots are in the same order as they are. */
+export interface ParallelMembers {
+  readonly count: number;
+  /** The first slot of a member. */
+  readonly slotOf: (member: number) => number;
+  /** How many members may be in progress at once. Default: all. */
+  readonly places?: number | undefined;
+  /** Whether this is an inner map. There may be thousands of these, so even their last members form a block. */
+  readonly isInner?: boolean;
+  /** Evaluates the members from `first` up to, not including, `end`, with the permits that earlier ones have left. */
+  readonly evaluateRange: (walk: EvaluationWalk, first: number, end: number, places: number) => MemberSummary;
+}
+
+/** Returns the summary of the members' states, and adds their due tasks to the walk. */
+export function visitParallelMembers(walk: EvaluationWalk, row: ParallelMembers, admission: Readiness): MemberSummary {
+  const { blocks } = walk;
+  const { places = Infinity } = row;
+  if (blocks === undefined) return row.evaluateRange(walk, 0, row.count, places);
+  const fold = newMemberSummary();
+  let first = 0;
+  // A block ends at the first slot of the next member, which a group does not know for its last members.
+  for (
+    const end = row.isInner === true ? row.count : row.count - blocks.members;
+    first < end;
+    first += blocks.members
+  ) {
+    const block = blockAt(walk, blocks, { row, first, admission, places: Math.max(0, places - fold.unfinished) });
+    if (block.due !== undefined) walk.due.addAll(block.due);
+    walk.openHandlers += block.openHandlers;
+    walk.stopping += block.stopping;
+    walk.nextDueTicks = earlier(walk.nextDueTicks, block.nextDueTicks);
+    mergeSummary(fold, block.fold);
+  }
+  if (first < row.count) mergeSummary(fold, row.evaluateRange(walk, first, row.count, places - fold.unfinished));
+  return fold;
+}
+
+interface BlockRequest {
+  readonly row: ParallelMembers;
+  readonly first: number;
+  readonly admission: Readiness;
+  readonly places: number;
+}
+
+/**
+ * Takes a block from the cache if it is still valid, and evaluates it otherwise. A block is not cached while something
+ * in it has to change, be expanded, be fetched or run again.
+ */
+function blockAt(walk: EvaluationWalk, blocks: EvaluationCache, { row, first, admission, places }: BlockRequest): EvaluatedBlock {
+  const end = Math.min(row.count, first + blocks.members);
+  const [from, to] = [row.slotOf(first), row.slotOf(end)];
+  const known = blocks.evaluated.find(from, to);
+  if (known !== undefined && isBlockValid(walk, known, admission) && admitsSameMembers(known, places)) return known;
+  const blockWalk: EvaluationWalk = { ...walk, due: new DueTasks(), nextDueTicks: undefined, openHandlers: 0, stopping: 0 };
+  const unfinished = pendingWorkOf(walk);
+  const fold = row.evaluateRange(blockWalk, first, end, places);
+  const block: EvaluatedBlock = {
+    ...{ fold, admission, isCancelled: walk.state.cancelled !== '', sinceTicks: walk.nowTicks },
+    ...{ openHandlers: blockWalk.openHandlers, nextDueTicks: blockWalk.nextDueTicks },
+    ...{ givenUp: walk.givenUp, stopping: blockWalk.stopping, places },
+    ...(blockWalk.due.slots.length === 0 ? {} : { due: blockWalk.due }),
+  };
+  if (pendingWorkOf(walk) === unfinished && !hasReachedLimit(walk)) blocks.evaluated.store(from, to, block);
+  return block;
+}
+
+function pendingWorkOf({ changes, toExpand, fetch, runAgain }: EvaluationWalk): number {
+  return changes.length + toExpand.length + fetch.length + runAgain.length;
+}
+
+/** Whether the evaluation has reached a limit, and so may have left something for the next one. */
+function hasReachedLimit({ changes, toExpand, fetch }: EvaluationWalk): boolean {
+  return Math.max(changes.length, toExpand.length) >= maxChangesPerEvaluation || fetch.length >= maxFetchesPerEvaluation;
+}
+
+/**
+ * Whether this number of permits admits the same members as that of the cached block. Unused permits make no
+ * difference.
+ */
+function admitsSameMembers(block: EvaluatedBlock, places: number): boolean {
+  return places === block.places || Math.min(places, block.places) > block.fold.unfinished;
+}
+
+function isBlockValid({ state, nowTicks, givenUp }: EvaluationWalk, block: EvaluatedBlock, admission: Readiness): boolean {
+  if (block.givenUp !== givenUp) return false;
+  if (block.admission !== admission || block.isCancelled !== (state.cancelled !== '')) return false;
+  return nowTicks >= block.sinceTicks && nowTicks < (block.nextDueTicks ?? Infinity);
+}
+
+function earlier(one: number | undefined, other: number | undefined): number | undefined {
+  return one === undefined || other === undefined ? (one ?? other) : Math.min(one, other);
+}
+
+const containsMapCache = new WeakMap<readonly number[], boolean>();
+
+/**
+ * Whether there is a map within these members of an element. The slots of the map's own members lie elsewhere, so a
+ * block would not notice their changes.
+ */
+export function containsMap(plan: Plan, members: readonly number[]): boolean {
+  const known = containsMapCache.get(members);
+  if (known !== undefined) return known;
+  // The last member is never part of a block.
+  const found = plan.steps.slice(members[0], members.at(-1)).some(({ kind }) => kind === 'Map');
+  containsMapCache.set(members, found);
+  return found;
+}

@@ -1,0 +1,95 @@
+// Repairs the stored state of a run whose results are partly lost: resets the finished tasks whose results are still
+// needed, so that they run again, and deletes the members of maps that must be expanded again.
+import type { Plan } from '#core/canvas/plan.ts';
+import type { RunHead, StoredRun } from '../state/advance.ts';
+import { slotCount } from '../state/layout.ts';
+import type { RetainedText } from '../state/unfetched-texts.ts';
+import { missingValues, type MissingValues } from './missing-values.ts';
+import type { RunState } from '../state/run-state.ts';
+import { encodeSlot, hasEnded, readSlot, slotBytes, slotStateAt, type Slots } from '../state/slots.ts';
+import { endOf, mapsWithin, type ExpandedMap } from '../state/expanded-map.ts';
+
+/** A mutable copy of a run's stored data, for use while it is repaired. */
+export interface RepairDraft {
+  slots: Slots;
+  readonly kept: Map<number, RetainedText>;
+  readonly maps: Map<number, ExpandedMap>;
+}
+
+export function repairDraftOf(plan: Plan, run: StoredRun): RepairDraft {
+  return { slots: paddedSlots(plan, run), kept: new Map(run.kept), maps: new Map(run.maps) };
+}
+
+/** Returns the slots of a run, padded with zeros to their full length. */
+export function paddedSlots(plan: Plan, { slots, maps }: Pick<StoredRun, 'slots' | 'maps'>): Slots {
+  const padded = new Uint8Array(slotCount(plan, maps) * slotBytes);
+  padded.set(slots.subarray(0, padded.length));
+  return padded;
+}
+
+export interface RerunOptions extends Pick<RunHead, 'cancelled' | 'begunAtMs'> {
+  /** Whether the run stays in its round. Then a task that runs again needs a new attempt to get a new id. */
+  readonly isSameRound: boolean;
+  readonly nowTicks: number;
+  /** Slots of finished tasks that must run again in any case. */
+  readonly lost: Iterable<number>;
+}
+
+/**
+ * Resets finished tasks until every needed value is present or will be recomputed. Returns how many were reset. In a
+ * cancelled run nothing runs again, so none is reset.
+ */
+export function resetTasksWithMissingResults(plan: Plan, draft: RepairDraft, again: RerunOptions): number {
+  if (again.cancelled !== '') return 0;
+  let count = resetTasks(draft, again.lost, again.isSameRound);
+  for (;;) {
+    const { cancelled, begunAtMs, nowTicks } = again;
+    const state: RunState = { ...draft, cancelled, begunAtMs, items: new Map(), admitted: new Set() };
+    const missing = missingValues(plan, state, { nowTicks, isSameRound: again.isSameRound });
+    if (missing.again.size + missing.folded.size + missing.callLost.size === 0) return count;
+    count += reset(plan, draft, missing, again);
+  }
+}
+
+function reset(plan: Plan, draft: RepairDraft, { again, folded, callLost }: MissingValues, { isSameRound }: RerunOptions): number {
+  const count = unexpandMaps(plan, draft, folded) + resetTasks(draft, again, isSameRound);
+  for (const at of callLost) {
+    if (at * slotBytes >= draft.slots.length) continue;
+    draft.slots.set(encodeSlot({ ...readSlot(draft.slots, at), state: 'Waiting', atTicks: 0 }), at * slotBytes);
+  }
+  return count;
+}
+
+function resetTasks(draft: RepairDraft, finished: Iterable<number>, isSameRound: boolean): number {
+  let count = 0;
+  for (const at of finished) {
+    const { state, attempt, lost } = readSlot(draft.slots, at);
+    // The slot may belong to a map whose members were just deleted. It is zero then.
+    if (!hasEnded(state)) continue;
+    const next = isSameRound ? { attempt: attempt + 1, lost: Math.min(lost + 1, 15) } : { attempt: 0, lost: 0 };
+    draft.slots.set(encodeSlot({ state: 'Waiting', carried: false, atTicks: 0, ...next }), at * slotBytes);
+    draft.kept.delete(at);
+    count += 1;
+  }
+  return count;
+}
+
+/**
+ * Deletes the members of maps, so that they are expanded again later. Returns how many of their tasks had succeeded.
+ */
+export function unexpandMaps(plan: Plan, draft: RepairDraft, folded: ReadonlySet<number>): number {
+  if (folded.size === 0) return 0;
+  let count = 0;
+  for (const map of mapsWithin(draft.maps, folded)) {
+    const expanded = draft.maps.get(map);
+    const [base, end] = [expanded?.base ?? 0, endOf(expanded)];
+    for (let at = base; at < end; at += 1) {
+      if (slotStateAt(draft.slots, at) === 'Succeeded') count += 1;
+      draft.kept.delete(at);
+    }
+    draft.slots.fill(0, base * slotBytes, end * slotBytes);
+    draft.maps.delete(map);
+  }
+  draft.slots = draft.slots.slice(0, slotCount(plan, draft.maps) * slotBytes);
+  return count;
+}

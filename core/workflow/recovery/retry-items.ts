@@ -1,0 +1,108 @@
+// Starts a new round of an ended run with `retryItems`: the failed items of maps run again, even if their failure was
+// tolerated, and so does every step after them.
+import { maxRound } from '#core/base/task-id.ts';
+import { membersOf, parallelMembersOf } from '#core/canvas/members.ts';
+import { stepAt, type ChordStep, type GroupStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
+import type { RunView } from '../evaluate/run-view.ts';
+import type { StoredRun } from '../state/advance.ts';
+import { membersAt } from '../state/map-instance.ts';
+import type { StepMember } from '../state/expanded-map.ts';
+import { slotOf } from '../state/layout.ts';
+import type { RunState } from '../state/run-state.ts';
+import { hasEnded, slotBytes, slotStateAt } from '../state/slots.ts';
+import { repairDraftOf, unexpandMaps } from './repair.ts';
+import { newRoundSlots, nextRoundAt } from './new-round.ts';
+
+export interface RoundRequest {
+  readonly nowTicks: number;
+  /** The value of `retryFailed` for which the round is started. */
+  readonly retried: number;
+}
+
+/**
+ * Returns the run in its new round, or undefined if no further round is possible. It resets those slots in addition to
+ * the ones that `newRoundSlots` resets. A later map is expanded again, because its list may differ. `advance` cannot
+ * undo an expansion, so the whole run is written.
+ */
+export function retryItemsRound(view: RunView, stored: StoredRun, { nowTicks, retried }: RoundRequest): StoredRun | undefined {
+  const { plan, state } = view;
+  const { head } = stored;
+  if (head.round >= maxRound) return undefined;
+  const search: Search = { plan, state, cleared: [], folded: new Set() };
+  renew(search, { step: 0, member: 0 });
+  const draft = repairDraftOf(plan, { ...stored, slots: newRoundSlots(view) });
+  for (const at of search.cleared) draft.slots.fill(0, at * slotBytes, (at + 1) * slotBytes);
+  unexpandMaps(plan, draft, search.folded);
+  for (const at of draft.kept.keys()) if (!hasEnded(slotStateAt(draft.slots, at))) draft.kept.delete(at);
+  const next = { rev: head.rev + 1, round: head.round + 1, roundsAt: [...head.roundsAt, nextRoundAt(head, nowTicks)] };
+  return { ...stored, ...draft, head: { ...head, ...next, retried, cancelled: '' }, outbox: [] };
+}
+
+interface Search {
+  readonly plan: Plan;
+  readonly state: Pick<RunState, 'slots' | 'maps'>;
+  readonly cleared: number[];
+  /** Slots of maps whose members are deleted. */
+  readonly folded: Set<number>;
+}
+
+/**
+ * Collects what runs again within an element. Returns whether there is any, in which case the element may end
+ * differently.
+ */
+function renew(search: Search, at: StepMember): boolean {
+  const { plan, state } = search;
+  const step = stepAt(plan, at.step);
+  const slot = slotOf(plan, state.maps, at.step, at.member);
+  const own = slotStateAt(state.slots, slot);
+  const hasFailed = step.map !== -1 && hasEnded(own) && own !== 'Succeeded' && own !== 'PassedOver';
+  if (!renewMembers(search, step, at.member) && !hasFailed) return false;
+  search.cleared.push(slot);
+  for (const handler of handlersOf(step)) clearSubtree(search, { step: handler, member: at.member });
+  return true;
+}
+
+function renewMembers(search: Search, step: PlanStep, member: number): boolean {
+  switch (step.kind) {
+    case 'Task':
+      return false;
+    case 'Chain':
+      return step.members.reduce((isLater, each) => visit(search, { step: each, member }, isLater), false);
+    case 'Group':
+      return renewParallel(search, step, member);
+    case 'Chord':
+      return visit(search, { step: step.body, member }, renewParallel(search, step, member));
+    case 'Map': {
+      const { count, at } = membersAt(search.plan, search.state.maps, { step: step.index, member });
+      return Array.from({ length: count }, (_, nth) => renew(search, at(nth))).includes(true);
+    }
+  }
+}
+
+function renewParallel(search: Search, step: GroupStep | ChordStep, member: number): boolean {
+  const renewed = new Set<number>();
+  for (const each of step.order ?? parallelMembersOf(step)) {
+    const isLater = stepAt(search.plan, each).dependsOn?.some((parent) => renewed.has(parent)) ?? false;
+    if (visit(search, { step: each, member }, isLater)) renewed.add(each);
+  }
+  return renewed.size > 0;
+}
+
+/** `isLater` says that the element comes after one that runs again. */
+function visit(search: Search, at: StepMember, isLater: boolean): boolean {
+  if (isLater) clearSubtree(search, at);
+  return isLater || renew(search, at);
+}
+
+function clearSubtree(search: Search, { step: index, member }: StepMember): void {
+  const step = stepAt(search.plan, index);
+  const slot = slotOf(search.plan, search.state.maps, index, member);
+  search.cleared.push(slot);
+  if (step.kind === 'Map') search.folded.add(slot);
+  for (const inner of [...(step.kind === 'Map' ? [] : membersOf(step)), ...handlersOf(step)])
+    clearSubtree(search, { step: inner, member });
+}
+
+function handlersOf({ links, linkErrors }: PlanStep): readonly number[] {
+  return [...links, ...linkErrors];
+}

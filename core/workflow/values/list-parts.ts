@@ -1,0 +1,39 @@
+// Reassembles the results of a map with `chunk` or `batch` in the original order of its items. Cache grouping may have
+// given one member items from all over the list, so its result list is cut into parts.
+import type { JsonText } from '#core/base/json-text.ts';
+import { joinListItems, listItems, type ItemSpan } from '#core/celery/list-parts.ts';
+import type { TextOrUnfetched } from '../state/unfetched-texts.ts';
+import type { CollectedList } from './collected-list.ts';
+
+/** The next part of a list: the value of its `nth` member, or `only` some items of that. */
+export interface ListPart {
+  readonly nth: number;
+  readonly only?: ItemSpan;
+}
+
+/** Yields the parts of a list in order. */
+export function* partsOf({ count, grouping }: CollectedList): Generator<ListPart> {
+  if (grouping === undefined) for (let nth = 0; nth < count; nth += 1) yield { nth };
+  else
+    for (const { nth, ...only } of grouping.ranges())
+      yield only.count === grouping.sizeOf(nth) ? { nth } : { nth, only };
+}
+
+/** Cuts parts out of the lists of members. Each list is split once, and released after its last part. */
+export class PartCutter {
+  readonly #items = new Map<number, readonly JsonText[]>();
+
+  /** Returns the items without brackets. A list that has not been fetched is reported only with its first part. */
+  cut(list: TextOrUnfetched, { nth, only }: ListPart): TextOrUnfetched {
+    if (typeof list !== 'string') return (only?.from ?? 0) === 0 ? list : ('' as JsonText);
+    if (only === undefined) return withoutBrackets(list);
+    const items = this.#items.get(nth) ?? listItems(list) ?? [];
+    if (only.from + only.count < items.length) this.#items.set(nth, items);
+    else this.#items.delete(nth);
+    return withoutBrackets(joinListItems(items.slice(only.from, only.from + only.count)));
+  }
+}
+
+function withoutBrackets(list: JsonText): JsonText {
+  return list.trim().slice(1, -1).trim() as JsonText;
+}

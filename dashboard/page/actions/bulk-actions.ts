@@ -1,0 +1,68 @@
+// Combines the actions of several rows into bulk actions, which report their progress and can be retried for the rows
+// that failed.
+import { mapSettled } from '../connection/fan-out.ts';
+import { asProblem, Problem } from '../connection/problem.ts';
+import type { Action } from './action.ts';
+
+/** An action on one row. `name` identifies the row in prompts and error messages. */
+export interface RowAction extends Action {
+  readonly name: string;
+}
+
+const MAX_LISTED_ROWS = 5;
+
+/**
+ * Merges the actions that have the same label into one bulk action. Each bulk action asks for confirmation, and names
+ * the rows that it affects.
+ */
+export function bulkActionsOf(actions: readonly RowAction[], noun: string): readonly Action[] {
+  return [...Map.groupBy(actions, ({ label }) => label)].map(([label, same]) => ({
+    label: `${label} (${same.length.toLocaleString('en')})`,
+    question: `${label}: ${same.length.toLocaleString('en')} ${noun}${same.length === 1 ? '' : 's'}?`,
+    note: truncateList(same.map(({ name }) => name)).join(', '),
+    isDangerous: same.some(({ isDangerous }) => isDangerous === true),
+    command: same.map(({ command }) => command).join('; '),
+    run: createBulkRunner(same),
+  }));
+}
+
+/**
+ * Returns a function that runs all the actions, and continues past those that fail. Calling it again retries only the
+ * failed ones.
+ */
+export function createBulkRunner(actions: readonly Pick<RowAction, 'name' | 'run'>[]): Action['run'] {
+  let remaining = actions;
+  return async (report) => {
+    let done = actions.length - remaining.length;
+    const reportProgress = (): void => report?.(formatBulkProgress(done, actions.length));
+    reportProgress();
+    const results = await mapSettled(remaining, async ({ run }) => {
+      await run();
+      done += 1;
+      reportProgress();
+    });
+    const failures = remaining.flatMap((action, at) => {
+      const result = results[at];
+      return result?.status === 'rejected' ? [{ action, why: asProblem(result.reason).message }] : [];
+    });
+    remaining = failures.map(({ action }) => action);
+    if (remaining.length === 0) return;
+    // Clear the progress text, because the error message includes the count.
+    report?.('');
+    const lines = truncateList(failures.map(({ action, why }) => `${action.name}: ${why}`));
+    throw new Problem(
+      'Refused',
+      [`${actions.length - remaining.length} of ${actions.length} are done.`, ...lines].join('\n'),
+    );
+  };
+}
+
+function formatBulkProgress(done: number, all: number): string {
+  const count = `${done.toLocaleString('en')} of ${all.toLocaleString('en')} done.`;
+  return done === all ? count : `${count} It goes on while this page is open.`;
+}
+
+function truncateList(texts: readonly string[]): readonly string[] {
+  const more = texts.length - MAX_LISTED_ROWS;
+  return more > 0 ? [...texts.slice(0, MAX_LISTED_ROWS), `and ${more.toLocaleString('en')} more`] : texts;
+}

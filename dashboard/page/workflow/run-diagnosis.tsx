@@ -1,0 +1,27 @@
+import type { Workflow } from '#core/resources/workflow.ts';
+import { isRunBlocked } from '#core/why/cause-in-status.ts';
+import { whyWorkflow } from '#core/why/why-workflow.ts';
+import { useObservable } from '../connection/observable.ts';
+import { lists } from '../connection/live-lists.ts';
+import { Diagnosis } from '../parts/diagnosis.tsx';
+import { diagnosisContextIn } from '../rows/queue-pool-health.ts';
+import { hasEnded, stateStyleOf } from '../text/state-styles.ts';
+
+/**
+ * The box at the top of a run's page that says what the run is doing or waiting for, with a command that helps if it is
+ * blocked.
+ */
+export function RunDiagnosis({ workflow }: { readonly workflow: Workflow }) {
+  const { status = {}, metadata } = workflow;
+  const state = status.state ?? 'Pending';
+  const liveLists = useObservable(lists);
+  // The failures are listed below, in more detail than this sentence has.
+  if (state === 'Succeeded' || (hasEnded(state) && (status.failures ?? []).length > 0)) return null;
+  const why = whyWorkflow(workflow, diagnosisContextIn(metadata.namespace, liveLists));
+  const tone = why.cause !== undefined || isRunBlocked(status) ? 'held' : stateStyleOf(state).tone;
+  return (
+    <div className={`why why-${tone}`}>
+      <Diagnosis why={why} />
+    </div>
+  );
+}

@@ -1,0 +1,68 @@
+// The tabs of a run's page: Graph, Tasks, Timeline, Durations, Cost, Spec and Events. The URL's query selects the tab,
+// and the task whose side panel is open.
+import type { Workflow } from '#core/resources/workflow.ts';
+import { hrefWithQuery, type RouteOf } from '../address/routes.ts';
+import { CostView } from '../cost/run-cost.tsx';
+import { EventList } from '../events/event-list.tsx';
+import { DurationsView } from './durations.tsx';
+import { GraphView } from './graph-view.tsx';
+import { SpecView } from './spec-view.tsx';
+import { TaskPanel } from './task-panel.tsx';
+import { TasksView } from './tasks-view.tsx';
+import { TimelineView } from './timeline.tsx';
+import { useIsRunFinal } from './use-is-run-final.ts';
+
+const tabTitles = {
+  '': 'Graph',
+  tasks: 'Tasks',
+  timeline: 'Timeline',
+  durations: 'Durations',
+  cost: 'Cost',
+  spec: 'Spec',
+  events: 'Events',
+} as const;
+
+interface RunTabsProps {
+  readonly place: RouteOf<'workflow'>;
+  readonly workflow: Workflow;
+}
+
+export function RunTabs({ place, workflow }: RunTabsProps) {
+  const { view = '', task } = place.query;
+  return (
+    <>
+      <nav className="tabs" aria-label="Views of the run">
+        {Object.entries(tabTitles).map(([key, title]) => (
+          <a
+            key={key}
+            href={hrefWithQuery(place, { view: key, step: '', task: '' })}
+            aria-current={view === key ? 'page' : undefined}
+          >
+            {title}
+          </a>
+        ))}
+      </nav>
+      <div className={task === undefined ? 'canvas' : 'canvas canvas-split'}>
+        <div className="view">
+          <TabContent place={place} workflow={workflow} />
+        </div>
+        {task === undefined ? null : (
+          <TaskPanel key={task} workflow={workflow} name={task} closeHref={hrefWithQuery(place, { task: '' })} />
+        )}
+      </div>
+    </>
+  );
+}
+
+function TabContent({ place, workflow }: RunTabsProps) {
+  const { namespace, name } = workflow.metadata;
+  const isFinal = useIsRunFinal(workflow);
+  const { view = '' } = place.query;
+  if (view === 'tasks') return <TasksView place={place} isOver={isFinal} />;
+  if (view === 'timeline') return <TimelineView place={place} isOver={isFinal} />;
+  if (view === 'durations') return <DurationsView workflow={workflow} />;
+  if (view === 'cost') return <CostView workflow={workflow} />;
+  if (view === 'spec') return <SpecView workflow={workflow} />;
+  if (view === 'events') return <EventList namespace={namespace} name={name} />;
+  return <GraphView place={place} workflow={workflow} />;
+}

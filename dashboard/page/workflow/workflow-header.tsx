@@ -1,0 +1,88 @@
+// The header of a run's page: its name, action buttons, state, progress and timing, and what it is doing or waiting
+// for.
+import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
+import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import type { WorkflowRow } from '../../messages.ts';
+import { ActionButtons } from '../actions/action-buttons.tsx';
+import { workflowActions } from '../actions/workflow-actions.ts';
+import { pageHref } from '../address/routes.ts';
+import { useMayChange } from '../connection/session.ts';
+import { RelativeTime } from '../parts/relative-time.tsx';
+import { ProgressBar } from '../parts/progress-bar.tsx';
+import { formatProgress } from '../text/counts.ts';
+import { StateLabel } from '../parts/state-icon.tsx';
+import { ElapsedTime } from '../parts/elapsed-time.tsx';
+import { hasEnded, displayStateOf } from '../text/state-styles.ts';
+import { failedAndCancelledOf } from './element-statuses.ts';
+import { RunDiagnosis } from './run-diagnosis.tsx';
+import { ExpectedEnd } from './expected-end.tsx';
+
+interface WorkflowHeaderProps {
+  readonly workflow: Workflow;
+  readonly row: WorkflowRow | undefined;
+  readonly reload: () => void;
+}
+
+export function WorkflowHeader({ workflow, row, reload }: WorkflowHeaderProps) {
+  const { metadata, status = {} } = workflow;
+  const counts = countsOf(status);
+  const mayChange = useMayChange(isCanvasRun(workflow) ? 'canvasRuns' : 'workflows', metadata.namespace);
+  return (
+    <header className="run-head">
+      <div className="title-row">
+        <div>
+          <p className="crumbs">
+            <a href={pageHref('workflows', {})}>Workflows</a> / {metadata.namespace}
+            {isCanvasRun(workflow) ? ' · in Redis, without a Workflow' : null}
+          </p>
+          <h1 id="title">{metadata.name}</h1>
+        </div>
+        {mayChange ? <ActionButtons actions={workflowActions(workflow)} done={reload} /> : null}
+      </div>
+      <RunSummaryLine workflow={workflow} expectedEnd={row?.expectedEnd} isHeldUp={row?.isHeldUp} />
+      <ProgressBar {...counts} cancelled={countListedCancelled(status)} />
+      <RunDiagnosis workflow={workflow} />
+    </header>
+  );
+}
+
+interface RunSummaryLineProps {
+  readonly workflow: Workflow;
+  readonly expectedEnd: string | undefined;
+  readonly isHeldUp: boolean | undefined;
+}
+
+function RunSummaryLine({ workflow: { metadata, status = {} }, expectedEnd, isHeldUp }: RunSummaryLineProps) {
+  const state = status.state ?? 'Pending';
+  const isEnded = hasEnded(state);
+  return (
+    <p className="run-facts">
+      <StateLabel state={displayStateOf({ state, isHeldUp })} />
+      <span>
+        {formatProgress(countsOf(status))}
+        {status.cached === undefined ? null : `, ${status.cached.toLocaleString('en')} cached`}
+      </span>
+      <span>
+        started <RelativeTime time={status.startedAt ?? metadata.creationTimestamp} />
+      </span>
+      <span>
+        {isEnded ? 'took' : 'for'} <ElapsedTime from={status.startedAt} to={status.finishedAt} />
+      </span>
+      {expectedEnd === undefined || isEnded ? null : <ExpectedEnd time={expectedEnd} />}
+    </p>
+  );
+}
+
+/**
+ * A lower bound on the number of cancelled tasks. Status lists at most a hundred steps, and does not count individual
+ * tasks in the `each` of a map.
+ */
+function countListedCancelled({ steps = [] }: WorkflowStatus): number {
+  const tasks = steps.filter(({ task }) => task !== undefined);
+  return tasks.reduce((sum, row) => sum + failedAndCancelledOf(row).cancelled, 0);
+}
+
+function countsOf({ done = 0, total = 0, running = 0, failed = 0 }: WorkflowStatus) {
+  return { done, total, running, failed };
+}

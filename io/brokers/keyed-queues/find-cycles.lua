@@ -1,0 +1,99 @@
+-- Detects possible deadlocks in a keyed queue: running tasks that block one of their own descendants. A parked message
+-- names the task as its parent or root, and cannot start before that task has ended. If the task waits for that
+-- message, both wait forever. The script changes nothing.
+--
+-- ARGV: the key prefix, the queue.
+-- Returns a few `[rule, id of the running task, id of the waiting one]`. The search is bounded, and may miss some.
+
+--include read-parked.lua
+
+local MAX_CYCLES, MAX_WORKERS, MAX_HOLDERS, MAX_BLOCKED_KEYS = 5, 500, 2000, 50
+-- Limits of the search: messages and bytes over all keys, duplicates of one primary, and members of one exclusion group
+-- (`exclusion-groups.lua`).
+local MAX_MESSAGES, MAX_BYTES, MAX_MERGED, MAX_EXCLUSION_MEMBERS = 2000, 4 * 1024 * 1024, 20, 100
+
+local lines, call, cycles = openParked(ARGV[1], ARGV[2]).lines, redis.call, {}
+local base, messagesLeft, bytesLeft = lines.base, MAX_MESSAGES, MAX_BYTES
+
+-- Returns the ids of the tasks that hold permits, by key, and the names of their deduplication groups.
+local function readHolders()
+  local idsByKey, groupNames, count = {}, {}, 0
+  for _, worker in ipairs(call('ZRANGE', base .. 'workers', 0, MAX_WORKERS - 1)) do
+    if count >= MAX_HOLDERS then break end
+    for _, permit in ipairs(call('HVALS', base .. 'places$' .. worker)) do
+      local key, attempt, name = unpack(cjson.decode(permit))
+      key = lines.plainKeyOf(key)
+      idsByKey[key] = idsByKey[key] or {}
+      table.insert(idsByKey[key], string.match(attempt, '^(.*)%.%d+$') or '')
+      if type(name) == 'string' then groupNames[#groupNames + 1] = name end
+      count = count + 1
+    end
+  end
+  return idsByKey, groupNames
+end
+
+-- Returns, for each of the ids, the first of these messages that descends from it.
+local function descendantsOf(ids, marks)
+  local wanted, found = {}, {}
+  for _, id in ipairs(ids) do wanted[id] = true end
+  for _, mark in ipairs(marks) do
+    if messagesLeft <= 0 or bytesLeft <= 0 then break end
+    local text = (lines.entryOf(mark) or {text = ''}).text
+    messagesLeft, bytesLeft = messagesLeft - 1, bytesLeft - #text
+    local isJson, envelope = pcall(cjson.decode, text)
+    local headers = isJson and type(envelope) == 'table' and envelope.headers
+    if type(headers) == 'table' and type(headers.id) == 'string' then
+      for _, ancestor in ipairs({headers.parent_id or false, headers.root_id or false}) do
+        if wanted[ancestor] and ancestor ~= headers.id then found[ancestor] = found[ancestor] or headers.id end
+      end
+    end
+  end
+  return found
+end
+
+local function addCycle(rule, running, waiting)
+  if waiting and #cycles < MAX_CYCLES then cycles[#cycles + 1] = {rule, running, waiting} end
+end
+
+-- A key is stuck only if every holder of its permits has a descendant in its per-key queue. Any other holder will free
+-- a permit.
+local function checkKey(key, ids, maxMessages)
+  local found = descendantsOf(ids, call('ZRANGE', base .. 'line$' .. key, 0, maxMessages - 1))
+  for _, id in ipairs(ids) do
+    if not found[id] then return end
+  end
+  addCycle('PerKey', ids[1], found[ids[1]])
+end
+
+local function groupOf(name) return cjson.decode(call('HGET', base .. 'calls', name) or '{}') end
+
+-- Equal calls end with the running one, or start after it. The other members of its exclusion group also have to wait
+-- for it.
+local function checkGroup(name)
+  local group = groupOf(name)
+  if not group.running then return end
+  local id, marks = group.running.id, {group.waiting and group.waiting.mark}
+  for _, survivor in ipairs({group.running, group.waiting}) do
+    for _, mark in ipairs(call('ZRANGE', base .. 'merged$' .. survivor.merged, 0, MAX_MERGED - 1)) do marks[#marks + 1] = mark end
+  end
+  local equal = descendantsOf({id}, marks)[id]
+  if equal then return addCycle('Unique', id, equal) end
+  marks = {}
+  for _, member in ipairs(call('ZRANGE', base .. 'family$' .. (group.family or name), 0, MAX_EXCLUSION_MEMBERS - 1)) do
+    local waiting = groupOf(member).waiting
+    if waiting then marks[#marks + 1] = waiting.mark end
+  end
+  addCycle(group.isOrdered and 'PerKey' or 'Unique', id, descendantsOf({id}, marks)[id])
+end
+
+if lines.count() == 0 then return cycles end
+local idsByKey, groupNames = readHolders()
+local blockedKeys = call('ZRANGE', base .. 'full', 0, MAX_BLOCKED_KEYS - 1)
+for _, key in ipairs(blockedKeys) do
+  local ids = idsByKey[lines.plainKeyOf(key)]
+  if ids and #ids == lines.runningOf(key) then checkKey(key, ids, math.floor(MAX_MESSAGES / 2 / #blockedKeys)) end
+end
+for _, name in ipairs(groupNames) do
+  if messagesLeft > 0 and #cycles < MAX_CYCLES then checkGroup(name) end
+end
+return cycles

@@ -1,0 +1,98 @@
+-- Part of `open-key-queues.lua`: decides to which deduplication group (`unique.lua`) an incoming message belongs. Equal
+-- calls share a group only if their application headers are equal too.
+--
+--   separated: a hash, task → `<calls> <header>`. It says how many equal calls were not merged since the task's last
+--   merge, and which header differed.
+
+local separated = base .. 'separated'
+local SEPARATED_SECONDS = 86400
+
+local function recordSeparated(task, header)
+  if not header then return end
+  local count = tonumber(string.match(call('HGET', separated, task) or '0', '^%d+')) + 1
+  call('HSET', separated, task, digits(count) .. ' ' .. string.sub(header, 1, 200))
+  call('EXPIRE', separated, SEPARATED_SECONDS)
+end
+
+-- Whether a message continues the running primary, as its retry or a part of its replacement. Its headers may have
+-- changed on the way.
+local function continues(group, message)
+  local survivor = group and group.running
+  if not survivor then return false end
+  return survivor.id == message.id and message.isRetry or lines.isPartOfReplacement(group, message)
+end
+
+local function firstNameInUse(names)
+  for _, name in ipairs(names) do
+    local group = groupOf(name)
+    if group or hasFamily(name) then return name, group end
+  end
+  return names[1]
+end
+
+-- The first of several equal calls is stored under the name that version 0.4.0 computes, whatever its headers are, so
+-- that workers of that version find its group.
+local function findAmongEqualCalls(message, names, headers)
+  local family, group = firstNameInUse(names)
+  local isFamily = hasFamily(family)
+  if not (group or isFamily) then return family, nil, {headers = headers} end
+  local owner = isFamily and headOf(family) or family
+  local ownerGroup = owner == family and group or groupOf(owner)
+  if continues(ownerGroup, message) then return owner, ownerGroup end
+  if group and group.headers == headers then return family, group end
+  local name = redis.sha1hex(family .. (headers or ''))
+  local header = ownerGroup and differingHeader(ownerGroup.headers, headers)
+  return name, groupOf(name), {headers = headers, family = family, separatedBy = header}
+end
+
+-- With `strictOrder` every message has a group, so that its key waits for its retries. A call that is not unique is
+-- alone in its group.
+local function findInStrictOrder(message, key, names, headers)
+  local family = redis.sha1hex('order' .. plainKeyOf(key))
+  local owner = headOf(family)
+  local ownerGroup = groupOf(owner)
+  if continues(ownerGroup, message) and not ownerGroup.running.isReplaced then return owner, ownerGroup end
+  local fields = {headers = headers, family = family, isOrdered = true}
+  if not names then return redis.sha1hex(family .. digits(nextNumber())), nil, fields end
+  fields.sharedName = names[1]
+  if ownerGroup and ownerGroup.sharedName == names[1] then fields.separatedBy = differingHeader(ownerGroup.headers, headers) end
+  for at, name in ipairs(names) do names[at] = headers and redis.sha1hex(name .. headers) or name end
+  local name, group = firstNameInUse(names)
+  -- A group that was created before `strictOrder` was set has no headers in its name.
+  if group and group.headers ~= headers then name, group = firstNameInUse({redis.sha1hex(name)}) end
+  return name, group, fields
+end
+
+-- Returns the name of the group, the group if it exists, and the fields for a new one. `names` is the result of
+-- `callNamesOf`.
+local function findGroup(message, key, names, rule, isOrdered)
+  local headers = names and applicationHeadersOf(message, rule)
+  if isOrdered then return findInStrictOrder(message, key, names, headers) end
+  if names then return findAmongEqualCalls(message, names, headers) end
+end
+
+-- Creates a group without storing it. If the first group of its exclusion group was alone so far, that one becomes the
+-- owner.
+local function newGroup(key, fields, task)
+  local first = not fields.isOrdered and fields.family and not hasFamily(fields.family) and groupOf(fields.family)
+  if first then
+    updateFamily(fields.family, fields.family, '+inf')
+    if first.waiting then lines.putBack(first.waiting.mark) end
+    settleGroup(fields.family, first)
+  end
+  recordSeparated(task, fields.separatedBy)
+  return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered, sharedName = fields.sharedName}
+end
+
+-- Adds the counters to a `KeyQueuesReading` that reveal a misconfigured rule: missing keys, and calls that headers kept
+-- separate.
+function lines.addRuleCounts(reading)
+  reading.keyed, reading.missingKey = state.keyed > 0 and state.keyed or nil, state.missingKey > 0 and state.missingKey or nil
+  local all = call('HGETALL', separated)
+  for at = 1, #all, 2 do
+    local count, header = string.match(all[at + 1], '^(%d+) (.*)')
+    reading.separatedByHeader = reading.separatedByHeader or {}
+    reading.separatedByHeader[all[at]] = {header = header, calls = tonumber(count)}
+  end
+  return reading
+end

@@ -1,0 +1,159 @@
+-- The core of keyed queues (`perKey` or `unique`). Messages are moved out of the queue's Redis lists and parked in one
+-- queue per key (a `line` in keys and variables), so that the next message of any key can be reached. The workers'
+-- claim scripts and the operator's scripts include this file. `core/traffic/key-rules.ts` defines the rules.
+--
+-- The Redis keys, after the prefix `BrokerKeys.keyQueues`:
+-- - state: a hash of counters and settings, described in `openLines`.
+-- - texts: a hash, entry id (`mark`) → the JSON `[key, list ending, attempt, call]`, a newline, and the message. The
+--   entry id is the task id, unless another parked message has that task id too.
+-- - namesakes: a lexically sorted set of those other entry ids, which are `<id>`, a newline and `<number>`.
+-- - order: a sorted set of all entry ids, scored by `rank * RANK + arrival number`. The rank is the priority.
+-- - line$<key>: a per-key queue. A sorted set of the entry ids that wait only for their key to be served.
+-- - parker: the process that moves messages here from RabbitMQ. Has a TTL.
+-- - newcomers, turns, full, later, started, running, taken, workers, places$<worker>: see `round-robin.lua`.
+-- - calls, timers, merged$<number>, ended, outcomes: see `unique.lua`.
+-- - families, family$<name>: see `exclusion-groups.lua`.
+-- - separated: see `find-dedup-group.lua`.
+-- - aside: see `set-aside.lua`.
+-- A message's key is stored as `=` and its text, as an empty string if there is none, or as `?` if it is unreadable.
+-- The set `BrokerKeys.keyedQueues` lists the queues for which any of these Redis keys exist.
+
+--include ../redis/wake-worker.lua
+--include ../../redis/bounded-writes.lua
+
+-- Whether a string from `rulesText` contains key rules.
+local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
+
+-- Returns an object for the per-key queues of one queue. Call its `close` last. Without key rules, it only returns
+-- parked messages to the lists. All functions are defined inside this one, so that queues without keys do not pay for
+-- creating them.
+local function openLines(prefix, queue, rule, time)
+  local base, call, format = prefix .. 'LINES_KEY' .. queue .. '$', redis.call, string.format
+  local texts, order, namesakes = base .. 'texts', base .. 'order', base .. 'namesakes'
+  local nowUs = time[1] * 1000000 + time[2]
+  local now = math.floor(nowUs / 1000)
+  local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
+  local function digits(number) return format('%d', number) end
+
+  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  -- A 0 after the JSON means that the queue is paused only for workers of 0.4.0 (`rulesText`).
+  local lines = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
+
+  -- The fields of the hash `state`:
+  -- - sorting: the digest of the rules under which the messages were parked. Empty while they return to the lists.
+  -- - limits: the limits under which keys were put into `full` or `later`.
+  -- - number: the latest sequence number of a message or a round-robin entry.
+  -- - roundEnd: see `round-robin.lua`. For a rank above 0, the rank is appended to the name.
+  -- - bytes: the total size of the parked messages.
+  -- - lined: how many entries are in per-key queues.
+  -- - merged: how many duplicates were merged. It never decreases.
+  -- - mergedSince: since when duplicates have been dispatched first (`dispatch.lua`).
+  -- - maxPriority: the maximum priority of the queue on RabbitMQ, as a parker found it (`park.lua`).
+  -- - keyed: how many messages a rule with a key has read since the rules changed. `missingKey`: how many lacked it.
+  -- - checkedAt: the millisecond at which exclusion groups were last checked.
+  local fields = {
+    'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority', 'keyed', 'missingKey',
+    'checkedAt',
+  }
+  local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
+  for at, name in ipairs(fields) do
+    stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
+    state[name] = stored[at]
+  end
+  local function readField(name)
+    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
+    fields[#fields + 1], stored[#stored + 1] = name, state[name]
+    return state[name]
+  end
+  local function nextNumber()
+    state.number = state.number + 1
+    return state.number
+  end
+
+  -- Batches writes, because one command with many arguments costs far less than many commands. `callLater` replaces
+  -- `call` where the effect is not needed before `sendWrites`. Lua can pass only a few thousand arguments in one call.
+  local writes = {}
+  local function callLater(command, key, field, value)
+    local write = writes[key]
+    if not write or write[1] ~= command or #write > 1000 then
+      write = {command, key}
+      writes[key], writes[#writes + 1] = write, write
+    end
+    write[#write + 1] = field
+    write[#write + 1] = value
+  end
+  local function sendWrites()
+    for _, write in ipairs(writes) do call(unpack(write)) end
+    writes = {}
+  end
+
+  -- Returns the parked message with this entry id, or nil.
+  local function entryOf(mark)
+    local entry = call('HGET', texts, mark)
+    if not entry then return end
+    local at = string.find(entry, '\n', 1, true)
+    local head = cjson.decode(string.sub(entry, 1, at - 1))
+    return {mark = mark, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
+  end
+
+  -- Stores an entry and assigns its entry id (`mark`). The entry needs a `score`.
+  local function keep(entry, id)
+    local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
+    entry.mark = id
+    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. format('\n%014d', nextNumber()) end
+    if entry.mark ~= id then call('ZADD', namesakes, '0', entry.mark) end
+    call('ZADD', order, digits(entry.score), entry.mark)
+    state.bytes = state.bytes + #entry.text
+  end
+
+  local function forget(entry, write)
+    write = write or call
+    write('HDEL', texts, entry.mark)
+    write('ZREM', order, entry.mark)
+    if string.find(entry.mark, '\n', 1, true) then call('ZREM', namesakes, entry.mark) end
+    state.bytes = state.bytes - #entry.text
+  end
+
+  -- Returns up to `maxEntries` entry ids of the messages with this task id. Those in `namesakes` come first, newest
+  -- first.
+  function lines.marksOf(id, mostMarks)
+    local marks = call('ZREVRANGEBYLEX', namesakes, '(' .. id .. '\v', '[' .. id .. '\n', 'LIMIT', 0, mostMarks)
+    if #marks < mostMarks and call('HEXISTS', texts, id) == 1 then marks[#marks + 1] = id end
+    return marks
+  end
+
+--include read-message.lua
+--include key-encodings.lua
+--include application-headers.lua
+--include round-robin.lua
+--include exclusion-groups.lua
+--include unique.lua
+--include find-dedup-group.lua
+--include running-primary.lua
+--include set-aside.lua
+--include park-by-key.lua
+--include dispatch.lua
+
+  function lines.count() return call('HLEN', texts) end
+  function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
+  function lines.room() return math.max(0, tonumber(mostBytes or 0) - state.bytes) end
+  -- `needsParker` says whether a worker should move messages here from RabbitMQ.
+  lines.parkerKey = base .. 'parker'
+  function lines.needsParker() return lines.hasRoom() and not lines.hasWorkLeft and call('EXISTS', lines.parkerKey) == 0 end
+  lines.state, lines.entryOf = state, entryOf
+
+  function lines.close()
+    local changes = {}
+    for at, name in ipairs(fields) do
+      if state[name] ~= stored[at] then
+        changes[#changes + 1] = name
+        changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
+        stored[at] = state[name]
+      end
+    end
+    if #changes > 0 and not lines.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
+  end
+
+  return lines
+end

@@ -1,0 +1,193 @@
+-- Part of `open-key-queues.lua`: parks the messages of a keyed queue, by moving them from its Redis lists into its per-key
+-- queues. When the key rules change or are removed, it moves them back. `lines.tend` is the entry point, for workers
+-- and the operator.
+
+-- One call moves at most this many messages, and stops after about this many bytes.
+local PORTION, PORTION_BYTES = 200, 256 * 1024
+
+local sorting, schedule
+local function openSchedule()
+--include ../redis/schedule-functions.lua
+  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
+end
+
+-- Puts a message with a future eta into the schedule, so that it uses neither a worker nor a permit of its key while it
+-- waits. Returns whether it did.
+local function isScheduled(message, list)
+  local eta = message.id and etaOf(message.headers)
+  if not eta or eta <= now then return false end
+  schedule = schedule or openSchedule()
+  if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
+  -- Only RabbitMQ delivers copies of a message, so only there must equal messages get the same name.
+  local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
+  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
+  return true
+end
+
+local function isRevokedAndEarly(message)
+  if (etaOf(message.headers) or 0) <= now then return false end
+  schedule = schedule or openSchedule()
+  return schedule.isRevoked(message.id)
+end
+
+-- Parks one message. `from.ending` is the suffix of its list, and `from.rank` its priority: 0 to 255, the most urgent
+-- first. With `from.isRabbit`, a message with a future eta goes to RabbitMQ when it is due. Returns whether a worker
+-- has claimed the message before.
+function lines.admit(text, from)
+  sorting = sorting or cjson.decode(sortingText)
+  local message = readMessage(text)
+  local key = keyOf(message, sorting)
+  local unique = message.id and sorting.unique[message.task or false]
+  local names, lacksKey
+  if unique then names, lacksKey = callNamesOf(message, key, unique) end
+  local name, group, fields = findGroup(message, key, names, unique, sorting.strictOrder and message.id and key ~= NO_KEY)
+  local isSurvivor = isSurvivorBack(group, message)
+  -- The running call waits for the members of its replacement, so they must not wait for it.
+  if not isSurvivor and continues(group, message) and group.running.isReplaced then name, group = nil, nil end
+  key = group and group.key or spellingInUse(key)
+  local waitsHere = names and name and unique.includeScheduled and not (isSurvivor or message.isRetry)
+  -- A call that was revoked before it arrived must not make equal calls wait for its eta.
+  if waitsHere and isRevokedAndEarly(message) then name, waitsHere = nil, false end
+  if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
+    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
+    return false
+  end
+  local before, tag, startUs = scoreIfBack(message.attempt)
+  -- A message that was sent to the back must not come first again, or its worker would get nothing else. Its key has
+  -- been served in this round. The order within the key stays, unless the task requested the move.
+  local hasYielded, isRequeued = false, false
+  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
+  if before and (hasYielded and not isRequeued or message.headers['UNBEGUN_HEADER'] == tag) then giveStartBack(key, startUs) end
+  local keepsPosition = not (isRequeued or hasYielded and key == NO_KEY)
+  local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
+  entry.eta = waitsHere and etaOf(message.headers)
+  if (sorting.key or unique and unique.key) and not (before or message.isRetry) then
+    state.keyed = state.keyed + 1
+    if lacksKey or sorting.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
+  end
+  -- On RabbitMQ, a requeued message may arrive through any list of its queue, so it keeps its earlier rank.
+  entry.score = keepsPosition and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
+  keep(entry, message.id or '?')
+  if type(message.headers['MERGED_HEADER']) == 'string' then
+    local set = {merged = digits(nextNumber())}
+    call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
+    addEnded(set, '')
+  elseif name and not isSurvivor then
+    local merged = state.merged
+    admitCall(group or newGroup(key, fields, message.task), entry, names and unique or {}, message)
+    if state.merged > merged then call('HDEL', separated, message.task or '') end
+  else
+    lineUp(key, entry.mark, entry.score, before and not hasYielded)
+    if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
+  end
+  return before ~= nil
+end
+
+-- Parks one batch from a list. A message leaves the list only after it is parked. Returns how many messages remain, and
+-- whether they may include more requeued ones.
+local function sortList(list, from, length)
+  local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
+  while left > 0 and bytes > 0 do
+    local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
+    -- Check the byte limit for each message, since large messages may follow small ones.
+    while count < #part and bytes > 0 do
+      local text = part[#part - count]
+      isBack = lines.admit(text, from)
+      count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
+    end
+    call('LTRIM', list, 0, -count - 1)
+    left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
+  end
+  return length, length > 0 and isBack
+end
+
+local function remove(entry)
+  leaveLine(entry.key, entry.mark)
+  call('ZREM', aside, entry.mark)
+  leaveGroup(entry)
+  forget(entry)
+  unseatIfEmpty(entry.key)
+end
+
+-- Removes a message, and returns its text. If it was a primary, one of its duplicates runs instead.
+function lines.remove(mark)
+  local entry = entryOf(mark)
+  if entry then remove(entry) end
+  return entry and entry.text
+end
+
+-- Returns one batch of messages to the front of their lists, the newest first.
+local function unparkBatch()
+  local bytes = PORTION_BYTES
+  for _ = 1, PORTION do
+    local entry, text, removeMerged = readMerged()
+    local mark = call('EXISTS', ended) == 0 and call('ZRANGE', order, '-1', '-1')[1]
+    entry = entry or mark and entryOf(mark)
+    if not entry then break end
+    text = text or sortingText and textToSortAnew(entry) or entry.text
+    call('RPUSH', prefix .. queue .. entry.ending, text)
+    if removeMerged then removeMerged() else remove(entry) end
+    bytes = bytes - #text
+    if bytes <= 0 then break end
+  end
+  ring(prefix .. 'BELL_KEY' .. queue)
+end
+
+local function removeAll()
+  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
+  call('UNLINK', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, outcomes, aside)
+  call('UNLINK', separated)
+  removeFamilies()
+  call('SREM', prefix .. 'LINED_QUEUES_KEY', queue)
+  lines.isRemoved = true
+end
+
+-- Applies the current key rules. Messages that were parked under other rules return to the lists first. Returns whether
+-- the per-key queues accept and dispatch messages.
+function lines.follow()
+  local wanted = sortingText and redis.sha1hex(sortingText)
+  if state.sorting ~= wanted then
+    allowBoundedWrites(texts)
+    state.sorting = ''
+    if call('EXISTS', texts, ended) > 0 then unparkBatch() end
+    if call('EXISTS', texts, ended) > 0 then return false end
+    if not wanted then return removeAll() end
+    call('SADD', prefix .. 'LINED_QUEUES_KEY', queue)
+    call('UNLINK', separated)
+    state.sorting, state.keyed, state.missingKey = wanted, 0, 0
+  end
+  return true
+end
+
+-- One maintenance pass: parks a batch from each list, frees permits, and fires due timers. `endings` are the suffixes
+-- of the queue's lists. `worker` is set if the caller wants to claim messages. Afterwards `lines.unsorted` is the
+-- number of messages in the lists, and `lines.hasWorkLeft` says whether to call again immediately. Nothing is
+-- dispatched unless `lines.isOpen`.
+function lines.tend(endings, worker)
+  lines.worker, lines.unsorted, lines.isOpen = worker, 0, lines.follow()
+  local keys = {}
+  for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
+  local unseen = call('EXISTS', unpack(keys))
+  if unseen > 0 or call('EXISTS', texts, workers, timers, families) > 0 then allowBoundedWrites(texts) end
+  local isSorting = lines.isOpen
+  for at, ending in ipairs(endings) do
+    local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
+    if length ~= 0 then unseen = unseen - 1 end
+    if type(length) == 'number' and length > 0 then
+      local mayBeBack = false
+      if isSorting then length, mayBeBack = sortList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
+      -- Free no permits yet: the permit of a requeued message keeps the next message of its key from overtaking it.
+      if mayBeBack then lines.isOpen = false end
+      lines.unsorted = lines.unsorted + length
+    end
+  end
+  lines.hasWorkLeft = not lines.isRemoved and (lines.unsorted > 0 or not lines.isOpen)
+  if not lines.isOpen then return end
+  freePlaces(noteLeftWorker)
+  seatDue(PORTION)
+  checkFamilies()
+  endTimers(PORTION, function(id)
+    schedule = schedule or openSchedule()
+    return schedule.named(cjson.encode(id))[1] ~= nil
+  end)
+end

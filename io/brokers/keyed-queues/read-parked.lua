@@ -1,0 +1,77 @@
+-- Read-only helpers for the scripts that show users the parked messages of a keyed queue. They page through the
+-- messages, and explain what each one waits for: its key's limits, an equal call, a debounce or an eta.
+
+--include open-key-queues.lua
+
+local function openParked(prefix, queue)
+  local call, format, RANK = redis.call, string.format, 2 ^ 44
+  local rule, time = call('HGET', prefix .. 'RULES_KEY', queue), call('TIME')
+  local lines = openLines(prefix, queue, rule, time)
+  local base, nowUs = lines.base, time[1] * 1000000 + time[2]
+  local most, every = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ %d (%d+) (%d+)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  local parked = {lines = lines, hasRules = hasKeyRules(rule)}
+
+  -- Returns the next entry ids after a score, all of one priority rank, whose arrival numbers are above `low` and at
+  -- most `high`. Each id is followed by its score.
+  function parked.marksAfter(score, low, high, mostMarks)
+    while true do
+      local first = call('ZRANGEBYSCORE', base .. 'order', format('(%d', score), '+inf', 'WITHSCORES', 'LIMIT', 0, 1)
+      if not first[1] then return {} end
+      local start = first[2] - first[2] % RANK
+      local from, to = format('(%d', math.max(score, start + low)), format('%d', start + high)
+      local marks = call('ZRANGEBYSCORE', base .. 'order', from, to, 'WITHSCORES', 'LIMIT', 0, mostMarks)
+      if marks[1] then return marks end
+      score = start + RANK - 1
+    end
+  end
+
+  local function factsInKeyQueue(key, ahead)
+    local running = lines.runningOf(key)
+    local facts = {reason = 'Turn', ahead = ahead, running = running}
+    if key == '' then return facts end
+    local startUs = every > 0 and lines.lastStartOf(key) + every or 0
+    if most > 0 and running >= most then
+      facts.reason, facts.maxInFlight = 'MaxInFlight', most
+    elseif startUs > nowUs then
+      facts.reason, facts.soonestMs = 'RateLimit', (startUs - nowUs + ahead * every) / 1000
+    end
+    return facts
+  end
+
+  local function factsInExclusionGroup(entry, group)
+    local set = base .. 'family$' .. (group.family or entry.call)
+    local owner = cjson.decode(call('HGET', base .. 'calls', call('ZRANGE', set, 0, 0)[1] or '') or '{}')
+    local id = owner.running and owner.running.id or owner.waiting and string.match(owner.waiting.mark, '^[^\n]*')
+    if not group.isOrdered then return {reason = 'EqualTask', survivor = id} end
+    local facts = factsInKeyQueue(entry.key, math.max(0, (call('ZRANK', set, entry.call) or 0) - (owner.running and 1 or 0)))
+    if facts.reason == 'Turn' and owner.running then facts.reason, facts.survivor = 'StrictOrder', id end
+    return facts
+  end
+
+  local function factsInDedupGroup(entry)
+    local group = cjson.decode(entry.call and call('HGET', base .. 'calls', entry.call) or '{}')
+    local waiting, running = group.waiting, group.running
+    local waitsOnlyForKey = not entry.call or waiting and waiting.mark == entry.mark and (waiting.isLined or waiting.isAside)
+    if waitsOnlyForKey and call('ZSCORE', base .. 'aside', entry.mark) then return {reason = 'Suspended'} end
+    local function has(survivor) return survivor and call('ZSCORE', base .. 'merged$' .. survivor.merged, entry.mark) end
+    if waiting and waiting.mark == entry.mark then
+      local inMs = waiting.dueAt - nowUs / 1000
+      if running then return {reason = 'EqualTask', survivor = running.id} end
+      if inMs <= 0 and not call('ZSCORE', base .. 'timers', entry.call) then return factsInExclusionGroup(entry, group) end
+      return {reason = waiting.eta and 'Eta' or 'Debounce', soonestMs = inMs}
+    end
+    if has(waiting) then return {reason = 'Merged', survivor = string.match(waiting.mark, '^[^\n]*')} end
+    return has(running) and {reason = 'Merged', survivor = running.id} or {reason = 'Outcome'}
+  end
+
+  -- Returns what a message waits for, as `ParkedFacts` in JSON.
+  function parked.factsOf(entry)
+    local ahead = call('ZRANK', base .. 'line$' .. entry.key, entry.mark)
+    local facts = ahead and factsInKeyQueue(entry.key, ahead) or factsInDedupGroup(entry)
+    facts.key = lines.plainKeyOf(entry.key)
+    return cjson.encode(facts)
+  end
+
+  return parked
+end

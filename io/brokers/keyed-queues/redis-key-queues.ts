@@ -1,0 +1,90 @@
+// The TypeScript client of the keyed-queue Lua scripts (`perKey` and `unique`). The operator uses it to maintain the
+// per-key queues and to find or withdraw parked messages. Workers use it to poll and end primary calls.
+import type { Redis } from 'ioredis';
+import { queueKeySuffixes } from '#core/celery/queue-key.ts';
+import { redisScript } from '../../redis/redis-script.ts';
+import { BrokerKeys, MESSAGE_BATCH_SIZE } from '../broker-keys.ts';
+import { endUniqueLua, linesByIdLua, pollSurvivorLua, revokeUniqueLua, tendLinesLua } from '../lua-scripts.ts';
+import { withBrokerErrors } from '../redis/broker-errors.ts';
+import type { QueueLists } from '../redis/queue-lists.ts';
+import type { KeyQueuesReading, RunningPrimaries, PrimaryEnd, PrimaryPoll } from './key-queues.ts';
+
+const [tend, byId, endUnique] = [redisScript(tendLinesLua), redisScript(linesByIdLua), redisScript(endUniqueLua)];
+const [poll, revoke] = [redisScript(pollSurvivorLua), redisScript(revokeUniqueLua)];
+
+export interface RedisKeyQueuesOptions {
+  readonly client: Redis;
+  readonly prefix: string;
+  readonly lists: Pick<QueueLists, 'learn' | 'separators'>;
+}
+
+/** The per-key queues in one Redis (`open-key-queues.lua`). Methods throw `BrokerUnavailable` and nothing else. */
+export class RedisKeyQueues implements RunningPrimaries {
+  readonly #options: RedisKeyQueuesOptions;
+
+  constructor(options: RedisKeyQueuesOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Parks one batch of a queue's messages by key, or returns one to the lists if the key rules were removed. `withinMs`
+   * is the horizon for `startable`.
+   */
+  async maintain(queue: string, withinMs: number): Promise<KeyQueuesReading> {
+    const { client, prefix, lists } = this.#options;
+    await lists.learn([queue]);
+    const request = JSON.stringify({ prefix, queue, withinMs, endings: queueKeySuffixes(lists.separators([queue])) });
+    return JSON.parse(String(await withBrokerErrors(tend.run(client, [], [request])))) as KeyQueuesReading;
+  }
+
+  /** Returns the ids that have a parked message. */
+  find(queue: string, ids: Iterable<string>): Promise<readonly string[]> {
+    return this.#byId(queue, 'Find', [...ids]);
+  }
+
+  /** Removes the messages with these ids, and returns the ids that it found. */
+  async withdraw(queue: string, ids: Iterable<string>): Promise<ReadonlySet<string>> {
+    return new Set(await this.#byId(queue, 'Discard', [...ids]));
+  }
+
+  /** See `OperatorBroker.setAside`. */
+  async setAside(queue: string, ids: Iterable<string>, forMs: number): Promise<void> {
+    await this.#byId(queue, forMs, [...ids]);
+  }
+
+  /** Passes the outcome of a primary call to its duplicates. It is idempotent, so it may be repeated after an error. */
+  async endPrimary({ header, id, outcome, isUnshared = false, isMember = false }: PrimaryEnd): Promise<void> {
+    const { client, prefix } = this.#options;
+    const report = (...how: readonly string[]): Promise<unknown> =>
+      withBrokerErrors(endUnique.run(client, [], [prefix, header, id, ...how]));
+    if (outcome === undefined) await report(isMember ? 'Cancelled' : 'Gone');
+    else if ((await report('Ended')) === 'Wanted') await report(isUnshared ? 'Unshared' : 'Outcome', outcome());
+  }
+
+  async pollPrimary({ header, id }: Pick<PrimaryEnd, 'header' | 'id'>, isActive: boolean): Promise<PrimaryPoll> {
+    const { client, prefix } = this.#options;
+    const reply = await withBrokerErrors(poll.run(client, [], [prefix, header, id, isActive ? 'Active' : 'Idle']));
+    return JSON.parse(String(reply)) as PrimaryPoll;
+  }
+
+  async revokeUnique(id: string): Promise<readonly string[]> {
+    const { client, prefix } = this.#options;
+    return (await withBrokerErrors(revoke.run(client, [], [prefix, id]))) as readonly string[];
+  }
+
+  async #byId(queue: string, action: 'Find' | 'Discard' | number, ids: readonly string[]): Promise<readonly string[]> {
+    const { client, prefix } = this.#options;
+    const found: string[] = [];
+    // Most queues have no per-key queues, and need no script call.
+    if (ids.length === 0 || (await withBrokerErrors(client.sismember(new BrokerKeys(prefix).keyedQueues, queue))) === 0)
+      return found;
+    for (let at = 0; at < ids.length;) {
+      const args = [prefix, queue, action, ...ids.slice(at, at + MESSAGE_BATCH_SIZE)];
+      const batch = (await withBrokerErrors(byId.run(client, [], args))) as readonly string[];
+      found.push(...batch);
+      // Any number of messages may share one id, so a full batch of removals is repeated with the same ids.
+      if (action !== 'Discard' || batch.length < MESSAGE_BATCH_SIZE) at += MESSAGE_BATCH_SIZE;
+    }
+    return found;
+  }
+}

@@ -1,0 +1,66 @@
+// The RabbitMQ consumers that wake an idle worker, one for each queue. Usually they are cancelled at the first message,
+// so that the worker gets no more messages than it has free slots. If it has slots for their whole prefetch they
+// linger, which saves a cancel, a get and a consume for each step of a chain of quick tasks.
+import { processTimers } from '../../process-timers.ts';
+import type { QueueReader } from './queue-reader.ts';
+
+/**
+ * The prefetch of a lingering consumer. While it holds fewer messages, its queue is empty, or it would have received
+ * more.
+ */
+const LINGER_PREFETCH = 2;
+/** How long consumers linger after the worker has stopped waiting for messages. */
+const LINGER_MS = 50;
+
+export class IdleConsumers {
+  #taps: readonly QueueReader[] = [];
+  #end: AbortController | undefined;
+  #mayLinger = false;
+  #wake: (() => void) | undefined;
+  #cancelStop: (() => void) | undefined;
+
+  /** Whether RabbitMQ will push the next message of every queue. */
+  get areListening(): boolean {
+    return this.#end !== undefined;
+  }
+
+  /** Resolves when a message has arrived, or when the signal aborts. */
+  async wait(taps: readonly QueueReader[], freeSlots: number, signal: AbortSignal): Promise<void> {
+    this.#cancelStop?.();
+    this.fitTo(freeSlots);
+    if (signal.aborted) this.stop();
+    else if (!taps.some((tap) => tap.hasPushed)) {
+      const { promise, resolve } = Promise.withResolvers<undefined>();
+      const abort = (): void => this.stop();
+      this.#wake = () => resolve(undefined);
+      signal.addEventListener('abort', abort, { once: true });
+      if (this.#end === undefined) this.#begin(taps, freeSlots);
+      await promise;
+      signal.removeEventListener('abort', abort);
+    }
+    if (this.areListening) this.#cancelStop = processTimers.after(LINGER_MS, () => this.stop());
+  }
+
+  /** Cancels the consumers unless the worker has free slots for their whole prefetch. */
+  fitTo(freeSlots: number): void {
+    if (freeSlots < this.#taps.length * LINGER_PREFETCH) this.stop();
+  }
+
+  stop(): void {
+    this.#cancelStop?.();
+    this.#end?.abort('stopped');
+    this.#end = undefined;
+    this.#wake?.();
+  }
+
+  #begin(taps: readonly QueueReader[], freeSlots: number): void {
+    const end = new AbortController();
+    [this.#taps, this.#end, this.#mayLinger] = [taps, end, freeSlots > taps.length * LINGER_PREFETCH];
+    for (const tap of taps) {
+      tap.listen(end.signal, this.#mayLinger ? LINGER_PREFETCH : 1, () => {
+        if (!this.#mayLinger || tap.unreleased >= LINGER_PREFETCH) this.stop();
+        else this.#wake?.();
+      });
+    }
+  }
+}

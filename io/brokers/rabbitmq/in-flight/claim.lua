@@ -1,0 +1,141 @@
+-- Claims messages that RabbitMQ has delivered to a worker: decides for each whether its task may start, and if so adds
+-- it to the worker's in-flight record (`book`) in Redis. The script is idempotent. `calls.lua` describes the keys and
+-- `worker`. The texts are the entries for the record.
+--
+-- - request.nowMs: optional. The time by the worker's clock, by which messages expire.
+-- - message.queue, message.id
+-- - message.isAgain: it may have been delivered or published before.
+-- - message.endsWithResult: its task has nothing to do after its result, such as a report to a chord.
+-- - message.sending: optional. Differs each time that a beat sends the same message. Only the first to arrive runs.
+-- - message.knownCopies: after `Unsure`, the `copies` of that reply.
+-- - message.knowsLoss: set after `Lost`.
+-- - message.isLined: it comes from a per-key queue, so it is already recorded and may run. It needs no text.
+-- A message with only a queue just checks whether a task of that queue may start.
+--
+-- Returns a JSON list with an object for each message. Its `verdict` is one of these:
+-- - Run: it is recorded.
+-- - Withdrawn: it is recorded, but its task was revoked or cancelled.
+-- - Copy: another worker holds it, and it is requeued if that worker dies. Drop this delivery.
+-- - Held: another worker holds it, but only this delivery would survive that worker's death. Keep it, and retry.
+-- - Ended: its task has ended. Drop it.
+-- - Shut: the queue's rules allow no task now, or the pod is cordoned. Retry after `againMs`.
+-- - Park: its queue has key rules. Pass it to `park.lua`.
+-- - Lost: a worker died while holding it. Add `headers` to the message, and retry.
+-- - Unsure: an equal call has started before. If the channel of this delivery still works, it is a new call or was
+--   passed on, so retry. Otherwise its connection broke, and its copy has overtaken it.
+
+--include ../../queue-rules.lua
+--include ../../revokes/discards.lua
+--include calls.lua
+--include copies.lua
+
+local rules, marks, rest = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
+
+local revoked = prefix .. 'REVOKED_KEY'
+
+local function revokesOf(hasMarks)
+  return {prefix = prefix, nowMs = serverTime()[1] * 1000 + serverTime()[2] / 1000, hasRevokes = true, hasMarks = hasMarks}
+end
+
+-- Fast path: for most messages none of the keys that could stop them exists, and one command finds that out. Revokes of
+-- other tasks cost a few more commands.
+local hasRevokes
+local function isPlain(message, entry)
+  if message.isAgain or message.sending then return false end
+  local key = keyOf(message)
+  local result = worker.resultIsLast and worker.results .. message.id or key
+  local found = redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key, revoked)
+  if found ~= 1 then return found == 0 end
+  if hasRevokes == nil then hasRevokes = redis.call('EXISTS', revoked) == 1 end
+  return hasRevokes and not isRevokedMessage(revokesOf(false), entry, message.queue, message.id)
+end
+
+local function refusalOfFirst(message, state, keeper)
+  local ofOlder = older.verdictOf(message)
+  if ofOlder or (keeper and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
+  local copies = copiesOf(message)
+  local mayBeOvertaken = copies > (message.knownCopies or 0)
+    or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
+  if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
+  -- A full Redis without reserve refuses this write, which changes nothing. It must come first, since Redis refuses no
+  -- write after a removal in the same script.
+  redis.call('SET', keyOf(message) .. ':none', '', 'XX')
+  -- If this call is requeued, the recorded end of the earlier one must not stop it.
+  if state.over then redis.call('DEL', keyOf(message)) end
+  older.callAnew(message)
+end
+
+local function refusalOfQueue(queue)
+  if redis.call('EXISTS', rest) == 1 then return {verdict = 'Shut', againMs = PAUSED_MS} end
+  local starts, againMs = startsOf(rules, queue, serverTime())
+  if starts <= 0 then return {verdict = 'Shut', againMs = againMs} end
+end
+
+-- As `hasKeyRules` in `open-key-queues.lua`, which is too long to be included here.
+local function isParked(queue) return string.find(redis.call('HGET', rules, queue) or '', '{', 1, true) ~= nil end
+
+-- A message from RabbitMQ is new to Redis, so it may use only half of the memory reserve. The other half is for its
+-- result.
+local function admit(key) useReserve(key, ADMISSION_SHARE) end
+
+local taken, mayRun = {}, {verdict = 'Run'}
+local function enter(message, entry)
+  callOrAllow(admit, 'HSET', book, message.tag, entry)
+  redis.call('ZADD', index, now(), message.tag)
+  taken[message.queue] = (taken[message.queue] or 0) + 1
+end
+
+local function claimFastPath(message, entry)
+  local ofOlder = older.verdictOf(message)
+  if ofOlder then return {verdict = ofOlder} end
+  enter(message, entry)
+  older.callAnew(message, true)
+  noteHeld(message)
+  return mayRun
+end
+
+local function claimWithChecks(message, entry)
+  local state = stateIn(redis.call('GET', keyOf(message)))
+  -- A message that was requeued through Redis is already in the in-flight record, and has its permit.
+  local isRecorded = redis.call('HEXISTS', book, message.tag) == 1
+  if isRecorded then allowBoundedWrites(book) else admit(book) end
+  local isRepeated = isRecorded and state.isHeld and isOwn(state, message)
+  if not isRecorded and isParked(message.queue) then return {verdict = 'Park'} end
+  if not isRepeated then
+    if isSecondSending(message) then return {verdict = 'Ended'} end
+    local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
+      or (not isRecorded and refusalOfQueue(message.queue))
+    if refusal then return refusal end
+    if not isRecorded then enter(message, entry) end
+    noteHeld(message)
+    if message.isAgain then noteCopyBegun(message) end
+  end
+  -- A message that the worker will discard counts toward no limit.
+  if isRevokedMessage(revokesOf(true), entry, message.queue, message.id) then
+    recordDiscard(revokesOf(true), entry, message.queue)
+    return {verdict = 'Withdrawn'}
+  end
+  if not (isRecorded or hasExpired(entry, request.nowMs)) then noteStarts(rules, message.queue, serverTime(), book, {message.tag}) end
+  return mayRun
+end
+
+-- Copies of a parked message were dropped when it was parked. The call is recorded for copies that arrive later, and
+-- for `restore-record.lua`.
+local function recordFromKeyQueue(message)
+  allowBoundedWrites(book)
+  if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end
+  return mayRun
+end
+
+local answers = {}
+for at, message in ipairs(request.messages) do
+  if not message.tag then
+    answers[at] = isParked(message.queue) and {verdict = 'Park'} or refusalOfQueue(message.queue) or mayRun
+  elseif message.isLined then
+    answers[at] = recordFromKeyQueue(message)
+  else
+    answers[at] = (isPlain(message, ARGV[at + 2]) and claimFastPath or claimWithChecks)(message, ARGV[at + 2])
+  end
+end
+for queue, count in pairs(taken) do countTaken(rules, queue, count) end
+return cjson.encode(answers)

@@ -1,0 +1,52 @@
+-- Part of `claim.lua` and `park.lua`: decides whether a delivery from RabbitMQ is a new call, or a copy of a message
+-- that a worker holds or has finished. A copy must not run a second time.
+
+-- How long Redis remembers that a copy of a call has started, so that other deliveries can be checked against it.
+local COPIES_SECONDS = 600
+local SENDING_SECONDS = 86400
+
+local function copiesKeyOf(message) return prefix .. 'arp:copies-begun:' .. message.call end
+local function lossKeyOf(message) return prefix .. 'arp:lost:' .. string.match(message.call, '^(.*)#') end
+
+local function isSecondSending(message)
+  if not message.sending then return false end
+  local key = prefix .. 'arp:first-copy:' .. message.queue .. ':' .. string.match(message.call, '^(.*)#')
+  return not redis.call('SET', key, message.sending, 'NX', 'EX', SENDING_SECONDS) and redis.call('GET', key) ~= message.sending
+end
+
+-- A result proves the end only if a worker that stores it last is involved: the caller, or the one that held the call.
+local function hasFinalResult(message, state)
+  if not (worker.resultIsLast or says(state, 'resultIsLast')) then return false end
+  local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+  return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
+end
+
+local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
+
+local function refusalOfCopy(message, state, keeper)
+  if keeper == 'RabbitMQ' then
+    if not says(state, 'isAwaited') then
+      redis.call('SET', keyOf(message), 'Held' .. state.ways .. ' isAwaited\n' .. state.book .. '\n' .. state.tag, 'KEEPTTL')
+    end
+    return {verdict = 'Held'}
+  end
+  if keeper then return {verdict = 'Copy'} end
+  local ofOlder = older.verdictOf(message)
+  if ofOlder then return {verdict = ofOlder} end
+  if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
+    redis.call('DEL', lossKeyOf(message))
+    return {verdict = 'Ended'}
+  end
+  local copies = copiesOf(message)
+  if copies > (message.knownCopies or 0) then return {verdict = 'Unsure', copies = copies} end
+  local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
+  if headers then return {verdict = 'Lost', headers = headers} end
+end
+
+local function noteCopyBegun(message)
+  redis.call('DEL', lossKeyOf(message))
+  redis.call('INCR', copiesKeyOf(message))
+  redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
+  -- This key is for the workers that start first deliveries without calling Redis (`record-batch.lua`).
+  redis.call('SET', prefix .. 'LAST_COPY_KEY', table.concat(serverTime(), '.'), 'EX', COPIES_SECONDS)
+end

@@ -1,0 +1,304 @@
+-- Moves messages from their lists into a worker's book in one step, so that no crash can lose one. The workers of both
+-- runtimes call it: `redis-claims.ts`, and `on_redis/fetcher.py` of the launcher.
+--
+-- KEYS: the book, a hash of `[message, "", queue]` by tag as kombu writes it; and its index, the tags by time.
+-- ARGV: two JSON objects, `worker` and `request`.
+--   worker.tagHead     a tag is this, the queue, `:` and a number
+--   worker.lists       a list's key is this, the queue and a step
+--   worker.marks, .rest, .deaths, .rules, .void   keys: see `BrokerKeys`
+--   worker.bells       optional: what the keys of bells begin with, for a worker that waits for them
+--   worker.enlisting   optional: the HSETNX that makes a book of its own known
+--   worker.takesTurns  optional: one message of each queue in turn, as kombu takes them. Otherwise all of the first
+--   worker.mostBytes   optional: no further message is taken once the answer is so long
+--   worker.parks       optional: RabbitMQ is the broker, so the answer has `parking`
+--   worker.wantsKeys   optional: the answer has `keys`
+--   request.queues     in the order in which they are served
+--   request.steps      the endings of a queue's lists, the most urgent first
+--   request.first      the number in the first tag
+--   request.most       how many messages at most
+--   request.atWork     how many tasks the worker has already
+--   request.nowMs      optional: the time by the worker's clock, by which messages expire
+--   request.ended      optional: tags that leave the book first, because their tasks have ended
+--
+-- Returns a JSON object, and then for each message the number of its list (step * queues + queue, all from 0) and its
+-- text. The object has only the fields that say something. `at` is the place of a message in the answer, from 0.
+--   rests       the pod rests, so nothing is taken
+--   keepsEnded  Redis has refused to remove the ended ones
+--   hasMore     more messages can be taken at once
+--   leavesSome  there are suspects that this worker may not take now
+--   makesRoom   it must take nothing else until it has room for one of them
+--   suspects    [{at, death, atOnce}]
+--   withdrawn   [at] of the messages whose task was revoked or cancelled
+--   limited     [{queue, count, againMs, hasMessages}]: how many tasks may still begin, and if none, when to look again
+--   weights     [{queue, weight}]
+--   lined       [at] of the messages that come from the lines of a queue with `perKey` or `unique`
+--   keys        for each of those its key, or false if it was merged or will be discarded
+--   parking     [{queue, listens}] for each such queue: whether to take its messages from RabbitMQ, for `park.lua`
+--   againMs     with such a queue: ask again after this time, or when a task has ended, even if no list gets a message
+
+--include ../../keyed-queues/open-key-queues.lua
+--include ../../queue-rules.lua
+--include ../../revokes/discards.lua
+
+local book, index = KEYS[1], KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local first, most, atWork = request.first, request.most, request.atWork
+local answer, facts, taken, bytes = {''}, {}, 0, 0
+-- How many tasks the worker may run concurrently, given the suspects that it claims.
+local room = math.huge
+
+local function note(name, fact)
+  facts[name] = facts[name] or {}
+  table.insert(facts[name], fact)
+end
+
+-- Usually none of these keys exists, or only one. They are checked individually only until all that exist are found.
+local revokedKey = worker.lists .. 'REVOKED_KEY'
+local unfound = redis.call('EXISTS', worker.rules, revokedKey, worker.marks, worker.deaths, worker.rest, worker.void)
+local function has(key)
+  local exists = unfound > 0 and redis.call('EXISTS', key) == 1
+  if exists then unfound = unfound - 1 end
+  return exists
+end
+local hasRules = has(worker.rules)
+local revokes = {prefix = worker.lists, hasRevokes = has(revokedKey), hasMarks = has(worker.marks)}
+local mayBeRevoked, hasDeaths = revokes.hasRevokes or revokes.hasMarks, has(worker.deaths)
+if has(worker.rest) then most, facts.rests = 0, true end
+-- The worker has abandoned this request, and nobody would read the reply (`list-tags.lua`).
+if unfound > 0 and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
+
+-- `pcall`, so that a server that refuses writes can still report that nothing waits.
+for _, tag in ipairs(request.ended or {}) do
+  if type(redis.pcall('HDEL', book, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
+end
+
+-- The lists that have messages, by priority step. A key of another type counts as empty.
+local queues, listsByStep, isAnyFilled = {}, {}, false
+local function look(queue, s, key)
+  local length = redis.pcall('LLEN', key)
+  if length ~= 0 and type(length) == 'number' then
+    listsByStep[s] = listsByStep[s] or {}
+    table.insert(listsByStep[s], {key = key, queue = queue, left = length, number = (s - 1) * #request.queues + queue.number})
+    queue.waiting, isAnyFilled = queue.waiting + length, true
+  end
+  return length ~= 0
+end
+-- An idle worker with several queues learns from one command that all their lists are empty.
+local function areListsEmpty()
+  local keys = {}
+  for _, name in ipairs(request.queues) do
+    for _, step in ipairs(request.steps) do keys[#keys + 1] = worker.lists .. name .. step end
+  end
+  return #keys <= 1000 and redis.pcall('EXISTS', unpack(keys)) == 0
+end
+local isIdle = #request.queues > 1 and atWork == 0 and #(request.ended or {}) == 0 and areListsEmpty()
+local function scanLists(queue)
+  local name, keys = queue.name, {}
+  look(queue, 1, worker.lists .. name .. request.steps[1])
+  -- Behind a backlog, only a suspect could be reached in a less urgent list.
+  if #request.steps > 1 and (queue.waiting <= most or hasDeaths) then
+    for s = 2, #request.steps do keys[s - 1] = worker.lists .. name .. request.steps[s] end
+    local unseen = redis.call('EXISTS', unpack(keys))
+    for at = 1, unseen > 0 and #keys or 0 do
+      if unseen > 0 and look(queue, at + 1, keys[at]) then unseen = unseen - 1 end
+    end
+  end
+end
+local time = hasRules and redis.call('TIME')
+-- Adds a queue's per-key queues in place of all its lists, at the priority step of their next message. Returns whether
+-- that step comes after `step`.
+local function addKeyQueuesAsList(queue, step)
+  local lines = queue.lines
+  local rank, s = lines.nextRank(), 1
+  if not rank then return end
+  while s < #request.steps and tonumber(string.match(request.steps[s + 1], '%d$') or 0) <= rank do s = s + 1 end
+  if s <= step then return end
+  listsByStep[s], isAnyFilled = listsByStep[s] or {}, true
+  local number = (s - 1) * #request.queues + queue.number
+  table.insert(listsByStep[s], {key = lines.base, lines = lines, queue = queue, left = math.huge, number = number, step = s})
+  return true
+end
+local function scanKeyQueues(queue)
+  queue.lines = openLines(worker.lists, queue.name, queue.rule, time)
+  queue.lines.tend(request.steps, book .. '\n' .. worker.tagHead)
+  addKeyQueuesAsList(queue, 0)
+end
+for q, name in ipairs(request.queues) do
+  local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
+  queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
+  if hasKeyRules(queue.rule) then scanKeyQueues(queue) elseif not isIdle then scanLists(queue) end
+  queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.lines and queue.lines.hasRate)
+end
+time = time or (isAnyFilled and redis.call('TIME'))
+revokes.nowMs = mayBeRevoked and time and time[1] * 1000 + time[2] / 1000
+-- If the in-flight record has another type, the script fails here, before it has claimed anything.
+if isAnyFilled then redis.call('HLEN', book) end
+
+local function freeSlots()
+  if worker.mostBytes and bytes >= worker.mostBytes then return 0 end
+  return math.min(most - taken, room - atWork - taken)
+end
+
+local function startsLeft(queue)
+  queue.starts = queue.starts or (queue.rule and startsOf(worker.rules, queue.name, time) or math.huge)
+  return queue.starts - #queue.tags
+end
+
+-- How many more messages may come from this list.
+local function wanted(list) return math.min(list.left, freeSlots(), startsLeft(list.queue)) end
+
+local entries = {}
+local function recordInFlight()
+  if #entries == 0 then return end
+  redis.call('HSET', book, unpack(entries))
+  -- Redis searches a small sorted set from its start, so the latest tag is inserted first. Scores are whole seconds,
+  -- because Redis would parse every fractional score of such a set for each member that it adds.
+  local scores, count = {}, #entries
+  for at = 1, count, 2 do scores[at], scores[at + 1] = time[1], entries[count - at] end
+  redis.call('ZADD', index, unpack(scores))
+  entries = {}
+end
+
+local byte, format = string.byte, string.format
+local function isObject(text)
+  if byte(text, 1) == 123 and byte(text, -1) == 125 then return true end
+  return string.find(text, '^%s*{') and string.find(text, '}%s*$', -100)
+end
+
+-- Returns `Revoked` or `Expired` if the worker will discard the message. Checking for an expiry is worthwhile only
+-- under a rate limit.
+local function discardReason(queue, text)
+  if not (mayBeRevoked or queue.hasRate) then return end
+  if queue.checkedText ~= text then
+    queue.checkedText = text
+    queue.reason = mayBeRevoked and isRevokedMessage(revokes, text, queue.name) and 'Revoked'
+      or queue.hasRate and hasExpired(text, request.nowMs) and 'Expired'
+  end
+  return queue.reason
+end
+
+-- A message that will be discarded need not wait until the limits of its queue allow a task, unless the queue is paused.
+local function mayDiscardNext(list)
+  local queue = list.queue
+  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or freeSlots() <= 0 then return false end
+  -- The text of the rules (`rulesText`) starts with 1 if the queue is paused. A queue without rules has no limit to
+  -- bypass.
+  if not queue.rule or string.sub(queue.rule, 1, 1) == '1' then return false end
+  return discardReason(queue, redis.call('LINDEX', list.key, -1) or '')
+end
+
+local function nextTag(queue)
+  if not queue.tagHead then queue.tagHead, queue.entryEnd = worker.tagHead .. queue.name, ', "", ' .. cjson.encode(queue.name) .. ']' end
+  return queue.tagHead .. format(':%d', first + taken)
+end
+
+-- A duplicate, or a message that will be discarded, runs no task, so it does not count toward the limits of its queue.
+local function take(list, text, tag, isMerged)
+  local queue, at = list.queue, #entries
+  -- The in-flight record always contains JSON, even for a text that is not a message.
+  entries[at + 1], entries[at + 2] = tag, '[' .. (isObject(text) and text or cjson.encode(text)) .. queue.entryEnd
+  local reason = discardReason(queue, text)
+  if isMerged or reason then queue.uncounted = queue.uncounted + 1 else queue.tags[#queue.tags + 1] = tag end
+  if reason == 'Revoked' then
+    note('withdrawn', taken)
+    recordDiscard(revokes, text, queue.name)
+  end
+  answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
+  taken, bytes = taken + 1, bytes + #text
+  -- Lua can pass only a few thousand arguments in one call.
+  if at >= 998 then recordInFlight() end
+end
+
+--include suspects.lua
+
+-- Each duplicate carries a copy of a result, which may be large.
+local MAX_DUPLICATE_BYTES = 4 * 1024 * 1024
+
+local function takeFromKeyQueues(list, share)
+  local before = taken
+  local function mayRunHere(text) return not hasDeaths or mayRun(list, text) end
+  if mayBeRevoked or list.queue.hasRate then list.lines.isDiscarded = function(text) return discardReason(list.queue, text) end end
+  while not list.isClosed and taken - before < share and freeSlots() > 0 do
+    local tag = nextTag(list.queue)
+    local text, key = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
+    if not text then break end
+    note('lined', taken)
+    if worker.wantsKeys then note('keys', key or false) end
+    take(list, text, tag, not key)
+    -- Other queues may have something more urgent than the next message here.
+    if #queues > 1 and freeSlots() > 0 and addKeyQueuesAsList(list.queue, list.step) then list.isClosed = true end
+    if not key and bytes > MAX_DUPLICATE_BYTES then list.isClosed = true end
+  end
+  return taken - before
+end
+
+-- Claims up to `share` messages from a list, and returns how many.
+local function takeFrom(list, share)
+  if list.lines then return takeFromKeyQueues(list, share) end
+  local before = taken
+  while not list.isClosed do
+    local count = math.min(wanted(list), share - (taken - before), worker.mostBytes and 1 or math.huge)
+    if count <= 0 and taken - before < share and mayDiscardNext(list) then count = 1 end
+    if count <= 0 then break end
+    -- There may be fewer: with the separator `:`, the queues `a` and `a:3` share a list.
+    local texts = redis.call('RPOP', list.key, count) or {}
+    list.left = #texts < count and 0 or list.left - count
+    for at = 1, #texts do
+      if not hasDeaths or mayRun(list, texts[at]) then take(list, texts[at], nextTag(list.queue)) end
+    end
+  end
+  return taken - before
+end
+
+local function eachList(visit)
+  for s = 1, #request.steps do
+    for _, list in ipairs(listsByStep[s] or {}) do visit(list) end
+  end
+end
+
+if isAnyFilled then
+  if hasDeaths then eachList(function(list) if most > 0 then takeSuspectsFirst(list, takeFrom) end end) end
+  for s = 1, #request.steps do
+    local lists = listsByStep[s]
+    local share = lists and worker.takesTurns and #lists > 1 and 1 or math.huge
+    while lists and taken < most do
+      local count = 0
+      for _, list in ipairs(lists) do count = count + takeFrom(list, share) end
+      if count == 0 or share > 1 then break end
+    end
+  end
+  if hasDeaths then eachList(putBackSkipped) end
+  recordInFlight()
+end
+-- Register the unacked set again, since the operator deletes the empty set of a worker that has not reported.
+if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlisting)) end
+
+for _, queue in ipairs(queues) do
+  local takenCount = #queue.tags + queue.uncounted
+  local hasMessages, isOpen, hasMerged, rule, lines = queue.waiting > takenCount, true, false, queue.rule, queue.lines
+  if takenCount > 0 then countTaken(worker.rules, queue.name, takenCount) end
+  if lines then
+    lines.finish()
+    hasMessages, hasMerged = lines.hasTurns(), lines.hasMerged()
+    facts.againMs = math.min(facts.againMs or math.huge, lines.againMs())
+    if worker.parks then note('parking', {queue = queue.name, listens = lines.needsParker()}) end
+    lines.close()
+  end
+  if rule then
+    noteStarts(worker.rules, queue.name, time, book, queue.tags)
+    local count, againMs = startsOf(worker.rules, queue.name, time)
+    local weight = tonumber(string.match(rule, '^%d+ %d+ %d+ (%d+)'))
+    if count < math.huge then note('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
+    if weight then note('weights', {queue = queue.name, weight = weight}) end
+    isOpen = count > 0 or (not lines and queue.uncounted > 0)
+  end
+  local hasMore = (hasMessages and isOpen) or hasMerged
+  if hasMore and taken > 0 then facts.hasMore = true end
+  -- The wake-up list has woken this worker. If messages remain, wake the next one.
+  if worker.bells then
+    redis.call('DEL', worker.bells .. queue.name)
+    if hasMore then ring(worker.bells .. queue.name) end
+  end
+end
+answer[1] = cjson.encode(facts)
+return answer

@@ -1,0 +1,22 @@
+-- Returns the delivery tags that an in-flight record (`book`) has for one pod, so that its worker can compare them with
+-- the messages that it really holds.
+--
+-- KEYS: the in-flight record.
+-- ARGV: a JSON object.
+-- - request.podHead: the prefix of the pod's tags.
+-- - request.void: the worker's key `BrokerKeys.voidedClaims`.
+-- - request.voidBelow: optional. The worker has abandoned a claim request, which may still arrive. From now on,
+--   `claim.lua` returns nothing to a request whose first tag number is below this one.
+
+--include ../../../redis/bounded-writes.lua
+
+local book, request = KEYS[1], cjson.decode(ARGV[1])
+if request.voidBelow and request.voidBelow > tonumber(redis.call('GET', request.void) or '0') then
+  allowBoundedWrites(book)
+  redis.call('SET', request.void, string.format('%d', request.voidBelow), 'EX', 3600)
+end
+local tags = {}
+for _, tag in ipairs(redis.call('HKEYS', book)) do
+  if string.sub(tag, 1, #request.podHead) == request.podHead then tags[#tags + 1] = tag end
+end
+return tags

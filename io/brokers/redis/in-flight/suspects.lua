@@ -1,0 +1,83 @@
+-- Part of `claim.lua`: handles suspects, the tasks that were running when a worker died (`core/celery/suspicion.ts`).
+-- They are claimed first, but only by a worker that runs few enough other tasks. If all workers are busy, one of them
+-- frees slots: it claims nothing else until the suspect fits or another worker has it. The other workers skip the
+-- suspect.
+
+-- A busy worker that frees slots must renew that role within this time. After that another worker may take it over.
+local FREE_SLOTS_TTL_MS = 10000
+-- Maximum number of messages in one list that are skipped to reach those behind them.
+local MAX_SKIPPED = 100
+-- Skipping makes the server copy messages. To limit that cost, the list is closed to busy workers for one millisecond
+-- per this many bytes.
+local SKIPPED_BYTES_PER_MS, MAX_CLOSED_MS = 16384, 10000
+
+-- A message counts as a suspect only while the death that it names is under investigation.
+local function suspicionIn(text)
+  local at = string.find(text, '"arpeggio_suspect":', 1, true)
+  if not at then return end
+  local death, atOnce = string.match(text, '^"arpeggio_suspect":%s*%[%d+,%s*"([^"]*)",%s*(%d+)%]', at)
+  if death and redis.call('HEXISTS', worker.deaths, death) == 1 then return death, tonumber(atOnce) end
+end
+
+local function mustFreeSlotsFor(death)
+  local key = worker.deaths .. ':' .. death
+  local set = redis.pcall('SET', key, worker.tagHead, 'NX', 'PX', FREE_SLOTS_TTL_MS)
+  if set and set.ok then return true end
+  return redis.call('GET', key) == worker.tagHead and redis.call('PEXPIRE', key, FREE_SLOTS_TTL_MS) == 1
+end
+
+local function closeToBusyWorkers(list, death, copiedBytes)
+  local forMs = math.min(math.floor(copiedBytes / SKIPPED_BYTES_PER_MS), MAX_CLOSED_MS)
+  if death and forMs > 0 then redis.pcall('SET', worker.deaths .. ':in:' .. list.key, death, 'PX', forMs) end
+end
+
+local function deathThatCloses(list)
+  local death = atWork > 0 and redis.call('GET', worker.deaths .. ':in:' .. list.key)
+  return death and redis.call('HEXISTS', worker.deaths, death) == 1 and death
+end
+
+-- Decides whether this worker may run a message that was popped from its list. If not, it is retained for
+-- `putBackSkipped`.
+local function mayRun(list, text)
+  local death, atOnce = suspicionIn(text)
+  if atWork + taken >= math.min(room, atOnce or room) then
+    list.skipped = list.skipped or {}
+    table.insert(list.skipped, text)
+    list.isClosed = #list.skipped >= MAX_SKIPPED
+    return false
+  end
+  if death then
+    room = math.min(room, atOnce)
+    note('suspects', {at = taken, death = death, atOnce = atOnce})
+  end
+  return true
+end
+
+local function putBackSkipped(list)
+  if not list.skipped then return end
+  local copiedBytes = 0
+  for at = #list.skipped, 1, -1 do
+    -- A parked message stays in its per-key queue until it is claimed, so it need not be pushed back.
+    if not list.lines then redis.call('RPUSH', list.key, list.skipped[at]) end
+    copiedBytes = copiedBytes + #list.skipped[at]
+  end
+  facts.leavesSome = true
+  closeToBusyWorkers(list, suspicionIn(list.skipped[1]), copiedBytes)
+end
+
+local function takeSuspectsFirst(list, takeFrom)
+  local death, atOnce = deathThatCloses(list), 0
+  if death then
+    list.isClosed, facts.leavesSome = true, true
+  elseif wanted(list) > 0 then
+    local front = (list.lines and list.lines.nextText() or not list.lines and redis.call('LINDEX', list.key, -1)) or ''
+    death, atOnce = suspicionIn(front)
+    if death and atWork + taken >= atOnce then closeToBusyWorkers(list, death, #front) end
+  end
+  if death and atWork + taken < atOnce then
+    room = math.min(room, atOnce)
+    takeFrom(list, math.huge)
+  elseif death and taken == 0 and mustFreeSlotsFor(death) then
+    most, facts.leavesSome, facts.makesRoom = 0, true, true
+  end
+end

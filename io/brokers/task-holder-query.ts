@@ -1,0 +1,58 @@
+// Queries the workers of a broker for the tasks that they hold, on Redis and on RabbitMQ. Shortly after a reconnect the
+// result is reported as inconclusive, because workers may not have reconnected yet.
+import { fail } from '#core/base/result.ts';
+import { inspectArguments, type InspectMethod } from '#core/celery/inspection.ts';
+import { findTaskHolders, type InspectReplies, type TaskHolders } from './task-holders.ts';
+import type { WorkerInspector } from './worker-inspector.ts';
+
+/** A Celery worker that lost its broker tries to reconnect at least every 30 s. */
+const RECONNECT_GRACE_MS = 35_000;
+
+export interface TaskHolderQueryOptions {
+  readonly questions: WorkerInspector;
+  /**
+   * The grace period after a (re)connect, in which no task counts as missing because workers may still be reconnecting.
+   * Default 35,000.
+   */
+  readonly settleMs?: number | undefined;
+  /** If the error means that the account may not query workers, returns the reason. */
+  readonly refusalIn: (error: unknown) => string | undefined;
+}
+
+/** Queries the workers of a broker for the tasks that they hold. */
+export class TaskHolderQuery {
+  readonly #options: TaskHolderQueryOptions;
+  #connectedAtMs = Date.now();
+
+  constructor(options: TaskHolderQueryOptions) {
+    this.#options = options;
+  }
+
+  /** Call it after each connect and reconnect. */
+  markConnected(): void {
+    this.#connectedAtMs = Date.now();
+  }
+
+  async ask(ids: ReadonlySet<string>): Promise<TaskHolders> {
+    const { settleMs = RECONNECT_GRACE_MS, refusalIn } = this.#options;
+    const queriedAtMs = Date.now();
+    try {
+      const { holders, workers } = await findTaskHolders(ids, (methods, about) => this.#inspect(methods, about));
+      // Negative if the broker reconnected during the query.
+      const connectedMs = queriedAtMs - this.#connectedAtMs;
+      if (!workers.ok || holders.size === ids.size || connectedMs >= settleMs) return { holders, workers };
+      const since = `the broker is connected for less than ${settleMs / 1_000} s`;
+      return { holders, workers: fail(`${since}, and workers may be on their way back`) };
+    } catch (error) {
+      const refusal = refusalIn(error);
+      if (refusal === undefined) throw error;
+      return { holders: new Map(), workers: fail(refusal) };
+    }
+  }
+
+  async #inspect(methods: readonly InspectMethod[], ids: ReadonlySet<string>): Promise<InspectReplies> {
+    const questions = methods.map((method) => ({ method, arguments: inspectArguments(method, ids) }));
+    const { heard, replies } = await this.#options.questions.ask(questions);
+    return { heard, replies: new Map(methods.map((method, at) => [method, replies[at] ?? []])) };
+  }
+}

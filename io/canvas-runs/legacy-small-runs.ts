@@ -1,0 +1,103 @@
+// Upgrade support: reads the live small runs that operators of version 0.4.0 stored in a format of their own, outside
+// the engine. Nothing writes such records any more. Readers show them until the operator has moved them to the engine.
+import type { JsonText } from '#core/base/json-text.ts';
+import { planOf } from '#core/canvas/compile.ts';
+import { planVersion } from '#core/canvas/plan.ts';
+import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
+import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import { firstRoundOf, statusOfStored, type RunDetails } from '#core/sent-canvases/stored-status.ts';
+import type { AttemptReport } from '#core/workflow/decide/observation.ts';
+import type { StoredRun } from '#core/workflow/state/advance.ts';
+import { outlinedSpec, unpackSentCanvas } from '../compression/packed-canvas.ts';
+import { parseCanvasRun } from './canvas-run-codec.ts';
+
+/** The prefix of such a run's stored head. */
+export const legacyHeadPrefix = 'small ';
+
+export interface LegacyRunRecord {
+  readonly name: string;
+  readonly uid: string;
+  /** As `headText` and `specText` write them, without a status. */
+  readonly head: string;
+  readonly spec: string;
+  /** The packed canvas if it hides arguments, and otherwise empty. */
+  readonly apart: string;
+  /** `StoredState` as JSON. */
+  readonly state: string;
+}
+
+/** Methods throw `BrokerUnavailable`. */
+export interface LegacyRunStore {
+  /** The records of up to `count` runs, oldest first, after skipping `offset`. */
+  scanSmall(offset: number, count: number): Promise<readonly LegacyRunRecord[]>;
+  readSmall(name: string): Promise<LegacyRunRecord | undefined>;
+  /** Deletes their backlog counts, for which pools would otherwise stay scaled up forever. */
+  clearSmallLedger(): Promise<void>;
+}
+
+interface StoredState {
+  readonly rev: number;
+  readonly plan: number;
+  readonly at: number;
+  readonly slots: string;
+  readonly kept?: readonly (readonly [number, JsonText])[];
+  readonly outbox?: readonly string[];
+  readonly queues?: readonly (readonly [number, string])[];
+  readonly workers?: readonly (readonly [number, { attempt: number; worker: string }])[];
+  readonly reports?: readonly (readonly [number, AttemptReport])[];
+  readonly lost?: true;
+  /** Present if no task is in flight. */
+  readonly waits?: {
+    readonly tasks: readonly (readonly [task: string, queue: string | null, priority: unknown, isDue: boolean])[];
+    readonly alarmAtMs?: number;
+  };
+}
+
+export interface LegacyRunState extends RunDetails {
+  readonly stored: StoredRun;
+  /** Redis had lost the run, including what was in flight. The engine has to begin a new round. */
+  readonly isLost: boolean;
+  /** When its next task is due. Undefined while a task is in flight. */
+  readonly dueAtMs: number | undefined;
+}
+
+/** Returns undefined for corrupt text, and for a run with another plan version. */
+export function parseLegacyRunState({ uid, state }: Pick<LegacyRunRecord, 'uid' | 'state'>): LegacyRunState | undefined {
+  try {
+    const { rev, plan, at, slots, kept, outbox = [], waits, ...more } = JSON.parse(state) as StoredState;
+    if (plan !== planVersion || !Number.isFinite(rev + at)) return undefined;
+    const run = { uid, rev, begunAtMs: at, slots: new Uint8Array(Buffer.from(slots, 'hex')), kept: new Map(kept) };
+    const isDue = waits?.tasks.some((task) => task[3]) === true;
+    return {
+      stored: { ...firstRoundOf(run), outbox },
+      queues: new Map(more.queues),
+      workers: new Map(more.workers),
+      reports: new Map(more.reports),
+      isLost: more.lost === true,
+      dueAtMs: waits && (isDue ? at : (waits.alarmAtMs ?? at)),
+    };
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Converts a legacy record into the CanvasRun that readers see. Undefined for a record that no operator has written.
+ */
+export function legacyRunAsCanvasRun(record: LegacyRunRecord, nowMs: number): StoredCanvasRun | undefined {
+  const [run, state] = [parseCanvasRun(record.head, record.spec), parseLegacyRunState(record)];
+  if (run === undefined || state === undefined) return undefined;
+  const { metadata, objectless } = run;
+  try {
+    const plan = planOf(unpackSentCanvas((outlinedSpec(run.spec) as WorkflowSpec).celeryCanvas ?? ''));
+    const status = statusOfStored({ ...state, plan }, { nowMs, showResult: state.reports.size > 0 });
+    return {
+      ...run,
+      metadata: { ...metadata, resourceVersion: String(state.stored.head.rev + 1) },
+      status: { ...status, home: { connection: objectless.connection, runId: '' } },
+      objectless: { ...objectless, isSmall: true },
+    };
+  } catch {
+    return undefined;
+  }
+}

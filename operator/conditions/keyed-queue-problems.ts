@@ -1,0 +1,116 @@
+// Detects when `perKey` or `unique` of a TaskQueue does not work as its author expects, and provides the reason and
+// message for the queue's `Ready` condition.
+import { truncateText } from '#core/base/truncate.ts';
+import { plainLine } from '#core/base/plain-text.ts';
+import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+import { keyRulesOf, type KeyedSpec } from '#core/resources/key-rules-of.ts';
+import type { TaskQueueReason } from '#core/resources/reasons.ts';
+import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
+import { needsCurrentWorkers } from '#core/traffic/key-rules.ts';
+
+/** Minimum number of messages without the key before `perKey.key` is reported as wrong. */
+const MIN_KEYLESS_MESSAGES = 20;
+/** A header is reported once it has kept this many equal calls in a row from merging. */
+const MIN_SEPARATED_CALLS = 20;
+
+export interface KeyRulesProblem {
+  readonly reason: TaskQueueReason;
+  readonly message: string;
+  /** Set if the problem keeps tasks from reaching a worker. Otherwise it is only a warning. */
+  readonly stopsTasks?: true;
+}
+
+interface KeyRulesFacts {
+  /** Whether a WorkerPool serves the queue. */
+  readonly isServed: boolean;
+  /** Whether the operator keeps failing to park the queue's messages by key, or to return them to the queue. */
+  readonly isMaintenanceFailing: boolean;
+  readonly lines: { readonly parked: number; readonly keyless?: number } | undefined;
+}
+
+/** Returns the reason why `perKey` or `unique` of a queue does not work, if there is one. */
+export function findKeyRulesProblem(
+  spec: KeyedSpec,
+  { isServed, isMaintenanceFailing, lines }: KeyRulesFacts,
+): KeyRulesProblem | undefined {
+  if (isMaintenanceFailing) return sortingFails;
+  if (!isKeyed({ spec })) return undefined;
+  const { parked = 0, keyless = 0 } = lines ?? {};
+  if (!isServed) return parked > 0 ? parkedWithoutPool : withoutPool;
+  return keyless >= Math.max(MIN_KEYLESS_MESSAGES, parked) ? keyNotFound(spec.perKey) : undefined;
+}
+
+function keyNotFound(perKey: KeyedSpec['perKey']): KeyRulesProblem | undefined {
+  if (perKey === undefined) return undefined;
+  const message = `no parked task has ${perKey.key} where it can be read, so they all count as one key: correct perKey.key. A positional argument is args[0], kwargs.tenant | args[0] covers both ways to pass it, and pickled tasks need a key in a header`;
+  return { reason: 'KeyNotFound', message };
+}
+
+interface HeaderFacts {
+  readonly separatedByHeader?: Readonly<Record<string, { readonly header: string; readonly calls: number }>>;
+}
+
+/** Returns the `unique` tasks whose equal calls repeatedly fail to merge because a header differs. */
+export function separatedTasks(
+  unique: NonNullable<KeyedSpec['unique']>,
+  lines: HeaderFacts | undefined,
+): NonNullable<TaskQueueStatus['separatedByHeader']> {
+  return unique.flatMap(({ task }) => {
+    const { header = '', calls = 0 } = lines?.separatedByHeader?.[task] ?? {};
+    // Header names come from clients, so they are sanitized and truncated.
+    return calls < MIN_SEPARATED_CALLS ? [] : [{ task, header: truncateText(plainLine(header), 250), calls }];
+  });
+}
+
+/**
+ * Returns warnings about headers that make `unique` merge too many or too few calls. `outdatedPool` names a pool with
+ * workers of version 0.4.0.
+ */
+export function findHeaderWarnings(
+  spec: KeyedSpec,
+  lines: HeaderFacts | undefined,
+  outdatedPool: string | undefined,
+): readonly KeyRulesProblem[] {
+  const warnings: KeyRulesProblem[] = [];
+  if (outdatedPool !== undefined && dependsOnHeaders(spec)) {
+    const message = `WorkerPool ${outdatedPool} has workers of 0.4.0, which merge equal calls even if their headers differ, so a caller may get another tenant's result: build its image again FROM the worker image of 0.5.0 or later. Pods of a Celery pool are replaced automatically`;
+    warnings.push({ reason: 'WorkersIgnoreHeaders', message });
+  }
+  const [first, ...others] = separatedTasks(spec.unique ?? [], lines);
+  if (first !== undefined) {
+    const more = others.length === 0 ? '' : ' (status.separatedByHeader lists more tasks)';
+    const message = `equal calls of ${first.task} are not merged, because their header ${first.header} differs${more}. If that header does not affect the result, add it to ignoreHeaders. If it identifies a tenant or user, do not: use it as perKey.key, which ends this warning`;
+    warnings.push({ reason: 'HeaderPreventsMerging', message });
+  }
+  return warnings;
+}
+
+/**
+ * False for a queue that uses options added after 0.4.0: such workers take nothing from it, and their pool reports
+ * that.
+ */
+function dependsOnHeaders(spec: KeyedSpec): boolean {
+  const rules = keyRulesOf(spec);
+  if (rules === undefined || needsCurrentWorkers(rules)) return false;
+  return Object.values(rules.unique).some(({ ignoreHeaders = [] }) => !ignoreHeaders.includes('*'));
+}
+
+const withoutPool: KeyRulesProblem = {
+  reason: 'KeyRulesNotKept',
+  message: 'no WorkerPool serves the queue, and your own Celery workers ignore perKey and unique: add it to a pool',
+};
+
+const parkedWithoutPool: KeyRulesProblem = {
+  reason: 'ParkedWithoutPool',
+  stopsTasks: true,
+  message:
+    'tasks are parked in Redis, where only workers of a WorkerPool find them, and no pool serves the queue: add it to one, or remove perKey and unique, which returns the tasks to the queue',
+};
+
+/** The message does not quote the Redis error, because that may contain a task's key. */
+const sortingFails: KeyRulesProblem = {
+  reason: 'SortingFails',
+  stopsTasks: true,
+  message:
+    'the operator keeps failing to sort the tasks for perKey or unique, or to return them to the queue, and its log has the error. Sorting needs Redis 6.2 or later, and an account that may use the keys arp:lines:*',
+};

@@ -1,0 +1,25 @@
+import type { AheadStatus, PodStart } from '#core/resources/start-ahead.ts';
+import type { ScalingSpec, ScalingVerdict } from '#core/scaling/decide-replicas.ts';
+import type { ScaleInWait } from '#core/scaling/scale-in.ts';
+import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
+import type { Deployment } from '../../observed/observed-objects.ts';
+import type { PoolObservation } from './pool-observation.ts';
+
+/** What one reconcile of a WorkerPool observed, decided and did. The pool's status is built from it. */
+export interface PoolReconcileResult {
+  readonly seen: PoolObservation;
+  readonly spec: ScalingSpec;
+  readonly verdict: ScalingVerdict;
+  /** The number of pods that was finally requested. */
+  readonly replicas: number;
+  /** Why the pool still has more pods than it needs. */
+  readonly waitsFor?: ScaleInWait;
+  /** Whether some pods are cordoned: they take no more tasks because they are to be removed. */
+  readonly hasCordonedPods: boolean;
+  /** The Deployment after this reconcile. */
+  readonly deployment?: Deployment;
+  readonly podStart?: PodStart;
+  readonly ahead?: AheadStatus;
+  readonly image: string;
+  readonly problem?: PoolProblem;
+}

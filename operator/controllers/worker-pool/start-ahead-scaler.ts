@@ -1,0 +1,143 @@
+// Implements `autoscaling.startAhead` for one WorkerPool: it adds pods for predicted work to the autoscaler's decision,
+// so that they are ready when the work arrives. `planAhead` makes the predictions.
+import type { AheadStatus } from '#core/resources/start-ahead.ts';
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import { noForecast, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
+import type { Prediction } from '#core/scaling/ahead/prediction.ts';
+import { planAhead, type AheadPlan } from '#core/scaling/ahead/plan-ahead.ts';
+import { predictionFromStatus, predictionToStatus } from '#core/scaling/ahead/prediction-status.ts';
+import type { ScalingSpec, ScalingVerdict } from '#core/scaling/decide-replicas.ts';
+import { sumDemand } from '#core/scaling/demand.ts';
+import type { Telemetry } from '#core/telemetry/telemetry.ts';
+import { keyOf } from '#io/kube/object.ts';
+import type { HeldPods } from '../../reporting/cost/held-pods.ts';
+import { startAheadMsOf, type Forecasts } from '../../forecast/forecasts.ts';
+import type { PoolObservation } from './pool-observation.ts';
+import type { PoolAutoscaler } from './pool-autoscaler.ts';
+
+/** How soon to check whether status lists a new prediction. */
+const statusRecheckMs = 250;
+
+export interface AheadDeps {
+  readonly forecasts: Pick<Forecasts, 'of'>;
+  readonly heldPods: Pick<HeldPods, 'setHolds'>;
+  readonly telemetry?: Telemetry | undefined;
+}
+
+/** What one reconcile knows before it decides. */
+export interface AheadFacts {
+  readonly pool: WorkerPool;
+  readonly spec: ScalingSpec;
+  readonly seen: PoolObservation;
+  readonly startMs: number | undefined;
+  readonly taskMs: number | undefined;
+  readonly nowMs: number;
+}
+
+/**
+ * A prediction starts pods only once status lists it, so that the next leader knows how much of `startAhead` remains.
+ * Pods that got no work are removed without the pool's scale-down delays.
+ */
+export class StartAheadScaler {
+  readonly #deps: AheadDeps;
+  readonly #scaling: PoolAutoscaler;
+  #predictions: readonly Prediction[] | undefined;
+  /**
+   * The number of pods that exist only because of predictions. Those of an ended prediction count until they are
+   * removed.
+   */
+  #pods = 0;
+  #work = { tasks: 0, taken: Infinity, cameAtMs: -Infinity };
+
+  constructor(deps: AheadDeps, scaling: PoolAutoscaler) {
+    this.#deps = deps;
+    this.#scaling = scaling;
+  }
+
+  /** The value of `status.ahead`. Undefined while there is nothing to show. */
+  get status(): AheadStatus | undefined {
+    const guesses = this.#predictions ?? [];
+    return this.#pods === 0 && guesses.length === 0
+      ? undefined
+      : { pods: this.#pods, guesses: guesses.map(predictionToStatus) };
+  }
+
+  decide(facts: AheadFacts): ScalingVerdict {
+    const { pool, seen, nowMs } = facts;
+    const known = (this.#predictions ??= this.#restoreFromStatus(pool, nowMs));
+    const spec = pool.spec.paused === true ? 'Paused' : facts.spec;
+    const baseline = this.#scaling.decide(spec, { ...seen, ahead: this.#pods }, nowMs);
+    const isDisabled = startAheadMsOf(pool) === 0 && known.length === 0 && this.#pods === 0;
+    // While the demand is unknown, no pod is added or removed. The predictions keep aging.
+    if (isDisabled || seen.demand === undefined) return baseline;
+    const plan = this.#plan(facts, baseline.replicas, known);
+    this.#predictions = plan.guesses;
+    for (const outcome of plan.outcomes) this.#deps.telemetry?.predictionEnded(pool.metadata, outcome);
+    const used = podsOf(plan.outcomes.filter(({ isUsed }) => isUsed));
+    const verdict = used === 0 ? baseline : this.#scaling.decide(spec, { ...seen, ahead: this.#pods, used }, nowMs);
+    this.#pods = Math.max(podsOf(plan.guesses), Math.min(this.#pods, seen.currentReplicas - verdict.replicas));
+    return withPredictedPods(verdict, plan, { ...facts, wanted: baseline.replicas });
+  }
+
+  #restoreFromStatus({ status }: WorkerPool, nowMs: number): readonly Prediction[] {
+    const { pods = 0, guesses = [] } = status?.ahead ?? {};
+    this.#pods = pods;
+    return guesses.map((shown) => predictionFromStatus(shown, nowMs));
+  }
+
+  #plan({ pool, spec, seen, startMs, taskMs, nowMs }: AheadFacts, wanted: number, known: readonly Prediction[]): AheadPlan {
+    const { queues, outlook, currentReplicas: replicas } = seen;
+    const limitMs = startAheadMsOf(pool);
+    const { expected, ending } = limitMs > 0 && queues.ok ? this.#deps.forecasts.of(queues.value) : noForecast;
+    const { tasks, cameAtMs: workCameAtMs } = this.#recordWork(seen, nowMs);
+    const { rooms = new Map(), areRunsKnown: isComplete = true } = outlook ?? {};
+    const present = { tasks, slots: wanted * pool.spec.concurrency, ending, taskMs, rooms };
+    const size =
+      spec.kind === 'Auto'
+        ? { tasksPerPod: spec.slotsPerReplica * spec.tasksPerSlot, maxReplicas: spec.maxReplicas }
+        : { tasksPerPod: 1, maxReplicas: 0 };
+    const observation = { expected, isComplete, present, wanted, replicas, workCameAtMs };
+    const plan = planAhead({ limitMs, startMs, ...size }, observation, known, nowMs);
+    this.#deps.heldPods.setHolds(keyOf(pool), heldStepsOf(plan.guesses, expected));
+    return plan;
+  }
+
+  /**
+   * Records when work last arrived. A short task may start and finish between two readings, but the count of taken
+   * messages still shows it.
+   */
+  #recordWork({ demand, outlook }: PoolObservation, nowMs: number) {
+    const [tasks, taken] = [demand === undefined ? 0 : sumDemand(demand), outlook?.takenEver ?? Infinity];
+    const hasArrived = tasks > this.#work.tasks || (taken > this.#work.taken && taken < Infinity);
+    this.#work = { tasks, taken, cameAtMs: hasArrived ? nowMs : this.#work.cameAtMs };
+    return this.#work;
+  }
+}
+
+/** One entry for each pod that is held for a step that its run still expects. That run is charged for the idle time. */
+function heldStepsOf(guesses: readonly Prediction[], expected: readonly ExpectedWork[]) {
+  const steps = new Map(guesses.length === 0 ? [] : expected.map(({ id, step }) => [id, step]));
+  return guesses.flatMap(({ id, pods }) => Array.from({ length: pods }, () => steps.get(id) ?? []).flat());
+}
+
+function podsOf(all: readonly { readonly pods: number }[]): number {
+  return all.reduce((sum, { pods }) => sum + pods, 0);
+}
+
+function withPredictedPods(
+  verdict: ScalingVerdict,
+  { guesses, recheckAtMs: changesAtMs }: AheadPlan,
+  { pool, seen, nowMs, wanted }: AheadFacts & { readonly wanted: number },
+): ScalingVerdict {
+  const shown = new Map(pool.status?.ahead?.guesses.map(({ id, pods }) => [id, pods]));
+  const all = podsOf(guesses);
+  const listed = guesses.reduce((sum, { id, pods }) => sum + Math.min(pods, shown.get(id) ?? 0), 0);
+  const replicas = Math.max(wanted + listed, Math.min(wanted + all, seen.currentReplicas));
+  const soonMs = listed < all ? nowMs + statusRecheckMs : Infinity;
+  const recheckAtMs = Math.min(verdict.recheckAtMs ?? Infinity, changesAtMs, soonMs);
+  return {
+    ...verdict,
+    ...(replicas > verdict.replicas ? { replicas, reason: 'StartAhead' } : {}),
+    ...(recheckAtMs === Infinity ? {} : { recheckAtMs }),
+  };
+}

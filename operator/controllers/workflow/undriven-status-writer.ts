@@ -1,0 +1,79 @@
+// Writes the status of Workflows that no engine is driving: those that wait to start, will never start, or have lost
+// their run.
+import { defined } from '#core/base/defined.ts';
+import { runUidOf } from '#core/resources/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { keyOf } from '#io/kube/object.ts';
+import type { Requeue } from '../../control/controller.ts';
+import type { ControllerDeps } from '../controller-deps.ts';
+import type { WorkflowAdmission } from './workflow-admission.ts';
+import type { WorkflowEvents } from './workflow-events.ts';
+import type { StartDelay } from './workflow-home.ts';
+import { neverStartedStatus, waitingStatus } from './workflow-status.ts';
+import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
+
+interface Deps extends Pick<ControllerDeps, 'runCosts' | 'config' | 'nowMs'> {
+  readonly writer: WorkflowStatusWriter;
+  readonly admission: WorkflowAdmission;
+}
+
+/** Writes status and records Events for Workflows without a driver. */
+export class UndrivenStatusWriter {
+  readonly #deps: Deps;
+  readonly #events: WorkflowEvents;
+  /** By the key of the Workflow, because the UID of a deleted Workflow can no longer be looked up. */
+  readonly #shownUids = new Map<string, string>();
+
+  constructor(deps: Deps, events: WorkflowEvents) {
+    this.#deps = deps;
+    this.#events = events;
+  }
+
+  /**
+   * Drops the writer's state for an earlier Workflow with this key, if that was deleted or replaced by another of the
+   * same name.
+   */
+  forgetPredecessor(key: string, workflow: Workflow | undefined): void {
+    const uid = this.#shownUids.get(key);
+    if (uid === undefined || (workflow !== undefined && runUidOf(workflow) === uid)) return;
+    this.#deps.writer.forget(uid);
+    this.#shownUids.delete(key);
+  }
+
+  /** Writes the final status of a Workflow that gets no run or has lost its run. */
+  async finish(workflow: Workflow, status: WorkflowStatus): Promise<undefined> {
+    this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
+    const cost = this.#deps.runCosts.statusCostOf(workflow, status);
+    await this.#deps.writer.write(workflow, { ...status, ...defined({ cost }) });
+    this.#events.recordChange(workflow, status);
+    return undefined;
+  }
+
+  async wait(workflow: Workflow, why: StartDelay): Promise<Requeue | undefined> {
+    this.#deps.admission.release(keyOf(workflow));
+    const { finishedAt } = workflow.status ?? {};
+    if (finishedAt !== undefined && why.reason === 'OperatorFull') this.#events.recordRoundWaits(workflow, why.message);
+    // A connection that is just being opened does not justify a write. An ended Workflow that is to run again keeps its
+    // old status until the new round starts.
+    if (finishedAt !== undefined || (why.reason === 'Pending' && !showsObstacle(workflow)))
+      return { requeueAfterMs: why.againMs };
+    return this.#writeWaiting(workflow, why);
+  }
+
+  async #writeWaiting(workflow: Workflow, why: StartDelay): Promise<Requeue | undefined> {
+    const { state, home } = workflow.status ?? {};
+    const end = home === undefined ? neverStartedStatus(workflow, why, this.#deps) : undefined;
+    if (end !== undefined) return this.finish(workflow, end);
+    const status = waitingStatus(workflow, why, this.#deps);
+    this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
+    const due = await this.#deps.writer.writeIfDue(workflow, status, () => status);
+    if (due.written && state === undefined) this.#events.recordChange(workflow, status);
+    return { requeueAfterMs: Math.min(why.againMs, due.again?.requeueAfterMs ?? Infinity) };
+  }
+}
+
+/** Whether status gives a reason for not starting that is outdated once the connection is being opened. */
+function showsObstacle({ status }: Workflow): boolean {
+  return status?.state !== undefined && status.state !== 'OperatorFull' && status.home === undefined;
+}

@@ -1,0 +1,141 @@
+// Builds the status of a Workflow: for a run in progress, and for a Workflow that waits, never started, has no tasks or
+// was restored from a backup. Other code writes it.
+import { secondsTimeOf } from '#core/base/iso-date.ts';
+import type { Plan } from '#core/canvas/plan.ts';
+import type { WorkflowReason } from '#core/resources/reasons.ts';
+import { restoredState, describeRestore } from '#core/resources/restored-workflow.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import type { LostStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
+import { decide } from '#core/workflow/decide/decide.ts';
+import { fitStatus } from '#core/workflow/status/fit-status.ts';
+import { initialState } from '#core/workflow/state/initial-state.ts';
+import {
+  statusOf,
+  verdictStatus,
+  waitingVerdict,
+  type RunReport,
+  type StatusContext,
+} from '#core/workflow/status/status.ts';
+import { endNeverStarted } from '#core/workflow/status/never-started.ts';
+import { hasReserve } from '../../connections/connection-state.ts';
+import type { RunDriver } from '../../engine/driver/run-driver.ts';
+import { reportOf } from '../../engine/driver/run-report.ts';
+import type { ControllerDeps } from '../controller-deps.ts';
+import { movedQueueOf } from './moved-queue.ts';
+import { unresponsiveWorkerOf } from './unresponsive-worker-status.ts';
+import { stallCauseOf } from './stalled-tasks.ts';
+import { sendingError } from './workflow-home.ts';
+import { settingsOf, showsResult } from './workflow-settings.ts';
+
+type ReportDeps = Pick<ControllerDeps, 'nowMs' | 'config'>;
+type RunReportDeps = ReportDeps &
+  Pick<ControllerDeps, 'stalled' | 'stuckPools' | 'silent' | 'reflectors' | 'connections'>;
+
+/** The current status of a run. `lostBefore` has the data losses from before this driver resumed the run. */
+export function runStatus(
+  workflow: Workflow,
+  driver: RunDriver,
+  lostBefore: LostStatus | undefined,
+  deps: RunReportDeps,
+): WorkflowStatus {
+  const report = { ...reportOf(driver), lost: totalLosses(lostBefore, driver) };
+  const error = homeConnectionErrorOf(workflow, deps) ?? report.error ?? movedQueueOf(workflow, driver, deps);
+  const waits = {
+    causeOf: stallCauseOf(workflow, driver, deps),
+    silentWorker: unresponsiveWorkerOf(workflow, driver, deps.silent),
+  };
+  return statusOf({ ...report, error, ...waits }, contextOf(workflow, deps));
+}
+
+/**
+ * The problem of the home connection, as the connection reports it. The driver would notice it only with its next
+ * write, which may be much later. An unavailable broker does not stop tasks that are already running.
+ */
+function homeConnectionErrorOf({ metadata, status }: Workflow, { connections }: RunReportDeps): RunReport['error'] {
+  const name = status?.home?.connection;
+  if (name === undefined) return undefined;
+  const state = connections.get({ namespace: metadata.namespace, name });
+  return hasReserve(state) ? undefined : sendingError(name, state);
+}
+
+function totalLosses(before: LostStatus | undefined, { losses }: RunDriver): LostStatus | undefined {
+  const { times = 0, sentAgain = 0, runAgain = 0 } = before ?? {};
+  if (times + losses.times === 0) return undefined;
+  return {
+    times: times + losses.times,
+    sentAgain: sentAgain + losses.sentAgain,
+    runAgain: runAgain + losses.runAgain,
+  };
+}
+
+/**
+ * Adds the checkpoint and fits the status into its size limit. This is done only for a status that is written, since
+ * the cost grows with the number of state slots.
+ */
+export function withCheckpoint(status: WorkflowStatus, { run }: RunDriver): WorkflowStatus {
+  // A run that succeeded needs a checkpoint only if it has a failed item that `retryItems` could retry.
+  if (status.state === 'Succeeded' && (status.failed ?? 0) === 0) return fitStatus(status);
+  const { head, slots, maps } = run.remembered;
+  const checkpoint = encodeCheckpoint({ ...head, slots, maps });
+  return fitStatus({ ...status, ...(checkpoint === undefined ? {} : { checkpoint }) });
+}
+
+/** The status of a Workflow without a run: it waits to start, or it never will. */
+export function waitingStatus(
+  workflow: Workflow,
+  { reason, message }: { readonly reason: WorkflowReason; readonly message: string },
+  deps: ReportDeps,
+): WorkflowStatus {
+  const begunAtMs = Date.parse(workflow.status?.startedAt ?? '') || undefined;
+  return verdictStatus(waitingVerdict(reason, message), contextOf(workflow, deps), begunAtMs);
+}
+
+/** The status of a Workflow that was restored from a backup. Undefined for any other. */
+export function restoredStatus(workflow: Workflow, deps: ReportDeps): WorkflowStatus | undefined {
+  const state = restoredState(workflow);
+  if (state === undefined) return undefined;
+  const [status, message] = [
+    state === 'Succeeded' ? 'True' : 'False',
+    describeRestore(state, workflow.metadata.name),
+  ] as const;
+  return verdictStatus({ status, reason: 'Restored', message }, contextOf(workflow, deps), undefined);
+}
+
+/** The status of a Workflow that ends before it could start. Undefined while it may still start. */
+export function neverStartedStatus(
+  workflow: Workflow,
+  why: { readonly reason: WorkflowReason; readonly message: string },
+  deps: ReportDeps,
+): WorkflowStatus | undefined {
+  const ageMs = deps.nowMs() - Date.parse(workflow.metadata.creationTimestamp);
+  const { cancel, deadlineMs } = settingsOf(workflow);
+  const verdict = endNeverStarted({ why, cancel, deadlineMs, ageMs });
+  return verdict === undefined ? undefined : verdictStatus(verdict, contextOf(workflow, deps), undefined);
+}
+
+const noRun48 = '000000000000';
+
+/** The status of a canvas without tasks. It needs no home, since its outcome follows from the spec alone. */
+export function emptyStatus(workflow: Workflow, plan: Plan, deps: ReportDeps): WorkflowStatus {
+  const begunAtMs = deps.nowMs();
+  const { name, namespace, uid } = workflow.metadata;
+  const { payloadLimits } = deps.config;
+  const context = { nowTicks: 0, run48: noRun48, run: { name, namespace, uid }, payloadLimits };
+  const { state, evaluation } = decide(plan, initialState(begunAtMs), [], context);
+  const identity = { uid, run48: noRun48, round: 0, roundsAt: [] };
+  const view = { plan, state, evaluation, payloadLimits };
+  const report = { identity, view, rev: 0, begunAtMs, suspended: false, reports: new Map<number, never>() };
+  const { run: _run, resultTaskId: _id, ...status } = statusOf(report, contextOf(workflow, deps));
+  return status;
+}
+
+function contextOf(workflow: Workflow, { nowMs, config }: ReportDeps): StatusContext {
+  return {
+    generation: workflow.metadata.generation,
+    nowMs: nowMs(),
+    timeText: secondsTimeOf,
+    previous: workflow.status,
+    showResult: config.showResults && showsResult(workflow),
+  };
+}

@@ -1,0 +1,88 @@
+// Searches one Redis for the running and ended task attempts that match a list request of the data API. Ended attempts
+// come from ring buffers, and a warning says when those no longer cover the requested period.
+import { attemptName, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import { formatTimeToSecond } from '#core/attempts/show/record-warnings.ts';
+import { endTimeOfSortKey, attemptSortKeyOf, showEndedAttempt, showRunningAttempt, type TaskAttempt } from '#core/attempts/show/show-attempt.ts';
+import type { TaskSelection } from '#core/attempts/show/task-selection.ts';
+import { unknownCause } from '#core/deaths/death-cause.ts';
+import { attemptStates } from '#core/resources/queue-contents/task-attempt.ts';
+import { searchTaskSamples, searchRing, type AttemptRing, type AttemptSearch } from '#io/attempts/find-attempts.ts';
+import { metadataFieldsOf, type RecordLocation } from './attempt-gateway.ts';
+
+export interface AttemptPageQuery {
+  readonly asked: TaskSelection;
+  /** The sort key (`attemptSortKeyOf`) of the last attempt of the previous page. Empty for the first page. */
+  readonly after: string;
+  readonly most: number;
+  readonly nowMs: number;
+}
+
+const notInOthers: ReadonlySet<string> = new Set(['Scheduled', 'Running', 'Succeeded', 'Merged']);
+
+const ringTexts = { succeeded: 'that succeeded', others: 'that did not succeed' } as const;
+
+export function isAttemptWanted({ isWanted }: TaskSelection, attempt: TaskAttempt): boolean {
+  const { metadata, task, taskId, state, queue, pod = '', pool = '', error = '' } = attempt;
+  return isWanted({ ...metadataFieldsOf(metadata), task, taskId, state, queue, pod, pool }, `${task}\n${taskId}\n${error}`);
+}
+
+/** Returns the attempts that may belong on a page. Some may be returned twice. */
+export async function searchAttempts(
+  { kept, namespace }: RecordLocation,
+  query: AttemptPageQuery,
+): Promise<{ readonly items: readonly TaskAttempt[]; readonly warnings: readonly string[] }> {
+  const { asked, nowMs } = query;
+  const workers = asked.allows('state', 'Running') ? [...(await kept.read('workers')).values()] : [];
+  const running = workers.flatMap(({ at, running: own }) =>
+    own
+      .filter(({ beganAtMs }) => beganAtMs <= (asked.untilMs ?? Infinity))
+      .map((each) => showRunningAttempt(each, at, namespace, nowMs)),
+  );
+  const [search, rings] = [searchFor(query, namespace), ringsFor(asked)];
+  const warnings: string[] = [];
+  let ended: readonly EndedAttempt[] = [];
+  for (const ring of rings) {
+    const [found, trimmedUntilMs = -Infinity] = await Promise.all([searchRing(kept, ring, search), kept.trimmedUntilMs(ring)]);
+    ended = ended.concat(found);
+    if (found.length < search.most && trimmedUntilMs >= search.sinceMs)
+      warnings.push(
+        `attempts ${ringTexts[ring]} before ${formatTimeToSecond(trimmedUntilMs + 999)} are only counted, except the last few of each task`,
+      );
+  }
+  if (warnings.length > 0) ended = ended.concat(await searchTaskSamples(kept, asked.valuesOf('task'), search));
+  const wanted = running.filter((each) => isAttemptWanted(asked, each));
+  // Of two ends of one attempt the last wins, so ends without a cause go first. An attempt may have been abandoned
+  // before the cause was known.
+  const ordered = [...ended.filter(lacksCause), ...ended.filter((each) => !lacksCause(each))];
+  return { items: [...wanted, ...ordered.map((each) => showEndedAttempt(each, namespace))], warnings };
+}
+
+function lacksCause({ state, error = '' }: EndedAttempt): boolean {
+  return state === 'Lost' && error.includes(unknownCause);
+}
+
+function ringsFor({ allows }: TaskSelection): readonly AttemptRing[] {
+  const hasOthers = attemptStates.some((state) => !notInOthers.has(state) && allows('state', state));
+  return [
+    ...(allows('state', 'Succeeded') || allows('state', 'Merged') ? (['succeeded'] as const) : []),
+    ...(hasOthers ? (['others'] as const) : []),
+  ];
+}
+
+function searchFor({ asked, after, most }: AttemptPageQuery, namespace: string): AttemptSearch {
+  const lastMs = endTimeOfSortKey(after) ?? Infinity;
+  const exact = ['taskId', 'task', 'pod', 'queue'].map(asked.valuesOf).find((values) => values !== undefined);
+  const hasName = asked.keys.includes('metadata.name');
+  return {
+    ...{ sinceMs: asked.sinceMs ?? 0, untilMs: Math.min(asked.untilMs ?? Infinity, lastMs), most },
+    clues: exact?.map((value) => JSON.stringify(value)),
+    // Called for every stored attempt, so it avoids building the API object.
+    isWanted: (attempt) => {
+      const { task, id: taskId, state, queue, at, error = '' } = attempt;
+      const fields = { task, taskId, state, queue, pod: at.pod, pool: at.pool, 'metadata.namespace': namespace };
+      const named = hasName ? { ...fields, 'metadata.name': attemptName(attempt) } : fields;
+      if (!asked.isWanted(named, `${task}\n${taskId}\n${error}`)) return false;
+      return attempt.endedAtMs < lastMs || attemptSortKeyOf(showEndedAttempt(attempt, namespace)) > after;
+    },
+  };
+}

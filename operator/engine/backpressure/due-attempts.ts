@@ -1,0 +1,146 @@
+// Collects the task attempts that a run could publish now, with their routes and priorities, within the run's
+// `maxParallel`. Backpressure then decides how many of them are published.
+import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
+import { stepAt, type TaskStep } from '#core/canvas/plan.ts';
+import { routingClassOf, stepOfRoutingClass } from '#core/workflow/evaluate/routing-class.ts';
+import type { RunView } from '#core/workflow/evaluate/run-view.ts';
+import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
+import { isInFlight, readSlot, slotStateAt } from '#core/workflow/state/slots.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { isRoute, type NoRoute, type Route, type RouteCache } from '../ports/route.ts';
+import { defaultPriority } from './backpressure.ts';
+
+/** A due step without a route, and why it has none. */
+export interface Blocked extends NoRoute {
+  readonly step: number;
+}
+
+/** One due attempt that has a route. */
+export interface DueAttempt {
+  readonly at: number;
+  readonly step: TaskStep;
+  readonly member: number;
+  readonly route: Route;
+  readonly priority: number;
+  /** Whether its message goes to the front of the queue. */
+  readonly goesFirst?: boolean;
+}
+
+/** What a run wants to publish now. */
+export interface DueAttempts {
+  /**
+   * How many attempts may be published, by the queue's name on the wire and by priority. Includes those that `attempts`
+   * does not list.
+   */
+  readonly counts: ReadonlyMap<string, ReadonlyMap<number, number>>;
+  /** The most urgent first, then in the order of the canvas. */
+  readonly attempts: readonly DueAttempt[];
+  readonly blocked?: Blocked;
+  /**
+   * Slots of handlers that have just become due and have no route. The time is recorded, because a handler waits only
+   * for a limited time.
+   */
+  readonly stranded: readonly number[];
+}
+
+export interface DueAttemptsContext {
+  readonly routes: RouteCache;
+  readonly suspended: boolean;
+  readonly maxParallel?: number | undefined;
+}
+
+/** Finds the attempts that a run may publish, before backpressure limits them. */
+export function dueAttemptsOf(view: RunView, { routes, suspended, maxParallel }: DueAttemptsContext): DueAttempts {
+  const list = new DueAttemptList(maxParallel === undefined ? Infinity : maxParallel - membersInFlight(view));
+  if (!suspended) {
+    for (const at of view.evaluation.due) addListed(list, view, { at, routes });
+    for (const [way, count] of view.evaluation.dueCounts) addUnlisted(list, view, { way, count, routes });
+  }
+  list.attempts.sort((a, b) => b.priority - a.priority);
+  const { counts, attempts, blocked, stranded } = list;
+  return { counts, attempts, stranded, ...(blocked === undefined ? {} : { blocked }) };
+}
+
+/** Gathers due attempts, and no more tasks of the canvas than `maxParallel` allows. */
+class DueAttemptList {
+  readonly counts = new Map<string, Map<number, number>>();
+  readonly attempts: DueAttempt[] = [];
+  readonly named = new Map<number, number>();
+  readonly stranded: number[] = [];
+  blocked: Blocked | undefined;
+  #permits: number;
+
+  constructor(permits: number) {
+    this.#permits = Math.max(0, permits);
+  }
+
+  /** Returns how many of `count` attempts `maxParallel` allows. Handlers are always allowed. */
+  take({ role }: TaskStep, count: number): number {
+    if (role !== 'Member') return count;
+    const taken = Math.min(count, this.#permits);
+    this.#permits -= taken;
+    return taken;
+  }
+
+  add(queue: string, priority: number, count: number): void {
+    const ofQueue = this.counts.get(queue) ?? new Map<number, number>();
+    this.counts.set(queue, ofQueue.set(priority, (ofQueue.get(priority) ?? 0) + count));
+  }
+}
+
+function addListed(
+  list: DueAttemptList,
+  view: RunView,
+  { at, routes }: { readonly at: number; readonly routes: RouteCache },
+): void {
+  const { state } = view;
+  const position = stepMemberOfSlot(state.maps, at);
+  const step = taskAt(view, position.step);
+  const slot = readSlot(state.slots, at);
+  const route = routes.find(step, slot);
+  const way = routingClassOf(routingRepresentativesOf(view.plan), step, state.slots, at);
+  list.named.set(way, (list.named.get(way) ?? 0) + 1);
+  if (!isRoute(route)) {
+    list.blocked ??= { step: step.index, ...route };
+    if (step.role !== 'Member' && slot.state === 'Waiting') list.stranded.push(at);
+    return;
+  }
+  if (list.take(step, 1) === 0) return;
+  const priority = priorityOf(step, route);
+  list.attempts.push({ at, step, member: position.member, route, priority });
+  list.add(route.queue, priority, 1);
+}
+
+/** Counts the due attempts of one routing class (`routingClassOf`) that the evaluation does not list individually. */
+function addUnlisted(
+  list: DueAttemptList,
+  view: RunView,
+  { way, count, routes }: { readonly way: number; readonly count: number; readonly routes: RouteCache },
+): void {
+  const { step: index, escalated } = stepOfRoutingClass(routingRepresentativesOf(view.plan), way);
+  const step = taskAt(view, index);
+  const unlisted = count - (list.named.get(way) ?? 0);
+  const route = unlisted > 0 ? routes.find(step, { attempt: escalated ? 1 : 0, lost: 0 }) : undefined;
+  if (route === undefined || !isRoute(route)) return;
+  const taken = list.take(step, unlisted);
+  if (taken > 0) list.add(route.queue, priorityOf(step, route), taken);
+}
+
+function priorityOf({ priority }: TaskStep, route: Route): number {
+  return priority ?? route.defaultPriority ?? defaultPriority;
+}
+
+function taskAt({ plan }: RunView, index: number): TaskStep {
+  const step = stepAt(plan, index);
+  if (step.kind !== 'Task') throw new RangeError(`step ${index} is due and is no task`);
+  return step;
+}
+
+/** The number of tasks that count towards the run's `maxParallel`. */
+export function membersInFlight({ plan, state }: RunView): number {
+  let count = 0;
+  forEachTaskSlot(plan, state.maps, (step, _member, at) => {
+    if (step.role === 'Member' && isInFlight(slotStateAt(state.slots, at))) count += 1;
+  });
+  return count;
+}

@@ -1,0 +1,289 @@
+// Applies the task result cache to one run. It turns cache hits into successes, holds back calls that are already in
+// flight in another run, and stores new results. A due task with `cache` is neither published nor counted as demand
+// until its lookup has missed.
+import type { NewEntry } from '#core/cache/cache-entry.ts';
+import type { CacheObservations } from '#core/cache/cache-status.ts';
+import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
+import { stepAt } from '#core/canvas/plan.ts';
+import type { GroupsOf } from '#core/workflow/decide/expand-maps.ts';
+import type { Decision } from '#core/workflow/decide/decide.ts';
+import type { Observation } from '#core/workflow/decide/observation.ts';
+import { routingClassOf, stepOfRoutingClass } from '#core/workflow/evaluate/routing-class.ts';
+import type { RunView } from '#core/workflow/evaluate/run-view.ts';
+import { forEachTaskSlot, taskSlotOf } from '#core/workflow/state/layout.ts';
+import { isCachedAt, isInFlight, readSlot, slotStateAt } from '#core/workflow/state/slots.ts';
+import { isPaused } from '../ports/paused-run.ts';
+import type { CachePorts, CachingRun } from './cache-ports.ts';
+import { cachedTaskAt, entryKeysOf, keysOf, type CachedTask, type KeyedCall } from './call-keys.ts';
+import { DueCalls } from './due-calls.ts';
+import { findHits, storeHits, type Hit } from './find-hits.ts';
+import { missingValuesIn } from './missing-cached-values.ts';
+import { ItemSorter } from './item-sorter.ts';
+import { entriesOf, storeEntries } from './new-entries.ts';
+import { GroupedMapGate } from './grouped-map-gate.ts';
+import type { Caller } from './shared-calls.ts';
+
+/** A cached call in flight. */
+interface SentCall extends KeyedCall {
+  readonly round: number;
+  readonly attempt: number;
+}
+
+/** Each pass of the run calls `indexCallsInFlight`, `withHits`, `sendable`, `settle` and `takeFindings`, in this order. */
+export class RunCache implements CacheObservations {
+  readonly hitsFrom = new Map<number, string>();
+  readonly otherImages = new Map<number, string>();
+  readonly waitsFor = new Map<number, string>();
+  knowsWaits = false;
+  readonly #run: CachingRun;
+  readonly #ports: CachePorts;
+  readonly #caller: Caller;
+  readonly #due: DueCalls;
+  readonly #sorter: ItemSorter;
+  readonly #groupedMapGate: GroupedMapGate;
+  /** By slot. */
+  readonly #sent = new Map<number, SentCall>();
+  #hits: readonly Hit[] = [];
+  #runAgain: ReadonlySet<number> = new Set();
+  #hasMore = false;
+  #lacksTexts = false;
+  #areCallsIndexed = false;
+  /** Whether this pass holds a call back because the engine does not know all calls in flight yet. */
+  #isEarly = false;
+
+  constructor(run: CachingRun, ports: CachePorts) {
+    this.#run = run;
+    this.#ports = ports;
+    this.#caller = {
+      uid: run.identity.uid,
+      name: run.settings.run.name,
+      forget: (key) => this.#due.forget(key),
+      contest: (key) => this.#due.contest(key),
+    };
+    this.#due = new DueCalls(this.#caller, ports.sharedCalls);
+    this.#sorter = new ItemSorter(run, ports);
+    this.#groupedMapGate = new GroupedMapGate(run);
+    ports.sharedCalls.setUnindexed(this.#caller, this.#unknownInFlight().length > 0);
+  }
+
+  get ofEngine(): CachePorts['cache'] {
+    return this.#ports.cache;
+  }
+
+  get groupsOf(): GroupsOf {
+    return (slot, step) => this.#sorter.groupsOf(slot, step);
+  }
+
+  /** The revision that the status must have before further tasks are published. */
+  get awaitedRev(): number | undefined {
+    return this.#groupedMapGate.awaitedRev;
+  }
+
+  /**
+   * Discards the lookups. Call it when the run was reloaded: after data loss, a task may have other arguments than
+   * before.
+   */
+  invalidate(): void {
+    this.#areCallsIndexed = false;
+    this.#due.keepOnly([]);
+    this.#sorter.clear();
+    this.#groupedMapGate.clear();
+  }
+
+  /** Releases the run's calls, so that the runs that wait for them can continue. */
+  drop(): void {
+    this.invalidate();
+    for (const at of this.#sent.keys()) this.#endCall(at);
+    this.waitsFor.clear();
+    this.#ports.sharedCalls.setUnindexed(this.#caller, false);
+  }
+
+  /**
+   * Computes the keys of the calls that the stored run has in flight, because their results cannot be cached without
+   * them. Until all keys are known, it returns the outcome of the pass, which ends there.
+   */
+  indexCallsInFlight(): { readonly did: 'Something' | 'Nothing' } | undefined {
+    if (this.#areCallsIndexed) return undefined;
+    const { view, identity, supplies } = this.#run;
+    for (const [at, { round, attempt }] of this.#sent) {
+      const slot = readSlot(view.state.slots, at);
+      if (!isInFlight(slot.state) || slot.attempt !== attempt || round !== identity.round) this.#endCall(at);
+    }
+    const { calls, needs, hasMore } = keysOf(view, this.#unknownInFlight(), this.#ports.cache.bounds);
+    for (const call of calls) this.#beginCall(call);
+    supplies.need(needs);
+    if (hasMore || needs.length > 0) return { did: hasMore ? 'Something' : 'Nothing' };
+    this.#areCallsIndexed = true;
+    this.#ports.sharedCalls.setUnindexed(this.#caller, false);
+    return undefined;
+  }
+
+  /**
+   * Returns the observations plus a success for each due task whose result is cached. Undefined if the run was dropped
+   * in the meantime.
+   */
+  async withHits(observations: readonly Observation[]): Promise<readonly Observation[] | undefined> {
+    // A hit that a decision has deferred is looked up again.
+    const seen = await this.#withHits(observations.filter((each) => !('isHit' in each)));
+    return this.#areCallsIndexed ? seen : undefined;
+  }
+
+  async #withHits(observations: readonly Observation[]): Promise<readonly Observation[]> {
+    const { view, settings, supplies } = this.#run;
+    const { folders, runAgain, seen } = missingValuesIn(this.#run, observations);
+    this.#runAgain = runAgain;
+    this.#hits = [];
+    if (folders.length > 0) await this.#ports.cache.store.dropValues(folders);
+    await this.#sorter.sort();
+    const due = isPaused(this.#run) ? [] : view.evaluation.due.flatMap((at) => cachedTaskAt(view, at) ?? []);
+    const { calls, needs } = keysOf(view, this.#due.keepOnly(due), this.#ports.cache.bounds);
+    for (const call of calls) this.#due.add(call);
+    supplies.need(needs);
+    this.#lacksTexts = needs.length > 0;
+    const lookups = settings.noCache === true ? [] : this.#due.beginLookups();
+    if (lookups.length === 0) return seen;
+    const { hits, misses } = await findHits(this.#run, lookups, this.#ports);
+    this.#due.markMissed(misses);
+    this.#hits = hits;
+    const successes = hits.map(({ at, step, member, result, otherImage }) => {
+      const { attempt } = readSlot(view.state.slots, at);
+      const hit = { seen: 'Succeeded', result, isHit: true, isOfOtherImage: otherImage !== undefined } as const;
+      return { step: step.index, member, attempt, ...hit };
+    });
+    // Hits come first: if a write was refused, the result that was stored for a hit arrives like a worker's result.
+    return [...successes, ...seen];
+  }
+
+  /** A view of the run in which only those cached tasks are due that must be published. */
+  sendable(): RunView {
+    const { view } = this.#run;
+    const { plan, state, evaluation } = view;
+    this.waitsFor.clear();
+    this.#isEarly = false;
+    this.#groupedMapGate.awaitedRev = undefined;
+    this.#hasMore ||= this.#sorter.hasMore;
+    // Nothing is due while a hit must run again, because its successors would get the lost value again.
+    const listed = isPaused(this.#run) || this.#runAgain.size > 0 ? [] : evaluation.due;
+    const alike = routingRepresentativesOf(plan);
+    const isPlain = (way: number): boolean => !('cache' in stepAt(plan, stepOfRoutingClass(alike, way).step));
+    const dueCounts = new Map([...evaluation.dueCounts].filter(([way]) => listed.length > 0 && isPlain(way)));
+    const chosen = new Set<string>();
+    const due = listed.filter((at) => {
+      const task = cachedTaskAt(view, at);
+      if (task === undefined) return true;
+      if (!this.#maySend(task, chosen)) return false;
+      const way = routingClassOf(alike, task.step, state.slots, at);
+      dueCounts.set(way, (dueCounts.get(way) ?? 0) + 1);
+      return true;
+    });
+    this.knowsWaits ||= this.#areAllWaitsKnown;
+    return { ...view, evaluation: { ...evaluation, due, dueCounts } };
+  }
+
+  /**
+   * Registers the calls that are about to be published, and caches the results that the decision accepted. Call it
+   * synchronously after `sendable`, and before the decision is written: a result that the run has not recorded yet is
+   * received again after a crash.
+   */
+  async settle(
+    seen: readonly Observation[],
+    { landed }: Decision,
+    published: readonly { at: number }[],
+  ): Promise<void> {
+    const { view, settings } = this.#run;
+    const { cache, telemetry } = this.#ports;
+    const sent = published.flatMap(({ at }) => this.#due.take(at) ?? []);
+    const entries = seen.flatMap((each) => this.#entriesOf(each));
+    const over = landed.flatMap((at) => this.#sent.get(at) ?? []);
+    for (const call of sent) this.#beginCall(call);
+    const hits = this.#hits.filter(({ at }) => isCachedAt(view.state.slots, at));
+    this.#hits = [];
+    await storeHits(this.#run, hits, this.#ports);
+    const kept = await storeEntries(cache.store, entries);
+    for (const call of over) if (this.#sent.get(call.at) === call) this.#endCall(call.at);
+    for (const { step, workflow, otherImage } of hits) {
+      this.hitsFrom.set(step.index, workflow);
+      if (otherImage !== undefined) this.otherImages.set(step.index, otherImage);
+    }
+    if (hits.length + sent.length + entries.length === 0) return;
+    const [misses, bypassed] = settings.noCache === true ? [0, sent.length] : [sent.length, 0];
+    telemetry?.cacheUsed(settings.run.namespace, { hit: hits.length, miss: misses, bypassed, ...kept });
+  }
+
+  /**
+   * Returns and resets the findings of the pass. `runAgain`: the slots of hits that have lost their value. `hasMore`:
+   * another pass has work to do, even without new observations.
+   */
+  takeFindings(): { readonly runAgain: ReadonlySet<number>; readonly hasMore: boolean } {
+    const findings = { runAgain: this.#runAgain, hasMore: this.#hasMore };
+    [this.#runAgain, this.#hasMore] = [new Set(), false];
+    return findings;
+  }
+
+  /** Whether the latest `sendable` could determine for every due call whether it waits for another one. */
+  get #areAllWaitsKnown(): boolean {
+    const { identity, releasedRound } = this.#run;
+    return identity.round <= releasedRound && !this.#isEarly && !this.#hasMore && !this.#lacksTexts;
+  }
+
+  /** `chosen` has the keys of the calls that this pass may already publish. */
+  #maySend({ at }: CachedTask, chosen: Set<string>): boolean {
+    const call = this.#due.get(at);
+    if (call === undefined) {
+      // No extra pass is needed for a call that waits for stored results: the fetch triggers one.
+      this.#hasMore ||= !this.#lacksTexts;
+      return false;
+    }
+    if (call.key === undefined || this.#run.settings.noCache === true) return true;
+    if (this.#due.isMiss(at))
+      return (call.items === undefined || this.#groupedMapGate.allows(at)) && this.#isFirst(call, chosen);
+    this.#hasMore = true;
+    return false;
+  }
+
+  /** Whether no equal call or item is in flight or chosen. If so, this call is chosen. */
+  #isFirst({ at, step }: CachedTask, chosen: Set<string>): boolean {
+    const { sharedCalls } = this.#ports;
+    const keys = this.#due.contestedKeys(at);
+    const sender = sharedCalls.senderOf(keys.find((key) => sharedCalls.senderOf(key) !== undefined) ?? '');
+    if (sender !== undefined) this.waitsFor.set(step.index, sender.name);
+    if (sender !== undefined || keys.some((key) => chosen.has(key))) return false;
+    const areKnown = sharedCalls.areKnownTo(this.#caller);
+    if (areKnown) for (const key of keys) chosen.add(key);
+    else this.#isEarly = true;
+    return areKnown;
+  }
+
+  /** The cache entries for a success. Only the attempt in flight is known to have had the arguments of its keys. */
+  #entriesOf(seen: Observation): readonly NewEntry[] {
+    const { plan, state } = this.#run.view;
+    // A task that changed its own canvas did more than return a value.
+    if (seen.seen !== 'Succeeded' || 'cleared' in seen || 'added' in seen) return [];
+    const call = this.#sent.get(taskSlotOf(plan, state.maps, seen) ?? -1);
+    const isAccepted = call?.attempt === seen.attempt && slotStateAt(state.slots, call.at) === 'Succeeded';
+    return isAccepted ? entriesOf(this.#run, call, seen, this.#ports) : [];
+  }
+
+  #unknownInFlight(): readonly CachedTask[] {
+    const { plan, state } = this.#run.view;
+    const tasks: CachedTask[] = [];
+    forEachTaskSlot(plan, state.maps, (step, member, at) => {
+      if (step.cache !== undefined && isInFlight(slotStateAt(state.slots, at)) && !this.#sent.has(at))
+        tasks.push({ at, step, member, policy: step.cache });
+    });
+    return tasks;
+  }
+
+  #beginCall(call: KeyedCall): void {
+    const { view, identity } = this.#run;
+    this.#endCall(call.at);
+    this.#sent.set(call.at, { ...call, round: identity.round, attempt: readSlot(view.state.slots, call.at).attempt });
+    for (const key of entryKeysOf(call)) this.#ports.sharedCalls.sent(key, this.#caller);
+  }
+
+  #endCall(at: number): void {
+    const call = this.#sent.get(at);
+    this.#sent.delete(at);
+    for (const key of call === undefined ? [] : entryKeysOf(call)) this.#ports.sharedCalls.ended(key, this.#caller);
+  }
+}

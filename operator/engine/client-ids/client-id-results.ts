@@ -1,0 +1,254 @@
+// Stores a final result under every task id that a Celery client chose, in the cases where no worker does: later
+// attempts, failures that the engine detected, and tasks that never ran. Without it the client's `AsyncResult.get()`
+// would wait forever.
+import { chunksOf } from '#core/base/chunks.ts';
+import { isoOf } from '#core/base/iso-date.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import { isLoneErrback } from '#core/canvas/members.ts';
+import { stepAt, type Plan, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
+import { neutralizeReferences } from '#core/celery/large-value.ts';
+import { copyResultToId } from '#core/celery/result-copy.ts';
+import { encodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
+import { isOver } from '#core/workflow/evaluate/element-state.ts';
+import { missingInputOf } from '#core/workflow/evaluate/missing-input.ts';
+import { forEachClientId, clientIdOf, succeededUnderClientId } from '#core/workflow/publish/client-id.ts';
+import { endedTaskId, hasClientId, isStoredByWorker } from '#core/workflow/publish/message.ts';
+import type { SlotRecord } from '#core/workflow/state/advance.ts';
+import type { StepMember } from '#core/workflow/state/expanded-map.ts';
+import { engineFailure } from '#core/workflow/state/failure.ts';
+import { slotOf, taskSlotOf } from '#core/workflow/state/layout.ts';
+import { hasEnded, readSlot } from '#core/workflow/state/slots.ts';
+import { failureAt } from '#core/workflow/evaluate/failed-member.ts';
+import { revokedResult, endOfFailure, NeverRanEnds, type NeverRanResult } from '#core/workflow/values/never-ran.ts';
+import { withoutAdded } from '#core/workflow/values/added-members.ts';
+import { valueOf } from '#core/workflow/values/value.ts';
+import type { Router } from '../ports/route.ts';
+import type { RunPorts } from '../ports/run-ports.ts';
+import type { TextFetcher } from '../run/text-fetcher.ts';
+import { AppResultStoreRoutes } from './app-result-store.ts';
+import type { ClientIdRegistry, HoldingRun } from './client-id-registry.ts';
+import { finalResultBatchSize, failureText, batchesThatFit, requestCopies, storeFinalResults, type ClientIdResult } from './store-final-results.ts';
+
+type EndingRun = HoldingRun & {
+  readonly plan: Plan;
+  readonly supplies: Pick<TextFetcher, 'fetch' | 'mayLack' | 'releaseUnneeded'>;
+};
+
+export interface ClientIdResultsPorts extends Pick<RunPorts, 'results' | 'clock' | 'broker' | 'newTag'> {
+  readonly clientIds: ClientIdRegistry;
+}
+
+/** An ended task that has a client id. */
+interface EndedTask extends StepMember {
+  readonly id: string;
+  /** Undefined inside a map that never began. */
+  readonly slot: number | undefined;
+}
+
+/** Maximum number of results in one call that must first be read from the result store. */
+const copiesPerCall = 8;
+
+const valueUnavailable = engineFailure('ValueUnavailable', 'the task succeeded, but its result is no longer stored');
+
+/** Writes the missing results of one run's client ids. Idempotent. */
+export class ClientIdResults {
+  readonly #run: EndingRun;
+  readonly #ports: ClientIdResultsPorts;
+  /** `step/member` of the tasks whose result was stored in this round. */
+  readonly #stored = new Set<string>();
+  /** The ids of tasks that ended in an earlier round, and whose results are no longer stored. */
+  #missing: ReadonlySet<string> = new Set();
+  readonly #appStore: AppResultStoreRoutes;
+  #round = 0;
+  #isDeleted = false;
+  #isDue: boolean;
+
+  constructor(run: EndingRun, router: Router, ports: ClientIdResultsPorts) {
+    this.#appStore = new AppResultStoreRoutes(run.plan, router);
+    this.#run = run;
+    this.#ports = ports;
+    this.#isDue = run.plan.sent !== undefined;
+  }
+
+  /** Whether `store` may have something to do. */
+  get isDue(): boolean {
+    return this.#isDue;
+  }
+
+  /** Call it with the records of each pass, and without any when the run was loaded from its store. */
+  onRecorded(records?: readonly SlotRecord[]): void {
+    if (this.#isDue || this.#run.plan.sent === undefined) return;
+    const isOpen = ({ slot }: SlotRecord): boolean =>
+      hasEnded(slot.state) && (!succeededUnderClientId(slot) || this.#appStore.isMissedBySome);
+    this.#isDue = this.#run.view.evaluation.stage === 'Ended' || (records?.some(isOpen) ?? true);
+  }
+
+  /**
+   * Stores the missing results. Returns false while the memory budget does not allow loading a value; the run is woken
+   * when it does. Throws what the store throws.
+   */
+  async store(): Promise<boolean> {
+    const { identity, view, supplies } = this.#run;
+    if (identity.round !== this.#round) {
+      this.#missing = await this.#findMissing();
+      this.#stored.clear();
+    }
+    this.#round = identity.round;
+    const neverRan = new NeverRanEnds(view, (at) => clientIdOf(view.plan, at) ?? this.#encodedIdOf(at));
+    const readFor = (each: EndedTask): string | undefined => (this.#hasRun(each) ? this.#encodedIdOf(each) : undefined);
+    try {
+      for await (const part of batchesThatFit(this.#batches(), readFor, this.#ports.results)) {
+        const ends = await this.#endsOf(part, neverRan);
+        if (ends === undefined) return false;
+        await storeFinalResults(ends, this.#ports.results, (_, at) => this.#isFree(part[at]));
+        const { route } = this.#appStore;
+        if (route !== undefined)
+          await requestCopies(
+            part.map(({ id }) => id),
+            route,
+            this.#ports,
+          );
+        for (const { step, member } of part) this.#stored.add(`${step}/${member}`);
+      }
+    } finally {
+      if (supplies.mayLack) supplies.releaseUnneeded();
+    }
+    this.#isDue = false;
+    return true;
+  }
+
+  /** Stores all results of a run whose Workflow was deleted. Tasks that have not ended count as revoked. */
+  async storeAll(): Promise<void> {
+    this.#isDeleted = true;
+    await this.store();
+  }
+
+  /**
+   * Finds the ids whose results are missing. A new round may follow data loss, which also removed the results that
+   * workers had stored.
+   */
+  async #findMissing(): Promise<ReadonlySet<string>> {
+    const { plan, state } = this.#run.view;
+    const [ids, missing] = [[] as string[], new Set<string>()];
+    forEachClientId(plan, (id, { index: step }, member) => {
+      if (this.#hasRun({ id, step, member, slot: taskSlotOf(plan, state.maps, { step, member }) })) ids.push(id);
+    });
+    for (const part of chunksOf(ids, finalResultBatchSize)) {
+      const there = await this.#ports.results.preview(part);
+      for (const [index, id] of part.entries()) if (!isEnd(there[index]?.head)) missing.add(id);
+    }
+    return missing;
+  }
+
+  /**
+   * False if another task is using the same id on the wire. That task will store the result, and an existing one would
+   * keep its worker from storing.
+   */
+  #isFree(task: EndedTask | undefined): boolean {
+    return task !== undefined && !this.#ports.clientIds.isHeldByOther(task.id, this.#run, task.slot);
+  }
+
+  #batches(): readonly (readonly EndedTask[])[] {
+    const { plan, state } = this.#run.view;
+    const parts: EndedTask[][] = [];
+    let capacity = 0;
+    forEachClientId(plan, (id, task, member) => {
+      const slot = taskSlotOf(plan, state.maps, { step: task.index, member });
+      const ended = { id, step: task.index, member, slot };
+      if (!this.#needsEnd(task, ended) || this.#stored.has(`${task.index}/${member}`)) return;
+      if (capacity <= 0) [capacity] = [finalResultBatchSize, parts.push([])];
+      capacity -= this.#hasRun(ended) ? finalResultBatchSize / copiesPerCall : 1;
+      parts.at(-1)?.push(ended);
+    });
+    return parts;
+  }
+
+  #needsEnd(task: TaskStep, ended: EndedTask): boolean {
+    const { view, identity } = this.#run;
+    // As in Celery, the id of an errback gets only what a worker stores there.
+    if (isLoneErrback(task)) return false;
+    if (!this.#hasRun(ended)) return this.#neverRuns(task, ended);
+    const slot = readSlot(view.state.slots, ended.slot ?? 0);
+    if (!hasClientId(identity, slot) || this.#missing.has(ended.id) || this.#appStore.isMissedBy(task)) return true;
+    return slot.state !== 'Succeeded' && !isStoredByWorker(slot.state, failureAt(view, ended));
+  }
+
+  #neverRuns(task: TaskStep, { slot }: EndedTask): boolean {
+    const { plan, evaluation } = this.#run.view;
+    if (evaluation.stage === 'Ended' || this.#isDeleted) return true;
+    // Several callbacks may share one id, so one that is skipped must not store a result while another may still be
+    // called.
+    return isOutsideHandlers(plan, task) && isOver(evaluation.states[slot ?? task.map] ?? 'Waiting');
+  }
+
+  #hasRun({ slot }: EndedTask): boolean {
+    const state = slot === undefined ? 'Waiting' : readSlot(this.#run.view.state.slots, slot).state;
+    return hasEnded(state) && state !== 'PassedOver';
+  }
+
+  async #endsOf(part: readonly EndedTask[], neverRan: NeverRanEnds): Promise<readonly ClientIdResult[] | undefined> {
+    const ran = part.filter((each) => this.#hasRun(each));
+    const texts = ran.length === 0 ? [] : await this.#ports.results.read(ran.map((each) => this.#encodedIdOf(each)));
+    const ends: ClientIdResult[] = [];
+    // A result for the app's own store must not expire before a pool has copied it.
+    const expiry = this.#appStore.route === undefined ? this.#run.plan.resultExpiry : undefined;
+    for (const each of part) {
+      const hasRun = ran.includes(each);
+      const text = hasRun
+        ? await this.#outcomeText(each, texts[ran.indexOf(each)])
+        : await this.#textOf(each.id, neverRan.endOf(each));
+      if (text === undefined) return undefined;
+      ends.push({ id: each.id, text: copyResultToId(each.id, text), replaces: hasRun || this.#round > 0, expiry });
+    }
+    return ends;
+  }
+
+  /** What the worker stored under the attempt's encoded id, or else the outcome that the run has retained. */
+  #outcomeText(at: EndedTask, stored = ''): Promise<string | undefined> | string {
+    const { view } = this.#run;
+    const { state } = readSlot(view.state.slots, at.slot ?? 0);
+    if (state === 'Succeeded')
+      return statusOf(stored) === 'SUCCESS' ? stored : this.#textOf(at.id, { status: 'SUCCESS', of: at });
+    const failure = failureAt(view, at);
+    const end = state === 'Cancelled' ? revokedResult : endOfFailure(failure);
+    return isStoredByWorker(state, failure) && statusOf(stored) === end.status ? stored : this.#textOf(at.id, end);
+  }
+
+  async #textOf(id: string, end: NeverRanResult): Promise<string | undefined> {
+    const nowMs = this.#ports.clock.nowMs();
+    if (end.status !== 'SUCCESS') return failureText(id, end, nowMs);
+    for (;;) {
+      const { plan, state } = this.#run.view;
+      try {
+        return this.#successText(id, neutralizeReferences(withoutAdded(valueOf(plan, state, end.of))));
+      } catch (error) {
+        const lack = missingInputOf(plan, state, error);
+        if (lack === undefined || !('fetch' in lack))
+          return failureText(id, { status: 'FAILURE', failure: valueUnavailable }, nowMs);
+        if (!(await this.#run.supplies.fetch([lack.fetch]))) return undefined;
+      }
+    }
+  }
+
+  #successText(id: string, resultText: JsonText): string {
+    return encodeResultMeta({ id, status: 'SUCCESS', resultText, dateDone: isoOf(this.#ports.clock.nowMs()) });
+  }
+
+  #encodedIdOf(at: StepMember): string {
+    const { identity, view } = this.#run;
+    return endedTaskId(
+      identity,
+      at,
+      readSlot(view.state.slots, slotOf(view.plan, view.state.maps, at.step, at.member)),
+    );
+  }
+}
+
+function isEnd(head: string | undefined): boolean {
+  return head !== undefined && mayHaveEnded(head);
+}
+
+/** Whether a step is neither a handler nor inside one. */
+function isOutsideHandlers(plan: Plan, { role, parent }: PlanStep): boolean {
+  return role === 'Member' && (parent === -1 || isOutsideHandlers(plan, stepAt(plan, parent)));
+}

@@ -1,0 +1,142 @@
+// Applies the attempt events that workers of pools write when a task starts or ends (`core/attempts/attempt-event.ts`)
+// to the runs. An event from the worker that holds a task takes precedence over anything inferred from queues or
+// timeouts. Other workers write no events, so their results always count.
+import { decodeAttemptEvent, isAttemptEventText, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
+import { errorText } from '#core/base/error-text.ts';
+import { decodeTaskId, encodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
+import { decodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
+import { endsStep, isAttemptActive, observeAttemptEvent } from '#core/workflow/decide/observe-attempt-event.ts';
+import { isWithinAborted } from '#core/workflow/state/aborted.ts';
+import { taskSlotOf } from '#core/workflow/state/layout.ts';
+import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { readAttemptEvents } from '../ports/attempt-events.ts';
+import type { RunPorts } from '../ports/run-ports.ts';
+import type { DrivenRun } from '../run/driven-run.ts';
+import type { Outstanding } from '../run/outstanding.ts';
+import { RevokedMessages } from '../stopping/revoked-messages.ts';
+
+/** By then even a busy worker has reported that it runs a task which it had just begun. */
+const beginEventTimeoutMs = 3 * eventTimes.reportBegunAfterMs;
+
+export interface WorkerReportsDeps {
+  readonly find: (run48: string) => DrivenRun | undefined;
+  /** Passes a stored result to its run. */
+  readonly deliver: (id: string, text: string) => void;
+  /** Requests a sweep of all results. */
+  readonly sweepSoon: () => void;
+}
+
+export interface Unaccounted {
+  /** Attempts that no event reports as held by a worker, now or earlier. */
+  readonly silent: readonly Outstanding[];
+  /** Attempts that were replaced, and wait for the tasks of their replacement. */
+  readonly replaced: readonly Outstanding[];
+}
+
+/** Sits between the result store and the runs, and checks results against attempt events. */
+export class WorkerReports {
+  readonly #ports: Pick<RunPorts, 'results' | 'log' | 'clock'>;
+  readonly #deps: WorkerReportsDeps;
+  readonly #revoked: RevokedMessages;
+
+  constructor(ports: Pick<RunPorts, 'results' | 'broker' | 'log' | 'clock'>, deps: WorkerReportsDeps) {
+    this.#ports = ports;
+    this.#deps = deps;
+    this.#revoked = new RevokedMessages(ports, deps.find);
+  }
+
+  /** Handles the text of a result or of an attempt event. */
+  receive(id: string, text: string): void {
+    if (isAttemptEventText(text)) this.#inBackground(this.#onAttemptEvent(id, text));
+    else if (isAnonymousRevoke(text)) this.#inBackground(this.#onRevoked(id, text));
+    else this.#deps.deliver(id, text);
+  }
+
+  /** Applies the events of attempts that have no result, and returns the attempts that no worker accounts for. */
+  async unaccounted(silent: readonly Outstanding[]): Promise<Unaccounted> {
+    if (silent.length === 0) return { silent, replaced: [] };
+    const events = await readAttemptEvents(
+      this.#ports,
+      silent.map(({ id }) => id),
+    );
+    const ending: Promise<void>[] = [];
+    const others = silent.filter(({ id, driver, slot }, index) => {
+      const [event, fields] = [events[index], decodeTaskId(id)];
+      if (event === undefined || fields === undefined) return true;
+      if (endsStep(event)) ending.push(this.#end(fields, event));
+      // A start is observed only once, because each one restarts the task's `timeLimit`.
+      else if (isAttemptActive(event) && slotStateAt(driver.run.view.state.slots, slot) !== 'Running')
+        this.#observe(fields, event);
+      return !endsStep(event) && !isAttemptActive(event);
+    });
+    await Promise.all(ending);
+    return { silent: others, replaced: silent.filter((_, index) => events[index]?.attempt === 'Replaced') };
+  }
+
+  async #onAttemptEvent(id: string, text: string): Promise<void> {
+    const [fields, event] = [decodeTaskId(id), decodeAttemptEvent(text)];
+    if (fields?.kind !== 'Record' || event === undefined || this.#deps.find(fields.run48) === undefined) return;
+    if (endsStep(event)) await this.#end(fields, event);
+    else this.#observe(fields, event);
+  }
+
+  /** A task may store a result by itself and then raise Ignore. So an event ends a step only if there is no result. */
+  async #end(fields: TaskIdFields, event: AttemptEvent): Promise<void> {
+    const [result] = await this.#ports.results.preview([encodeTaskId({ ...fields, kind: 'Message' })]);
+    const isRevocation = event.attempt === 'Stopped' && statusOf(result?.head ?? '') === 'REVOKED';
+    if (result === undefined || isRevocation || !mayHaveEnded(result.head)) this.#observe(fields, event);
+    else this.#deps.sweepSoon();
+  }
+
+  async #onRevoked(id: string, text: string, mayAwaitEvent = true): Promise<void> {
+    const [event] = await readAttemptEvents(this.#ports, [id]);
+    // Nobody repeats a Replaced event, so only the grace period of a cancel limits the wait for its tasks.
+    if (this.#isBeingStopped(id) ? isAttemptActive(event) : event?.attempt === 'Begun') return;
+    // Withdraw the message first: once its step has ended, no operator looks for it.
+    const search = isAttemptActive(event) ? undefined : this.#revoked.withdrawRevoked(id, text);
+    const isTaken = search !== undefined && (await search).has(id);
+    if (isTaken && mayAwaitEvent && !endsStep(event)) this.#recheckRevokedLater(id, text);
+    else this.#deps.deliver(id, text);
+  }
+
+  /**
+   * Rechecks a revoke after a delay. A revoke without `terminate` does not stop a running task, and in its first second
+   * no event reports that it runs.
+   */
+  #recheckRevokedLater(id: string, text: string): void {
+    this.#ports.clock.after(beginEventTimeoutMs, () => {
+      const isDriven = this.#deps.find(decodeTaskId(id)?.run48 ?? '') !== undefined;
+      if (isDriven) this.#inBackground(this.#onRevoked(id, text, false));
+    });
+  }
+
+  #isBeingStopped(id: string): boolean {
+    const fields = decodeTaskId(id);
+    const view = this.#deps.find(fields?.run48 ?? '')?.run.view;
+    if (fields === undefined || view?.state.cancelled !== '') return true;
+    return (
+      taskSlotOf(view.plan, view.state.maps, fields) !== undefined && isWithinAborted(view.plan, view.state, fields)
+    );
+  }
+
+  #observe(fields: TaskIdFields, event: AttemptEvent): void {
+    const [driver, observation] = [this.#deps.find(fields.run48), observeAttemptEvent(fields, event)];
+    if (observation !== undefined && driver?.run.identity.round === fields.round) driver.observe(observation);
+  }
+
+  #inBackground(work: Promise<void>): void {
+    work.catch((error: unknown) => {
+      this.#ports.log.warn({ error: errorText(error) }, 'could not read what became of a task; a sweep will find it');
+    });
+  }
+}
+
+/**
+ * Whether this is a REVOKED result that names no worker. Celery's workers store one for every id that they are told to
+ * revoke, even if another worker runs the task.
+ */
+function isAnonymousRevoke(text: string): boolean {
+  if (statusOf(text) !== 'REVOKED') return false;
+  const stored = decodeResultMeta(text);
+  return stored.ok && stored.value.worker === undefined;
+}

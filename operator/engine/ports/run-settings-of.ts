@@ -1,0 +1,20 @@
+import { parseDurationMs } from '#core/base/duration.ts';
+import { plainNumber } from '#core/base/json-text.ts';
+import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { RunFacts } from '#core/workflow/decide/evaluate-conditions.ts';
+import type { RunSettings } from './run-settings.ts';
+
+/** Extracts the engine's settings for a run (suspend, cancel, deadline, retries) from a Workflow's parsed spec. */
+export function runSettingsOf({ metadata }: { readonly metadata: RunFacts }, spec: WorkflowSpec): RunSettings {
+  const { suspend, cancel, deadline, maxParallel, retryFailed } = spec;
+  return {
+    suspended: suspend ?? false,
+    cancel: cancel ?? false,
+    deadlineMs: deadline === undefined ? undefined : parseDurationMs(deadline),
+    maxParallel: maxParallel === undefined ? undefined : plainNumber(maxParallel),
+    retryFailed: plainNumber(retryFailed ?? 0),
+    ...(spec.retryItems === true ? { retryItems: true } : {}),
+    ...(spec.noCache === true ? { noCache: true } : {}),
+    run: { name: metadata.name, namespace: metadata.namespace, uid: metadata.uid },
+  };
+}

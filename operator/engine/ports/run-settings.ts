@@ -1,0 +1,37 @@
+import type { TraceHeaders } from '#core/telemetry/trace.ts';
+import type { RunFacts } from '#core/workflow/decide/evaluate-conditions.ts';
+
+/**
+ * The settings that a Workflow gives its run, apart from the canvas. All except `run`, `maxParallel`, `noCache`,
+ * `team`, `trace` and `origin` may change while the run is live.
+ */
+export interface RunSettings {
+  /** No task is published. Tasks that were published earlier continue. */
+  readonly suspended: boolean;
+  readonly cancel: boolean;
+  /** Counted from the beginning of the run. */
+  readonly deadlineMs?: number | undefined;
+  /** Maximum number of the canvas's tasks in flight at a time. Handlers do not count. */
+  readonly maxParallel?: number | undefined;
+  /** Each time this number is raised, the failed tasks run again in a new round, once the run has ended. */
+  readonly retryFailed: number;
+  /**
+   * Whether such a round also retries the tolerated failures within maps, and everything after them. Default: false.
+   */
+  readonly retryItems?: boolean;
+  /** Whether tasks with `cache` run even if their result is cached. Default: false. */
+  readonly noCache?: boolean;
+  readonly run: RunFacts;
+  /** The team (`teamLabel`) whose runs share one fair part of each queue. Runs without a team share one part too. */
+  readonly team?: string;
+  /** The trace headers of whoever requested the run. Default: the run starts its own trace. */
+  readonly trace?: TraceHeaders;
+  /** The CronWorkflow and the WorkflowTemplate from which the run was created. */
+  readonly origin?: { readonly schedule?: string | undefined; readonly template?: string | undefined };
+}
+
+/** Compares only settings that may change while a run lives. */
+export function isSameSettings(one: RunSettings, other: RunSettings): boolean {
+  const keys = ['suspended', 'cancel', 'deadlineMs', 'retryFailed', 'retryItems'] as const;
+  return keys.every((key) => one[key] === other[key]);
+}

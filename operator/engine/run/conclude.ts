@@ -1,0 +1,144 @@
+// Finishes a run: stores its final result or failure in Celery's result store under the id of its root, where
+// `AsyncResult` finds it, and frees the run's memory.
+import { limits } from '#core/base/limits.ts';
+import { raiseLimitHint } from '#core/base/payload-limits.ts';
+import { isLongerThan } from '#core/base/utf8-length.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import { runOutcomeTtlSeconds } from '#core/celery/result-expiry.ts';
+import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { failedWithin, failureAt } from '#core/workflow/evaluate/failed-member.ts';
+import type { Failure } from '#core/workflow/state/failure.ts';
+import { isStoredByWorker, rootIdOf } from '#core/workflow/publish/message.ts';
+import { missingInputOf, type MissingInput } from '#core/workflow/evaluate/missing-input.ts';
+import type { RunView } from '#core/workflow/evaluate/run-view.ts';
+import { orByReference } from '#core/workflow/publish/call.ts';
+import { ResultTooLarge } from '#core/workflow/state/value-errors.ts';
+import { readSlot } from '#core/workflow/state/slots.ts';
+import { failureOfValue } from '#core/workflow/values/value-failure.ts';
+import { valueOf } from '#core/workflow/values/value.ts';
+import type { ResultWrite } from '#io/results/result-store.ts';
+import type { LiveRun } from './live-run.ts';
+import type { RunPorts } from '../ports/run-ports.ts';
+
+type Ports = Pick<RunPorts, 'results' | 'clock'>;
+
+/**
+ * Stores the outcome of a run. Idempotent. Returns `runAgain`, a slot, if a task must run again because its result is
+ * needed and lost. Returns `Waits` while the memory budget does not allow loading the outcome; the run is woken when it
+ * does.
+ */
+export async function concludeRun(
+  run: LiveRun,
+  ports: Ports,
+): Promise<'Stored' | 'Waits' | { readonly runAgain: number }> {
+  // A stale status may show a final run as live. Its results are deleted, and its tasks must not run again because of
+  // that.
+  if (isOutcomeStoredByWorker(run) || run.isFinal) return 'Stored';
+  try {
+    for (;;) {
+      const value = run.view.evaluation.states[0] === 'Succeeded' ? rootValue(run) : failureOfRoot(run);
+      if (typeof value === 'object' && 'runAgain' in value) return value;
+      if (typeof value === 'string' || 'exc' in value) return await storeOutcome(run, value, ports);
+      if (!(await run.supplies.fetch([value.fetch]))) return 'Waits';
+    }
+  } finally {
+    run.supplies.releaseUnneeded();
+  }
+}
+
+async function storeOutcome(
+  run: LiveRun,
+  value: JsonText | Failure,
+  { results, clock }: Ports,
+): Promise<'Stored' | 'Waits'> {
+  if (typeof value === 'string' && !run.supplies.work.covers(value.length)) return 'Waits';
+  await results.store([outcomeWrite(run, value, clock.nowMs())]);
+  return 'Stored';
+}
+
+type EndedRun = Pick<LiveRun, 'identity' | 'view'>;
+
+function outcomeWrite(run: EndedRun, value: JsonText | Failure, nowMs: number): ResultWrite {
+  const id = rootIdOf(run.identity);
+  const text = outcomeText(run, { id, value }, new Date(nowMs).toISOString());
+  return { id, text, expiresSeconds: runOutcomeTtlSeconds(text, run.view.plan.resultExpiry) };
+}
+
+/**
+ * The write that stores the result of a succeeded run under its root's id. Undefined unless the whole result is in
+ * memory.
+ */
+export function successOf(run: EndedRun, nowMs: number): ResultWrite | undefined {
+  const value = run.view.evaluation.states[0] === 'Succeeded' ? rootValue(run) : undefined;
+  return typeof value === 'string' ? outcomeWrite(run, value, nowMs) : undefined;
+}
+
+/** Frees the memory of a run that is over. A short result is fetched first, because the status will show it. */
+export async function dropRun(run: LiveRun): Promise<void> {
+  run.reported.reportEnd(run);
+  const isShown = run.supplies.mayLack && run.view.evaluation.states[0] === 'Succeeded';
+  const lack = isShown ? rootValue(run) : undefined;
+  const evicted = typeof lack === 'object' && 'fetch' in lack ? lack.fetch : undefined;
+  if (evicted !== undefined && evicted.length <= limits.shownResultBytes) await run.supplies.fetch([evicted]);
+  run.drop();
+}
+
+/**
+ * True when the root is a task that ended with its first attempt. Then the worker has already stored the outcome under
+ * the root's id.
+ */
+function isOutcomeStoredByWorker(run: LiveRun): boolean {
+  const { plan, state } = run.view;
+  const slot = readSlot(state.slots, 0);
+  if (plan.steps[0]?.kind !== 'Task' || run.identity.round > 0 || slot.attempt > 0 || slot.given) return false;
+  if (slot.state === 'Succeeded') return true;
+  return state.kept.get(0) !== undefined && isStoredByWorker(slot.state, failureAt(run.view, { step: 0, member: 0 }));
+}
+
+interface Outcome {
+  readonly id: string;
+  readonly value: JsonText | Failure;
+}
+
+function outcomeText({ view: { evaluation } }: EndedRun, { id, value }: Outcome, now: string): string {
+  const dateDone = now.replace('Z', '+00:00');
+  if (typeof value === 'string') return encodeResultMeta({ id, status: 'SUCCESS', resultText: value, dateDone });
+  const failure = value;
+  const traceback: unknown = JSON.parse(failure.traceback);
+  return encodeResultMeta({
+    id,
+    status: evaluation.states[0] === 'Cancelled' ? 'REVOKED' : 'FAILURE',
+    resultText: failure.exc,
+    traceback: typeof traceback === 'string' ? traceback : null,
+    dateDone,
+  });
+}
+
+/**
+ * The final result of a run whose tasks all succeeded. If the result was lost or is too large, the run has still ended,
+ * and waiting clients get a failure that says why.
+ */
+function rootValue(run: EndedRun): JsonText | Failure | MissingInput {
+  const { plan, state, payloadLimits } = run.view;
+  try {
+    return payloadLimits.byReference === 'AlsoFinal' ? orByReference(run.view, finalText) : finalText(run.view);
+  } catch (error) {
+    const lack = missingInputOf(plan, state, error);
+    if (lack !== undefined) return lack;
+    const failure = failureOfValue(error);
+    if (failure === undefined) throw error;
+    return failure;
+  }
+}
+
+function finalText({ plan, state, payloadLimits: { listBytes } }: RunView): JsonText {
+  // The error must not advise a value store, which helps only tasks.
+  const text = valueOf(plan, { ...state, hasValueStore: true }, { step: 0, member: 0 });
+  if (!isLongerThan(text, listBytes)) return text;
+  const remedy = `the results of its tasks are there; return references instead of values; ${raiseLimitHint('listBytes')}`;
+  throw new ResultTooLarge(`spec: its result is more than ${listBytes} bytes; ${remedy}`);
+}
+
+function failureOfRoot(run: LiveRun): Failure {
+  return failureAt(run.view, failedWithin(run.view, { step: 0, member: 0 }));
+}

@@ -1,0 +1,76 @@
+// Compares a Workflow's settings with its stored run, and derives the write that is still missing: a cancel (by the
+// user or by the deadline), or a new round for `retryFailed`.
+import type { AdvanceRequest, Cancelled } from '#core/workflow/state/advance.ts';
+import { newRoundSlots, nextRoundAt } from '#core/workflow/recovery/new-round.ts';
+import type { RunView } from '#core/workflow/evaluate/run-view.ts';
+import { retryItemsRound } from '#core/workflow/recovery/retry-items.ts';
+import { countTasks } from '#core/workflow/status/summary.ts';
+import type { PassOutcome } from './pass.ts';
+import type { RunStateCache } from './run-state-cache.ts';
+import type { RunSettings } from '../ports/run-settings.ts';
+
+const nothing = { records: [], publishes: [], expansions: [], ledger: [] };
+
+/**
+ * A requested cancel or new round that is not recorded yet. It is written first, in a call of its own. `nowMs` is the
+ * time on the clock of the run's Redis.
+ */
+export function requestedChange(
+  settings: RunSettings,
+  { view, head, nowTicks }: RunStateCache,
+  nowMs: number,
+): Omit<AdvanceRequest, 'fence' | 'rev'> | undefined {
+  const cancel = requestedCancel(settings, view, nowMs);
+  if (cancel !== undefined) return { ...nothing, cancel };
+  if (!mayTryAgain(settings, view, head)) return undefined;
+  const atTicks = nextRoundAt(head, nowTicks);
+  return { ...nothing, newRound: { slots: newRoundSlots(view), atTicks, retried: settings.retryFailed } };
+}
+
+/**
+ * The outcome of a pass that begins a round with `retryItems`, if one is requested. It takes precedence over
+ * `requestedChange`.
+ */
+export function requestedItemRound(settings: RunSettings, memory: RunStateCache): PassOutcome | undefined {
+  if (settings.retryItems !== true || !mayTryAgain(settings, memory.view, memory.head)) return undefined;
+  const run = retryItemsRound(memory.view, memory.remembered, { nowTicks: memory.nowTicks, retried: settings.retryFailed });
+  return { did: 'Lost', recovered: run && { run, sentAgain: 0, runAgain: 0, isAsked: true } };
+}
+
+/** Why the run must be cancelled now. Also undefined when its outcome is already final. */
+function requestedCancel(
+  settings: Pick<RunSettings, 'cancel' | 'deadlineMs'>,
+  view: RunView,
+  nowMs: number,
+): Exclude<Cancelled, ''> | undefined {
+  const { state, evaluation } = view;
+  if (state.cancelled !== '' || evaluation.stage !== 'Running') return undefined;
+  if (settings.cancel) return 'Cancelled';
+  return msUntilDeadline(settings, view, nowMs) === 0 ? 'DeadlineExceeded' : undefined;
+}
+
+/**
+ * Whole milliseconds until the deadline cancels the run, on the clock of the run's Redis. Undefined when it cannot. The
+ * timer and the decision share this function: if they differed, the run would be woken for nothing again and again.
+ */
+export function msUntilDeadline(
+  { deadlineMs }: Pick<RunSettings, 'deadlineMs'>,
+  { state, evaluation }: RunView,
+  nowMs: number,
+): number | undefined {
+  if (deadlineMs === undefined || state.cancelled !== '' || evaluation.stage !== 'Running') return undefined;
+  return Math.max(0, Math.ceil(state.begunAtMs + deadlineMs - nowMs));
+}
+
+/**
+ * True when the round has ended, another is requested, and no cancel is. `mayRunAgain` is the equivalent for a status.
+ */
+export function mayTryAgain(
+  { cancel, retryFailed, retryItems }: RunSettings,
+  view: RunView,
+  { retried }: RunStateCache['head'],
+): boolean {
+  const { stage, states } = view.evaluation;
+  if (stage !== 'Ended' || cancel || retryFailed <= retried) return false;
+  return states[0] !== 'Succeeded' || (retryItems === true && countTasks(view).failed > 0);
+}

@@ -1,0 +1,268 @@
+// The operator's in-memory copy of one run's state in Redis (head, slots, results, outbox), with the evaluation that
+// follows from it. A decision is applied optimistically, and then committed or rolled back when the store replies.
+import { limits } from '#core/base/limits.ts';
+import type { PayloadLimits } from '#core/base/payload-limits.ts';
+import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
+import { stepAt, type Plan } from '#core/canvas/plan.ts';
+import { hasReference } from '#core/celery/large-value.ts';
+import type { AdvanceRequest, RunHead, StoredRun } from '#core/workflow/state/advance.ts';
+import type { RunView } from '#core/workflow/evaluate/run-view.ts';
+import { EvaluationCache } from '#core/workflow/evaluate/evaluation-cache.ts';
+import type { GroupsOf } from '#core/workflow/decide/expand-maps.ts';
+import { decideInPlace, type Decision } from '#core/workflow/decide/decide.ts';
+import { routingClassOf } from '#core/workflow/evaluate/routing-class.ts';
+import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
+import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
+import { conditionEvaluatorOf, type RunFacts } from '#core/workflow/decide/evaluate-conditions.ts';
+import type { Observation } from '#core/workflow/decide/observation.ts';
+import type { QueueRetry } from '#core/workflow/decide/task-transitions.ts';
+import type { RunState } from '#core/workflow/state/run-state.ts';
+import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
+import { slotBytes, slotStateAt, tickMs, ticksSince, writeSlot, type Moment } from '#core/workflow/state/slots.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { RetainedBudget } from '../memory/retained-budget.ts';
+import { RetainedTexts } from '../memory/retained-texts.ts';
+import { partsOfLongLists } from '../memory/long-list-parts.ts';
+import type { RunsMemory } from '../memory/runs-memory.ts';
+import type { StoreClock } from '../ports/store-clock.ts';
+import { Outbox } from './outbox.ts';
+
+export interface RunStateCacheContext {
+  readonly run: RunFacts;
+  readonly payloadLimits: PayloadLimits;
+  /** The clock of the run's Redis. */
+  readonly clock: Pick<StoreClock, 'nowMs' | 'latestMs'>;
+  /** Default: unlimited. */
+  readonly memory?: Pick<RunsMemory, 'held' | 'passedThrough'>;
+}
+
+/**
+ * The undo record of a decision: the previous state of what it changed, kept until the decision is known to be written.
+ */
+interface Before extends Pick<StoredRun, 'maps'> {
+  readonly size: number;
+  /** By slot. */
+  readonly slots: ReadonlyMap<number, Uint8Array>;
+  readonly kept: ReadonlyMap<number, RetainedText | undefined>;
+}
+
+/**
+ * Between `applyDecision` and `settle` this copy is ahead of the store: `view` shows what was decided, and `remembered` what
+ * was acknowledged.
+ */
+export class RunStateCache {
+  readonly plan: Plan;
+  readonly outbox = new Outbox();
+  /** The results and failures that the run retains, as far as they are in memory. */
+  readonly texts: RetainedTexts;
+  readonly #context: RunStateCacheContext;
+  #head: RunHead;
+  /** The slots are mutated in place. Code that keeps them must copy them. */
+  #state: RunState;
+  #blocks = new EvaluationCache();
+  #evaluation: Evaluation;
+  /** The backlog counts as last written: how many due messages are held back, by queue. */
+  #backlogCounts: ReadonlyMap<string, number>;
+  /** Set while this copy is ahead of the store. */
+  #before: Before | undefined;
+  #failureLength = 0;
+
+  constructor(plan: Plan, stored: StoredRun, context: RunStateCacheContext) {
+    this.plan = plan;
+    this.#context = context;
+    this.#head = stored.head;
+    this.texts = new RetainedTexts({
+      room: context.memory?.held ?? new RetainedBudget(),
+      namespace: context.run.namespace,
+      mayEvict: (at) => this.#before?.kept.has(at) !== true && !this.#isFailure(at),
+    });
+    this.#state = this.#stateOf(stored);
+    this.#loadTexts(stored);
+    this.#backlogCounts = stored.ledger;
+    this.outbox.load(stored.outbox);
+    this.#evaluation = this.#evaluated();
+  }
+
+  get head(): RunHead {
+    return this.#head;
+  }
+
+  get state(): RunState {
+    return this.#state;
+  }
+
+  get view(): RunView {
+    const { payloadLimits } = this.#context;
+    return { plan: this.plan, state: this.#state, evaluation: this.#evaluation, payloadLimits, blocks: this.#blocks };
+  }
+
+  get ledger(): ReadonlyMap<string, number> {
+    return this.#backlogCounts;
+  }
+
+  /** Ticks since the run began, but never less than when the current round began, whatever the clock says. */
+  get nowTicks(): number {
+    return this.#now().nowTicks;
+  }
+
+  #now(): Moment {
+    const { begunAtMs, roundsAt } = this.#head;
+    const { clock } = this.#context;
+    const nowTicks = Math.max(ticksSince(begunAtMs, clock.nowMs()), roundsAt.at(-1) ?? 0);
+    return { nowTicks, msSince: Math.max(0, clock.latestMs() - begunAtMs - nowTicks * tickMs) };
+  }
+
+  /** True while the store has not acknowledged a decision. */
+  get isAhead(): boolean {
+    return this.#before !== undefined;
+  }
+
+  /** The run as the store last acknowledged it. */
+  get remembered(): StoredRun {
+    return { ...this.known, ...this.#acknowledged() };
+  }
+
+  /** The run as acknowledged, with what was decided since. */
+  get known(): StoredRun {
+    const { slots, maps } = this.#state;
+    return { head: this.#head, slots, maps, kept: this.texts.all, ledger: this.#backlogCounts, outbox: this.outbox.texts };
+  }
+
+  adopt(stored: StoredRun): void {
+    this.#head = stored.head;
+    this.#before = undefined;
+    this.#state = this.#stateOf(stored);
+    this.#loadTexts(stored);
+    this.#blocks = new EvaluationCache();
+    this.outbox.load(stored.outbox);
+    this.#backlogCounts = stored.ledger;
+    this.#evaluation = this.#evaluated();
+  }
+
+  /** Decides what follows from the observations. Call `applyDecision` to apply the decision. */
+  decide(seen: readonly Observation[], run48: string, retryOf: QueueRetry, groupsOf?: GroupsOf): Decision {
+    const { run, payloadLimits } = this.#context;
+    const areFailuresMany = this.#failureLength > limits.fullFailuresBytes;
+    const context = { ...this.#now(), run48, run, payloadLimits, blocks: this.#blocks, areFailuresMany, retryOf };
+    return decideInPlace(this.plan, this.#state, seen, { ...context, groupsOf });
+  }
+
+  /** Applies a decision that is about to be written. `settle` or `forget` must follow. */
+  applyDecision({ state, records, expansions, before, evaluation }: Decision): void {
+    if (records.length + expansions.length > 0) {
+      const { slots, maps } = this.#state;
+      const kept = new Map(records.map(({ at }) => [at, this.texts.get(at)]));
+      this.#before = { size: slots.length, slots: before, maps, kept };
+    }
+    this.#state = { ...state, kept: this.texts };
+    this.#retain(records);
+    this.#evaluation = evaluation;
+  }
+
+  /** Rolls back to the acknowledged state, because the decision is not known to have been written. */
+  forget(): void {
+    if (this.#before === undefined) return;
+    const { slots, maps, kept } = this.#acknowledged();
+    this.#before = undefined;
+    this.#state = this.#stateOf({ head: this.#head, slots, maps });
+    this.#loadTexts({ kept });
+    this.#blocks = new EvaluationCache();
+    this.#evaluation = this.#evaluated();
+  }
+
+  /** Commits: the store has written the request and is now at this revision. */
+  settle({ publishes, records, ledger }: AdvanceRequest, rev: number): void {
+    this.#before = undefined;
+    this.texts.enforceLimits();
+    this.#head = { ...this.#head, rev };
+    const { slots } = this.#state;
+    for (const { at, slot } of [...records, ...publishes]) {
+      writeSlot(slots, at, slot);
+      this.#blocks.touch(at, this.#state.maps);
+    }
+    this.#retain(records);
+    this.#evictListParts(partsOfLongLists(this.plan, this.#state, records));
+    for (const { dispatch } of publishes) if (dispatch.by === 'Outbox') this.outbox.add(dispatch.entry);
+    if (ledger.length > 0) {
+      const all = new Map([...this.#backlogCounts, ...ledger.map(({ queue, held }) => [queue, held] as const)]);
+      this.#backlogCounts = new Map([...all].filter(([, held]) => held > 0));
+    }
+    this.#evaluation = this.#evaluationAfter(publishes, records);
+  }
+
+  /**
+   * Evicts the parts of long lists. References stay in memory: they are short, and spare their tasks a second run if
+   * Redis loses them.
+   */
+  #evictListParts(parts: AdvanceRequest['records']): void {
+    if (parts.length === 0) return;
+    const values = parts.filter(({ keep = '' }) => !hasReference(keep));
+    this.#context.memory?.passedThrough(parts.length, this.texts.evictSlots(values.map(({ at }) => at)));
+  }
+
+  /**
+   * Updates the evaluation without rescanning all slots of a wide run. A due step that was published is still active,
+   * and only no longer due.
+   */
+  #evaluationAfter(publishes: AdvanceRequest['publishes'], records: AdvanceRequest['records']): Evaluation {
+    const { due, dueCounts } = this.#evaluation;
+    const recorded = new Set(records.map(({ at }) => at));
+    if (due.some((at) => recorded.has(at))) return this.#evaluated();
+    const published = new Set(publishes.map(({ at }) => at));
+    const counts = new Map(dueCounts);
+    const alike = routingRepresentativesOf(this.plan);
+    for (const at of published) {
+      const step = stepAt(this.plan, stepMemberOfSlot(this.#state.maps, at).step);
+      const way = routingClassOf(alike, step, this.#state.slots, at);
+      counts.set(way, (counts.get(way) ?? 1) - 1);
+    }
+    return { ...this.#evaluation, due: due.filter((at) => !published.has(at)), dueCounts: counts };
+  }
+
+  #retain(records: AdvanceRequest['records']): void {
+    for (const { at, keep } of records) {
+      if (keep === undefined) continue;
+      if (this.texts.get(at) === undefined && this.#isFailure(at)) this.#failureLength += keep.length;
+      this.texts.set(at, keep);
+    }
+  }
+
+  #loadTexts({ kept }: Pick<StoredRun, 'kept'>): void {
+    this.texts.replace(kept);
+    this.#failureLength = 0;
+    for (const [at, text] of kept)
+      if (typeof text === 'string' && this.#isFailure(at)) this.#failureLength += text.length;
+  }
+
+  #isFailure(at: number): boolean {
+    return slotStateAt(this.#state.slots, at) !== 'Succeeded';
+  }
+
+  #evaluated(): Evaluation {
+    const judge = conditionEvaluatorOf(this.plan, this.#state, this.#context.run);
+    return evaluate(this.plan, this.#state, { ...this.#now(), judge, blocks: this.#blocks });
+  }
+
+  #acknowledged(): Pick<StoredRun, 'slots' | 'maps'> & { readonly kept: ReadonlyMap<number, RetainedText> } {
+    const { slots, maps } = this.#state;
+    if (this.#before === undefined) return { slots, maps, kept: this.texts.all };
+    const { size, slots: bytes, maps: mapsBefore, kept: texts } = this.#before;
+    const acknowledged = slots.slice(0, size);
+    // Members of maps that this decision expands are not in the store yet.
+    for (const [at, each] of bytes) if (at * slotBytes < size) acknowledged.set(each, at * slotBytes);
+    const kept = new Map(this.texts.all);
+    for (const [at, text] of texts) {
+      if (text === undefined) kept.delete(at);
+      else kept.set(at, text);
+    }
+    return { slots: acknowledged, maps: mapsBefore, kept };
+  }
+
+  #stateOf({ head: { cancelled, begunAtMs }, slots, maps }: Pick<StoredRun, 'head' | 'slots' | 'maps'>): RunState {
+    const found = { items: new Map(), admitted: new Set<number>() };
+    const { listBytes, byReference } = this.#context.payloadLimits;
+    const lists = { listCharacters: listBytes, hasValueStore: byReference !== undefined };
+    // The slots are copied, because the caller's array may be shared and this one is mutated in place.
+    return { slots: slots.slice(), kept: this.texts, maps, cancelled, begunAtMs, ...found, ...lists };
+  }
+}

@@ -1,0 +1,83 @@
+// Withdraws the queued message of a task for which a worker stored REVOKED. Celery's workers store that even for a task
+// that waits in a queue which they do not serve, and a worker that starts later might not know of the revoke and run
+// it.
+import { decodeTaskId } from '#core/base/task-id.ts';
+import { decodeResultMeta } from '#core/celery/result-meta.ts';
+import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
+import { readError } from '#core/workflow/state/failure.ts';
+import { isCancelledOrAborted } from '#core/workflow/state/aborted.ts';
+import { taskSlotOf } from '#core/workflow/state/layout.ts';
+import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
+import type { RunPorts } from '../ports/run-ports.ts';
+import type { DrivenRun } from '../run/driven-run.ts';
+import type { Outstanding } from '../run/outstanding.ts';
+import { tryWithdraw, type WithdrawalOutcome } from './withdraw.ts';
+
+/** Batches the searches for revoked messages of one engine. */
+export class RevokedMessages {
+  readonly #ports: Pick<RunPorts, 'broker' | 'log'>;
+  readonly #find: (run48: string) => DrivenRun | undefined;
+  /** Attempts that are revoked during one search of the queues share the next search. */
+  readonly #next = new Map<string, Outstanding>();
+  /**
+   * The search in progress for each id. With RabbitMQ a search broadcasts a revoke, so workers store REVOKED again
+   * while it runs.
+   */
+  readonly #searches = new Map<string, Promise<ReadonlySet<string>>>();
+  #searched: Promise<ReadonlySet<string>> = Promise.resolve(new Set());
+
+  constructor(ports: Pick<RunPorts, 'broker' | 'log'>, find: (run48: string) => DrivenRun | undefined) {
+    this.#ports = ports;
+    this.#find = find;
+  }
+
+  /**
+   * Handles a stored REVOKED. Returns the search for its message, or undefined if none is needed. A search resolves to
+   * the ids of the attempts that a worker had already claimed.
+   */
+  withdrawRevoked(id: string, text: string): Promise<ReadonlySet<string>> | undefined {
+    const waiting = mayBeUnheld(text) ? this.#waiting(id) : undefined;
+    if (waiting === undefined) return undefined;
+    if (this.#searches.has(id)) return this.#searches.get(id);
+    const search = async (): Promise<ReadonlySet<string>> => {
+      const all = [...this.#next.values()];
+      this.#next.clear();
+      const outcome = await tryWithdraw(all, this.#ports).finally(() => {
+        for (const each of all) this.#searches.delete(each.id);
+      });
+      return takenAmong(all, outcome);
+    };
+    if (this.#next.size === 0) this.#searched = this.#searched.then(search, search);
+    this.#next.set(id, waiting);
+    this.#searches.set(id, this.#searched);
+    return this.#searched;
+  }
+
+  /** The attempt in flight that has this id. One that is being cancelled is left to `Cancellation`. */
+  #waiting(id: string): Outstanding | undefined {
+    const fields = decodeTaskId(id);
+    const driver = fields === undefined ? undefined : this.#find(fields.run48);
+    if (fields === undefined || driver === undefined) return undefined;
+    const { identity, view } = driver.run;
+    const at = taskSlotOf(view.plan, view.state.maps, fields);
+    if (at === undefined || isCancelledOrAborted(view.plan, view.state, fields)) return undefined;
+    const slot = readSlot(view.state.slots, at);
+    const position = { step: fields.step, member: fields.member, attempt: slot.attempt };
+    if (!isInFlight(slot.state) || taskIdOf(identity, position) !== id) return undefined;
+    return { driver, slot: at, ...position, id, messageId: messageIdOf(identity, position, slot) };
+  }
+}
+
+function takenAmong(all: readonly Outstanding[], { withdrawn, unanswered }: WithdrawalOutcome): ReadonlySet<string> {
+  const others = new Set([...withdrawn, ...unanswered]);
+  return new Set(all.filter((each) => !others.has(each)).map(({ id }) => id));
+}
+
+/**
+ * Whether the task may not have reached any worker. The other reasons, `expired` and `terminated`, come only from the
+ * worker that had the message.
+ */
+function mayBeUnheld(text: string): boolean {
+  const stored = decodeResultMeta(text);
+  return stored.ok && readError(stored.value.resultText).message === 'revoked';
+}

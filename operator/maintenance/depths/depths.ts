@@ -1,0 +1,51 @@
+// The in-memory cache of queue depths. The job in `operator/maintenance/read-depths.ts` stores a reading for each
+// connection, and controllers read it and subscribe to changes.
+import { ConnectionFindings } from '../../connections/connection-findings.ts';
+import { connectionKeyOf, type ConnectionRef } from '../../connections/connection-state.ts';
+import { changedPods, changedQueues, type DepthReading } from './depth-reading.ts';
+
+/** The difference between two readings of a connection. Without `reading` the depths are no longer known. */
+export interface DepthChange {
+  readonly ref: ConnectionRef;
+  readonly reading?: DepthReading;
+  readonly queues: ReadonlySet<string>;
+  readonly podUids: ReadonlySet<string>;
+}
+
+/**
+ * The latest reading of each connection's queues. Listeners are notified of every reading, with the queues and pods
+ * that changed.
+ */
+export class Depths {
+  /** The keyed queues whose maintenance keeps failing. They are copied to `untended` of the next reading. */
+  readonly untended = new ConnectionFindings<ReadonlySet<string>>();
+  readonly #readings = new Map<string, DepthReading>();
+  readonly #listeners = new Set<(change: DepthChange) => void>();
+
+  /** Undefined while the connection does not work. */
+  get(ref: ConnectionRef): DepthReading | undefined {
+    return this.#readings.get(connectionKeyOf(ref));
+  }
+
+  record(ref: ConnectionRef, reading: DepthReading | undefined): void {
+    const key = connectionKeyOf(ref);
+    const before = this.#readings.get(key);
+    if (reading !== undefined) {
+      this.#readings.set(key, reading);
+      this.#notify({ ref, reading, queues: changedQueues(before, reading), podUids: changedPods(before, reading) });
+    } else if (before !== undefined) {
+      this.#readings.delete(key);
+      const podUids = new Set(before.leases.map(({ podUid }) => podUid));
+      this.#notify({ ref, queues: new Set(before.waiting.keys()), podUids });
+    }
+  }
+
+  subscribe(listener: (change: DepthChange) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  #notify(change: DepthChange): void {
+    for (const listener of this.#listeners) listener(change);
+  }
+}

@@ -1,0 +1,135 @@
+// Gives the aggregator of attempt events the cluster facts that events lack: the pool and image of a pod, why its
+// worker died, whether its lease says that it is busy, and how long a task waited in its queue. Reads only the
+// operator's caches.
+import type { ClusterFacts } from '#core/attempts/aggregate/track-worker.ts';
+import { QueueWaitEstimator } from '#core/attempts/aggregate/queue-wait-estimator.ts';
+import { containerEndAt } from '#core/deaths/container-end.ts';
+import type { DeathCause } from '#core/deaths/death-cause.ts';
+import { poolLabel } from '#core/resources/worker-labels.ts';
+import type { WorkerLease } from '#io/brokers/broker-depths.ts';
+import { connectionKeyOf, type OpenConnection } from '../../connections/connection-state.ts';
+import type { DepthChange, Depths } from '../../maintenance/depths/depths.ts';
+import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
+import { containerEndsOf } from '../../observed/container-terminations.ts';
+import { TerminationHistory } from '../../observed/termination-history.ts';
+import { isNodeLost } from '../../observed/lost-node.ts';
+import { podUidGroup, type Reflectors } from '../../observed/reflectors.ts';
+import { queuesOf, queuesOnWire } from '../../observed/task-queues.ts';
+import { templateLabel } from '../../observed/worker-pods.ts';
+
+type Observed = Pick<Reflectors, 'pods' | 'taskQueues'>;
+
+/** What the operator observes of the pods and queues that attempt events name. */
+export class AttemptClusterFacts {
+  readonly #reflectors: Observed;
+  readonly #depths: Pick<Depths, 'get'>;
+  /** By connection and by the queue's name in the broker. */
+  readonly #waits = new Map<string, Map<string, QueueWaitEstimator>>();
+  readonly #ended: TerminationHistory;
+  readonly close: () => void;
+
+  constructor(reflectors: Observed, depths: Pick<Depths, 'get' | 'subscribe'>, nowMs: () => number) {
+    this.#reflectors = reflectors;
+    this.#depths = depths;
+    this.#ended = new TerminationHistory(reflectors.pods);
+    const stops = [depths.subscribe((change) => this.#onDepthChange(change, nowMs())), this.#ended.close];
+    this.close = () => stops.forEach((stop) => stop());
+  }
+
+  /** Returns the cause of death of the worker that started in a pod at this time. */
+  causeOf(podUid: string, startedAtMs: number): DeathCause | undefined {
+    const [pod] = this.#reflectors.pods.group(podUidGroup(podUid));
+    const withNode = pod !== undefined && isNodeLost(pod) ? containerEndsOf(pod, true) : [];
+    return containerEndAt([...this.#ended.of(podUid), ...withNode], startedAtMs)?.cause;
+  }
+
+  podNamed(namespace: string, name: string): ReturnType<ClusterFacts['podNamed']> {
+    const pod = this.#reflectors.pods.get(`${namespace}/${name}`);
+    if (pod === undefined) return undefined;
+    const { uid = '', labels = {} } = pod.metadata;
+    const image = pod.spec?.containers?.find((container) => container.name === 'worker')?.image ?? '';
+    return { uid, pool: labels[poolLabel] ?? '', revision: labels[templateLabel] ?? '', image };
+  }
+
+  /** `users` are the connections that share one attempt record. */
+  factsOf(namespace: string, users: readonly OpenConnection[]): ClusterFacts {
+    const refs = users.map(({ ref }) => ref).filter((ref) => ref.namespace === namespace);
+    const known = new Map<string, { readonly name: string; readonly waits: QueueWaitEstimator | undefined }>();
+    const queueOf = (wireName: string): { readonly name: string; readonly waits: QueueWaitEstimator | undefined } => {
+      let queue = known.get(wireName);
+      if (queue !== undefined) return queue;
+      const [found] = refs.flatMap((ref) => queuesOnWire(this.#reflectors, ref, wireName));
+      const key = connectionKeyOf({ namespace, name: found?.spec.connection ?? '' });
+      queue = { name: found?.metadata.name ?? wireName, waits: this.#waits.get(key)?.get(wireName) };
+      known.set(wireName, queue);
+      return queue;
+    };
+    return {
+      podNamed: (name) => this.podNamed(namespace, name),
+      causeOf: (podUid, startedAtMs) => this.causeOf(podUid, startedAtMs),
+      taskQueueOf: (wireName) => queueOf(wireName).name,
+      estimateWaitMs: (wireName, atMs) => queueOf(wireName).waits?.waitedMs(atMs),
+    };
+  }
+
+  /** Whether the lease of a pod says that its worker has tasks. Undefined while leases cannot be read. */
+  isBusy(users: readonly OpenConnection[], podUid: string): boolean | undefined {
+    const readings = users.map(({ ref }) => this.#depths.get(ref));
+    if (readings.some((reading) => reading !== undefined && busyPodsIn(reading.leases).has(podUid))) return true;
+    return readings.includes(undefined) ? undefined : false;
+  }
+
+  /** Returns the leases of the pods of a namespace. */
+  leasesOf(namespace: string, users: readonly OpenConnection[]): readonly WorkerLease[] {
+    const own = users.filter(({ ref }) => ref.namespace === namespace);
+    const isOwn = ({ podUid }: WorkerLease): boolean =>
+      this.#reflectors.pods.group(podUidGroup(podUid))[0]?.metadata.namespace === namespace;
+    return own.flatMap(({ ref }) => this.#depths.get(ref)?.leases.filter(isOwn) ?? []);
+  }
+
+  /** Returns a string that changes when a namespace is recreated: the UID of one of its TaskQueues. */
+  namespaceMarkerOf(namespace: string, users: readonly OpenConnection[]): string {
+    const own = users.filter(({ ref }) => ref.namespace === namespace);
+    return (
+      own.flatMap(({ ref }) => queuesOf(this.#reflectors, ref).map(({ metadata }) => metadata.uid)).sort()[0] ?? ''
+    );
+  }
+
+  #onDepthChange({ ref, reading, queues }: DepthChange, atMs: number): void {
+    const key = connectionKeyOf(ref);
+    if (reading === undefined) return void this.#waits.delete(key);
+    const waits = this.#waits.get(key) ?? new Map<string, QueueWaitEstimator>();
+    this.#waits.set(key, waits);
+    for (const queue of queues) if (!reading.waiting.has(queue)) waits.delete(queue);
+    for (const [queue, waiting] of reading.waiting) {
+      const known = waits.get(queue);
+      // Among many queues, most are empty and stay empty.
+      if (known !== undefined && waiting === 0 && !queues.has(queue)) continue;
+      const own = known ?? new QueueWaitEstimator();
+      waits.set(queue, own);
+      feedEstimator(own, queue, reading, atMs);
+    }
+  }
+}
+
+const busyPods = new WeakMap<readonly WorkerLease[], ReadonlySet<string>>();
+
+/**
+ * Returns the UIDs of the pods that have tasks. The set is cached per reading, because every worker is looked up in it.
+ */
+function busyPodsIn(leases: readonly WorkerLease[]): ReadonlySet<string> {
+  const uids =
+    busyPods.get(leases) ??
+    new Set(leases.filter(({ busy, done }) => (done?.running ?? busy) > 0).map(({ podUid }) => podUid));
+  busyPods.set(leases, uids);
+  return uids;
+}
+
+/** The estimate is valid only if every taken message is counted, and none overtakes others by its priority or key. */
+function feedEstimator(waits: QueueWaitEstimator, queue: string, reading: DepthReading, atMs: number): void {
+  const { takenEver, servedElsewhere, lists, lines } = reading;
+  const [waiting, taken] = [reading.waiting.get(queue) ?? 0, takenEver?.get(queue)];
+  const isOutOfOrder = [servedElsewhere, lists, lines].some((each) => each?.has(queue));
+  if (waiting > 0 && (taken === undefined || isOutOfOrder)) waits.markUnknown(atMs);
+  else waits.addReading({ atMs, waiting, taken: taken ?? 0 });
+}

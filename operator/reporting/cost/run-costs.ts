@@ -1,0 +1,217 @@
+// The operator's in-memory view of what each run has cost, by run id. It adds the cost to status writes that happen
+// anyway, and tracks the Workflows whose `status.cost` is outdated, for `cost-writer.ts` to update.
+import type { Plan } from '#core/canvas/plan.ts';
+import { isCostWorthShowing, mayShowCost, costNumbersOf, runCostFromStatus, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
+import { shapeOf } from '#core/history/run-shape.ts';
+import type { CostReport, StatusCost } from '#core/resources/cost.ts';
+import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import { nameOf } from '#io/kube/object.ts';
+import type { Change } from '#io/kube/object-store.ts';
+import type { CanvasRunRegistry } from '../../sent-canvases/canvas-runs/canvas-run-registry.ts';
+import type { Reflectors } from '../../observed/reflectors.ts';
+import { RunBursts, isCheapBurst, type RunBurst } from './run-bursts.ts';
+
+/** A run that has begun. */
+export interface CostedRun {
+  readonly run: string;
+  /** The key of its Workflow object. Undefined for a CanvasRun. */
+  key: string | undefined;
+  connection: string;
+  startedAt: string;
+  /** When the operator saw that it had ended or was deleted. Undefined while it is live. */
+  endedAtMs: number | undefined;
+  /** When its cost was last written separately, or else when the operator first saw it. */
+  shownAtMs: number;
+  /** Undefined until the cost is large enough to be shown. */
+  cost: RunCost | undefined;
+  /** The burst of similar runs to which it belongs. Set when it ends. */
+  crowd?: RunBurst;
+}
+
+/** What the engine knows about a run. */
+export interface EngineRunFacts {
+  readonly plan: Plan;
+  /** How many tasks have reported their worker. A task does so when it fails, or has run for a second. */
+  readonly heardTasks: number;
+}
+
+export interface RunCostsDeps {
+  readonly reflectors: Pick<Reflectors, 'workflows'>;
+  readonly objectless: Pick<CanvasRunRegistry, 'subscribe' | 'sentAtMs'>;
+  readonly nowMs: () => number;
+  /** Whether pools have pods whose time has not been fully charged. */
+  readonly hasPods: (namespace: string) => boolean;
+}
+
+/** A run with more steps joins no burst, because one status write is negligible compared with its tasks. */
+const maxStepsInBurst = 100;
+
+/**
+ * The minimum number of deleted runs that are remembered, because their last attempt events arrive a second after their
+ * end.
+ */
+const retainedDeletedRuns = 5_000;
+
+/** The runs that the operator knows, by the 48-bit run id in their task ids, with their costs. */
+export class RunCosts {
+  readonly #deps: RunCostsDeps;
+  /** By namespace and `run48`. */
+  readonly #runs = new Map<string, CostedRun>();
+  /** By namespace: the runs whose Workflow may show an outdated cost. */
+  readonly #outdated = new Map<string, Set<CostedRun>>();
+  readonly #bursts = new RunBursts();
+  /** The namespaces in which any run was charged. */
+  readonly #charged = new Set<string>();
+  #deleted: string[] = [];
+  #deletedEarlier: string[] = [];
+  readonly #stops: readonly (() => void)[];
+
+  constructor(deps: RunCostsDeps) {
+    this.#deps = deps;
+    this.#stops = [
+      deps.reflectors.workflows.subscribe((change) => this.#onChange(change, true)),
+      deps.objectless.subscribe((change) => this.#onChange(change, false)),
+    ];
+  }
+
+  get(namespace: string, run: string): CostedRun | undefined {
+    return this.#runs.get(`${namespace}/${run}`);
+  }
+
+  /** Returns when a run began, and whether it is still live. Undefined if the run is unknown. */
+  lifeOf(namespace: string, run: string): { readonly startMs: number; readonly isLive: boolean } | undefined {
+    const known = this.get(namespace, run);
+    if (known !== undefined) return { startMs: Date.parse(known.startedAt), isLive: known.endedAtMs === undefined };
+    const startMs = this.#deps.objectless.sentAtMs(run, namespace);
+    return startMs === undefined ? undefined : { startMs, isLive: true };
+  }
+
+  /**
+   * Returns the cost for `next`, a status that is being written anyway. If that status ends the run and the cost is not
+   * settled, `CostWriter` settles it later.
+   */
+  statusCostOf({ metadata, status = {} }: Workflow, next: WorkflowStatus, facts?: EngineRunFacts): StatusCost | undefined {
+    const { namespace } = metadata;
+    const known = status.run === undefined ? undefined : this.get(namespace, status.run);
+    const numbers = numbersOf(known, status);
+    if (next.finishedAt === undefined) return (numbers ?? status.cost) && { ...numbers, settled: false };
+    if (known === undefined) return { ...numbers, settled: true };
+    if (facts !== undefined) this.#joinBurst(namespace, known, facts.plan);
+    return { ...numbers, settled: numbers === undefined && !this.#mayGetNumbers(namespace, known, next, facts) };
+  }
+
+  rememberedOf(namespace: string, run: string): RunCost | undefined {
+    const known = this.get(namespace, run);
+    if (known?.key === undefined || known.cost !== undefined) return known?.cost;
+    const shown = costNumbersOf(this.#deps.reflectors.workflows.get(known.key)?.status?.cost);
+    return shown && runCostFromStatus(shown);
+  }
+
+  /** Records the totals that Redis has confirmed. */
+  recordCosts(namespace: string, costs: ReadonlyMap<string, RunCost>): void {
+    if (costs.size > 0) this.#charged.add(namespace);
+    for (const [run, cost] of costs) {
+      const known = isCostWorthShowing(cost) ? this.get(namespace, run) : undefined;
+      if (known === undefined) continue;
+      known.cost = cost;
+      if (known.crowd !== undefined) known.crowd.costlyAtMs = this.#deps.nowMs();
+      if (known.key !== undefined) this.markOutdated(namespace, known);
+    }
+  }
+
+  /** The caller removes a run from the set when it updates the run's status. */
+  outdatedIn(namespace: string): Set<CostedRun> | undefined {
+    if (this.#outdated.get(namespace)?.size === 0) this.#outdated.delete(namespace);
+    return this.#outdated.get(namespace);
+  }
+
+  markOutdated(namespace: string, run: CostedRun): void {
+    this.#outdated.set(namespace, (this.#outdated.get(namespace) ?? new Set<CostedRun>()).add(run));
+  }
+
+  close(): void {
+    for (const stop of this.#stops) stop();
+  }
+
+  #joinBurst(namespace: string, known: CostedRun, plan: Plan): void {
+    if (known.crowd !== undefined || plan.steps.length > maxStepsInBurst || !this.#isCounted(namespace)) return;
+    known.crowd = this.#bursts.add(`${namespace}/${shapeOf(plan) ?? ''}`, this.#deps.nowMs());
+    if (known.cost !== undefined) known.crowd.costlyAtMs = this.#deps.nowMs();
+  }
+
+  /**
+   * Whether the last attempt events of an ended run are worth waiting for. If a cost arrives unexpectedly, it is still
+   * written.
+   */
+  #mayGetNumbers(namespace: string, { crowd }: CostedRun, end: WorkflowStatus, facts?: EngineRunFacts): boolean {
+    if (!this.#isCounted(namespace) || !mayShowCost(end)) return false;
+    const hasLongTask = (facts?.heardTasks ?? 0) > (end.failed ?? 0);
+    return hasLongTask || crowd === undefined || !isCheapBurst(crowd, this.#deps.nowMs());
+  }
+
+  /** Only the workers of pools record attempts. */
+  #isCounted(namespace: string): boolean {
+    return this.#charged.has(namespace) || this.#deps.hasPods(namespace);
+  }
+
+  #onChange({ key, object, previous }: Change<Workflow>, isObject: boolean): void {
+    const [before, status] = [previous?.status, object?.status];
+    const run = status?.run;
+    if (previous !== undefined && before?.run !== run) this.#onRemoved(previous, isObject);
+    if (status === undefined || run === undefined) return;
+    const { namespace } = nameOf(key);
+    const known = this.#entryOf(namespace, run, status);
+    if (isObject) known.key = key;
+    this.#update(namespace, known, status, before);
+  }
+
+  #entryOf(namespace: string, run: string, { home, startedAt = '' }: WorkflowStatus): CostedRun {
+    const id = `${namespace}/${run}`;
+    let known = this.#runs.get(id);
+    if (known === undefined) {
+      const shownAtMs = this.#deps.nowMs();
+      known = { run, key: undefined, connection: '', startedAt, endedAtMs: undefined, shownAtMs, cost: undefined };
+      this.#runs.set(id, known);
+    }
+    known.connection = home?.connection ?? known.connection;
+    return known;
+  }
+
+  #update(namespace: string, known: CostedRun, status: WorkflowStatus, before: WorkflowStatus | undefined): void {
+    if (status.finishedAt === undefined) {
+      known.endedAtMs = undefined;
+      return;
+    }
+    known.endedAtMs ??= this.#deps.nowMs();
+    const hasJustEnded = before?.finishedAt !== status.finishedAt || before.round !== status.round;
+    if (known.key !== undefined && hasJustEnded && status.cost?.settled !== true && mayShowCost(status))
+      this.markOutdated(namespace, known);
+  }
+
+  /**
+   * Handles the removal of a run from its store. A promoted run disappears from the CanvasRuns, but continues as a
+   * Workflow.
+   */
+  #onRemoved({ metadata: { namespace }, status }: Workflow, isObject: boolean): void {
+    const id = `${namespace}/${status?.run ?? ''}`;
+    const known = this.#runs.get(id);
+    if (known === undefined || (!isObject && known.key !== undefined)) return;
+    known.key = undefined;
+    known.endedAtMs ??= this.#deps.nowMs();
+    this.outdatedIn(namespace)?.delete(known);
+    if (this.#deleted.push(id) >= retainedDeletedRuns) this.#dropDeleted();
+  }
+
+  #dropDeleted(): void {
+    for (const id of this.#deletedEarlier) {
+      const { key, endedAtMs } = this.#runs.get(id) ?? {};
+      if (key === undefined && endedAtMs !== undefined) this.#runs.delete(id);
+    }
+    [this.#deletedEarlier, this.#deleted] = [this.#deleted, []];
+  }
+}
+
+function numbersOf(known: CostedRun | undefined, status: WorkflowStatus): CostReport | undefined {
+  return known?.cost === undefined ? costNumbersOf(status.cost) : showRunCost(known.cost);
+}

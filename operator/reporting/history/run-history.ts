@@ -1,0 +1,243 @@
+// Writes a history record to Redis for each run that ends, which the data API serves as a PastWorkflow. Also reads the
+// timings of earlier runs with the same steps, to estimate when a live run will end and to forecast its work.
+import { createHash } from 'node:crypto';
+import type { Log } from '#core/base/log.ts';
+import type { Plan } from '#core/canvas/plan.ts';
+import { comparablePastTimes, expectedSeconds, pastTimesOf, lastMilestoneOf, type PastTimes } from '#core/history/expected-end.ts';
+import { pastDetails, pastSummary, type EndedRun } from '#core/history/past-run.ts';
+import { shapeOf } from '#core/history/run-shape.ts';
+import { stepTimesOf } from '#core/history/step-times.ts';
+import { runUidOf } from '#core/resources/run-uid.ts';
+import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import type { RunIdentity } from '#core/workflow/publish/message.ts';
+import { tickMs } from '#core/workflow/state/slots.ts';
+import { TaskTimes } from '#core/workflow/status/task-times.ts';
+import { BrokerUnavailable } from '#io/brokers/broker.ts';
+import type {
+  addPastRuns,
+  HistoryLimits,
+  HistoryLocation,
+  NewPastRun,
+  readPastTimes,
+} from '#io/history/redis/redis-history.ts';
+import type { KubeClient } from '#io/kube/client.ts';
+import { isRedisFull } from '#io/redis/full-redis.ts';
+import { connectionKeyOf, type ConnectionRef, type ConnectionState } from '../../connections/connection-state.ts';
+import { readNamespaceUid } from '../../observed/namespace-uids.ts';
+import type { RunDriver } from '../../engine/driver/run-driver.ts';
+import { reportOf } from '../../engine/driver/run-report.ts';
+import { PastTimesCache } from './past-times-cache.ts';
+
+export interface RunHistoryOptions {
+  readonly client: KubeClient;
+  readonly connections: { get(ref: ConnectionRef): ConnectionState };
+  readonly store: { readonly add: typeof addPastRuns; readonly times: typeof readPastTimes };
+  readonly bounds: HistoryLimits;
+  /** Whether runs are to be copied to PostgreSQL (`maintenance/copy-past-runs.ts`). */
+  readonly areCopied: boolean;
+  /** Whether the runs of a namespace record the timings of all their steps, for `startAhead`. Default: no. */
+  readonly timesStepsIn?: (namespace: string) => boolean;
+  readonly log: Log;
+  readonly nowMs: () => number;
+}
+
+export interface EndedWorkflow extends Omit<EndedRun, 'times'> {
+  readonly identity: RunIdentity;
+}
+
+/**
+ * Maximum number of runs with the same steps whose timings are recorded per second. Only those of the last ten are
+ * retained anyway.
+ */
+const MAX_TIMED_PER_SECOND = 10;
+
+/**
+ * How long the UID of a namespace is cached. Nobody deletes a namespace, recreates it and ends a run in it faster than
+ * this.
+ */
+const UID_CACHE_TTL_MS = 5_000;
+
+/** A run whose record cannot be written ends without one after this time. */
+const WRITE_TIMEOUT_MS = 15_000;
+
+/** A failure to write the history delays the end of a run for a limited time, and never fails it. */
+export class RunHistory {
+  readonly #options: RunHistoryOptions;
+  readonly #uids = new Map<string, { readonly uid: Promise<string>; readonly atMs: number }>();
+  readonly #past = new PastTimesCache();
+  /** Runs with the same steps that begin together share one read. */
+  readonly #pendingReads = new Map<string, Promise<readonly PastTimes[]>>();
+  readonly #failingSinceMs = new Map<string, number>();
+  #timed = { second: 0, counts: new Map<string, number>() };
+
+  constructor(options: RunHistoryOptions) {
+    this.#options = options;
+  }
+
+  /** Loads the timings of earlier runs, before the first status of a run is written. Never rejects. */
+  async prepare(workflow: Workflow, plan: Plan, connection: string): Promise<void> {
+    const [uid, { namespace, name }] = [runUidOf(workflow), workflow.metadata];
+    const shape = this.#options.bounds.maxRuns === 0 || this.#past.has(uid) ? undefined : digestOf(plan);
+    if (shape === undefined) return;
+    try {
+      const ref = { namespace, name: connection };
+      const past = await this.#read(ref, shape);
+      if (past !== undefined) this.#past.add(uid, `${connectionKeyOf(ref)} ${shape}`, past);
+    } catch (error) {
+      this.#options.log.debug({ err: error, workflow: name }, 'no estimate: the history cannot be read');
+    }
+  }
+
+  /** Returns the timings of earlier runs with the same steps as a live run. */
+  pastOf(uid: string): readonly PastTimes[] {
+    return this.#past.of(uid)?.past ?? [];
+  }
+
+  /** The same for a run that has not begun. Empty if they cannot be read. */
+  async pastOfPlan(home: ConnectionRef, plan: Plan): Promise<readonly PastTimes[]> {
+    const shape = this.#options.bounds.maxRuns === 0 ? undefined : digestOf(plan);
+    return (shape === undefined ? undefined : await this.#read(home, shape).catch(() => undefined)) ?? [];
+  }
+
+  /** Estimates when the run will end. Returns undefined if there is no estimate. */
+  expectedEnd({ run }: RunDriver): string | undefined {
+    const { view, identity, begunAtMs, settings } = run;
+    const { past, ends } = this.#past.of(identity.uid) ?? { past: [] };
+    const isRunning = view.evaluation.stage === 'Running' && view.state.cancelled === '' && !settings.suspended;
+    if (past.length === 0 || !isRunning || identity.round > 0) return undefined;
+    const reached = lastMilestoneOf(view, new TaskTimes(view.plan, view.state, []), ends);
+    const seconds = expectedSeconds(comparablePastTimes(view, past), reached, (this.#options.nowMs() - begunAtMs) / 1_000);
+    if (seconds === undefined) return undefined;
+    const atMs = Math.floor(begunAtMs / 1_000 + seconds) * 1_000;
+    return atMs > this.#options.nowMs() ? new Date(atMs).toISOString().replace(/\.\d+Z$/, 'Z') : undefined;
+  }
+
+  /**
+   * Records an ended run before its status says that it has ended, so that an operator that finds it unfinished after a
+   * crash records it again. `Later` means that its Redis did not accept the record, and the caller must retry shortly.
+   */
+  async add(workflow: Workflow, status: WorkflowStatus, driver: RunDriver): Promise<'Done' | 'Later'> {
+    const { bounds, log, nowMs } = this.#options;
+    const [uid, { namespace, name }] = [runUidOf(workflow), workflow.metadata];
+    if (bounds.maxRuns === 0) return 'Done';
+    try {
+      const location = await this.#locationOf({ namespace, name: workflow.status?.home?.connection ?? '' });
+      const { view, identity } = driver.run;
+      const queueOf = reportOf(driver).queueOf ?? (() => undefined);
+      await this.#store(location, [{ workflow, status, view, identity, queueOf }]);
+    } catch (error) {
+      const sinceMs = this.#failingSinceMs.get(uid) ?? nowMs();
+      this.#failingSinceMs.set(uid, sinceMs);
+      if (isWorthRetrying(error, nowMs() - sinceMs)) return 'Later';
+      log.warn({ err: error, namespace, workflow: name }, 'the run ends without a record in the history');
+    }
+    return 'Done';
+  }
+
+  /**
+   * Records runs of one connection that have ended together. If the caller passes the namespace UID that their store
+   * has, this does not need the API server. Rejects if a retry may help.
+   */
+  async addAll(runs: readonly EndedWorkflow[], namespaceUid?: string): Promise<void> {
+    const [first] = runs;
+    if (first === undefined || this.#options.bounds.maxRuns === 0) return;
+    const { namespace } = first.workflow.metadata;
+    try {
+      const ref = { namespace, name: first.status.home?.connection ?? '' };
+      // A store uses the namespace's name as its UID if the operator may not read the namespace.
+      await this.#store(await this.#locationOf(ref, namespaceUid === namespace ? '' : namespaceUid), runs);
+    } catch (error) {
+      if (isWorthRetrying(error, 0)) throw error;
+      this.#options.log.warn({ err: error, namespace, runs: runs.length }, 'runs end without a record in the history');
+    }
+  }
+
+  forget(uid: string): void {
+    this.#past.forget(uid);
+    this.#failingSinceMs.delete(uid);
+  }
+
+  async #store(location: HistoryLocation | undefined, runs: readonly EndedWorkflow[]): Promise<void> {
+    const { store, bounds, areCopied: isCopied } = this.#options;
+    if (location !== undefined)
+      await store.add(
+        location,
+        runs.map((run) => ({ ...this.#recordOf(run), isCopied })),
+        bounds,
+      );
+  }
+
+  #recordOf(run: EndedWorkflow): NewPastRun {
+    const { workflow, status, view, identity } = run;
+    const times = new TaskTimes(view.plan, view.state, identity.roundsAt);
+    const ended = { ...run, times };
+    const shape = this.#timedShapeOf(run);
+    const timesSteps = shape !== undefined && this.#options.timesStepsIn?.(workflow.metadata.namespace) === true;
+    const steps = timesSteps ? { steps: stepTimesOf(view, times) } : {};
+    return {
+      summary: pastSummary(ended),
+      details: pastDetails(ended),
+      // `finishedAt` has whole seconds, and runs are listed in the order in which they ended.
+      endedAtMs: Math.max(Date.parse(status.finishedAt ?? ''), view.state.begunAtMs + times.lastEnd * tickMs),
+      timed: shape === undefined ? undefined : { shape, times: { ...pastTimesOf(view, times), ...steps } },
+    };
+  }
+
+  /** Returns undefined if the timings of the run are not to be recorded. */
+  #timedShapeOf({ workflow, status, view, identity }: EndedWorkflow): string | undefined {
+    // Only the last ten runs are retained, so a fully cached run would evict an informative one.
+    if (status.state !== 'Succeeded' || identity.round > 0 || status.cached === status.total) return undefined;
+    const [second, key] = [
+      Math.floor(this.#options.nowMs() / 1_000),
+      `${workflow.metadata.namespace} ${shapeOf(view.plan) ?? ''}`,
+    ];
+    if (second !== this.#timed.second) this.#timed = { second, counts: new Map() };
+    const count = this.#timed.counts.get(key) ?? 0;
+    this.#timed.counts.set(key, count + 1);
+    return count < MAX_TIMED_PER_SECOND ? digestOf(view.plan) : undefined;
+  }
+
+  async #read(ref: ConnectionRef, shape: string): Promise<readonly PastTimes[] | undefined> {
+    const location = await this.#locationOf(ref);
+    if (location === undefined) return undefined;
+    const key = `${connectionKeyOf(ref)} ${shape}`;
+    const reading =
+      this.#pendingReads.get(key) ?? this.#options.store.times(location, shape).finally(() => this.#pendingReads.delete(key));
+    this.#pendingReads.set(key, reading);
+    return reading;
+  }
+
+  /** Undefined if the operator may not read the namespace. Throws if the connection is not open. */
+  async #locationOf(ref: ConnectionRef, knownUid?: string): Promise<HistoryLocation | undefined> {
+    const state = this.#options.connections.get(ref);
+    if (state.state !== 'Ready') throw new Error(`connection ${connectionKeyOf(ref)} is not open`);
+    const { results: client, settings } = state.connection;
+    const namespaceUid = knownUid ?? (await this.#uidOf(ref.namespace));
+    return namespaceUid === '' ? undefined : { client, prefix: settings.resultKeyPrefix, namespaceUid };
+  }
+
+  #uidOf(namespace: string): Promise<string> {
+    const nowMs = this.#options.nowMs();
+    for (const [key, { atMs }] of this.#uids) if (nowMs - atMs > UID_CACHE_TTL_MS) this.#uids.delete(key);
+    const known = this.#uids.get(namespace) ?? { uid: readNamespaceUid(this.#options.client, namespace), atMs: nowMs };
+    this.#uids.set(namespace, known);
+    // A failure is not cached, so the next caller tries again.
+    known.uid.catch(() => this.#uids.delete(namespace));
+    return known.uid;
+  }
+}
+
+/**
+ * Whether the end of a run should be delayed until its record can be written. Waiting does not fix missing permissions,
+ * and a full Redis needs its runs to end.
+ */
+export function isWorthRetrying(error: unknown, failingForMs: number): boolean {
+  const isRefused = error instanceof BrokerUnavailable && (error.isForbidden || error.isRefusal);
+  return !isRefused && !isRedisFull(error) && failingForMs < WRITE_TIMEOUT_MS;
+}
+
+function digestOf(plan: Plan): string | undefined {
+  const shape = shapeOf(plan);
+  return shape === undefined ? undefined : createHash('sha256').update(shape).digest('base64url').slice(0, 16);
+}

@@ -1,0 +1,36 @@
+// Applies the limits in a TaskQueue's `spec.canvases`: how many sent canvases may have a live Workflow object, and how
+// many finished CanvasRuns are retained.
+import { limits } from '#core/base/limits.ts';
+import { canvasDefaults } from '#core/resources/queue-canvases.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import { isLive } from '../../controllers/workflow/workflow-settings.ts';
+
+/** How many Workflows of a canvas queue are live, and how many of those are not just waiting for a countdown or eta. */
+export interface LiveWorkflowCounts {
+  readonly live: number;
+  readonly running: number;
+}
+
+/** A run that only waits for a countdown or an eta needs no worker, so it does not count as running. */
+export function isRunning(workflow: Workflow): boolean {
+  return isLive(workflow) && workflow.status?.nextDueAt === undefined;
+}
+
+/**
+ * How many more runs of the queue may get a Workflow that nobody requested. The limit protects etcd, and never delays a
+ * canvas.
+ */
+export function remainingWorkflowQuota({ spec: { canvases = {} } }: TaskQueue, { live, running }: LiveWorkflowCounts): number {
+  const { maxRunning, workflowAfter } = canvases;
+  if (maxRunning !== undefined) return Math.min(maxRunning - running, limits.runningCanvases - live);
+  return (workflowAfter === undefined ? canvasDefaults.maxRunning : canvasDefaults.maxRunningObjectless) - live;
+}
+
+/** How many succeeded CanvasRuns a connection with these TaskQueues retains. */
+export function maxFinishedOf(queues: readonly TaskQueue[]): number {
+  const queueLimits = queues.flatMap(({ spec: { canvases } }) =>
+    canvases === undefined ? [] : [canvases.maxFinished ?? canvasDefaults.maxFinished],
+  );
+  return queueLimits.length === 0 ? canvasDefaults.maxFinished : queueLimits.reduce((sum, each) => sum + each);
+}

@@ -1,0 +1,294 @@
+// Turns a batch of messages from a canvas queue into runs. Each canvas is stored as a Workflow object or as a CanvasRun
+// in Redis, or is rejected with a result for its client. A message is removed only after its run is stored, and the
+// run's name derives from the message id, so a crash neither loses nor duplicates a canvas.
+import { setImmediate as turnOfOthers } from 'node:timers/promises';
+import { truncateText } from '#core/base/truncate.ts';
+import { limits } from '#core/base/limits.ts';
+import { plainLine } from '#core/base/plain-text.ts';
+import type { DecodeError } from '#core/celery/decode-error.ts';
+import { encodeException, exceptionRepr } from '#core/celery/exception.ts';
+import { resultTtlSeconds, type ResultExpiry } from '#core/celery/result-expiry.ts';
+import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
+import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
+import { keyOf } from '#io/kube/object.ts';
+import { resources } from '#io/kube/resource.ts';
+import { createObject, readObject } from '#io/kube/verbs.ts';
+import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
+import { recordCanvasWarnings } from '../canvas-runs/promotion-steps.ts';
+import type { ControllerDeps } from '../../controllers/controller-deps.ts';
+import type { CanvasPorts } from './canvas-ports.ts';
+import { asChildCanvas, largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
+import { failClientIdsOfMessage } from './fail-client-ids.ts';
+import { canvasFailure, resultExpiryIn, objectTooLargeFailure, type CanvasRejection, type ParsedCanvas } from './read-canvas.ts';
+import { readWithRoutes } from './read-with-routes.ts';
+import { parentRunsOf } from './parent-runs.ts';
+import { withTemplate } from './with-template.ts';
+
+/**
+ * What happened to a message. `Workflow` means that its run is stored, with or without a Workflow object. With `Waits`
+ * it stays in its queue until more workers have reported their task options, or until the next call. With `NoRoom` it
+ * stays until the engine has capacity.
+ */
+export type TakeOutcome = 'Workflow' | 'Ended' | 'Waits' | 'NoRoom';
+
+export interface IntakeContext extends CanvasPorts {
+  readonly deps: ControllerDeps;
+  /**
+   * Names of stored runs whose message is still in the queue because the broker failed. They are not created again,
+   * even if somebody has deleted them since.
+   */
+  readonly made: Set<string>;
+  /**
+   * Names of Workflows whose create request may have succeeded without a response. Their canvases must not start as
+   * CanvasRuns instead.
+   */
+  readonly tried: Set<string>;
+  /** The warnings that have already been recorded as Events of TaskQueues, for canvases without a Workflow. */
+  readonly noted: Set<string>;
+  /**
+   * The remaining capacity. `places` is the queue's quota of Workflows, and is decremented. At zero, a run that is
+   * promised a Workflow starts as a CanvasRun. While the engine is full, only small canvases are taken.
+   */
+  readonly left: { places: number; readonly isEngineFull: boolean };
+}
+
+/** A message longer than this may be slow to parse, so the event loop gets to run other work first. */
+const yieldAboveLength = 16 * 1024;
+/**
+ * Maximum number of distinct warnings of one kind for a queue. They may differ for each canvas, and each costs a write.
+ */
+const maxWarningsPerKind = 20;
+const maxReasonLength = 900;
+
+/** Takes the given messages of a canvas queue, and returns what happened to each. */
+export async function takeCanvases(
+  queue: TaskQueue,
+  waiting: readonly WaitingMessage[],
+  { deps, made, tried, noted, left, ...ports }: IntakeContext,
+): Promise<readonly TakeOutcome[]> {
+  const readings = await readBatch(waiting, { queue, deps, ports }, left.isEngineFull);
+  const take = async (reading: ParsedCanvas | undefined, message: WaitingMessage): Promise<TakeOutcome> => {
+    if (reading === undefined) return 'Waits';
+    if (reading.is === 'Unreadable') return refuseUnreadable(ports, { waiting: message, error: reading.error });
+    const name = `${queue.metadata.namespace}/${workflowNameOf(reading.id)}`;
+    const context = { queue, deps, tried, noted, left, text: message.text };
+    const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await storeIfNew(reading, context);
+    if (end === 'NoRoom') return end;
+    if (end === undefined) made.add(name);
+    else await reportRejection(reading.id, end, context, ports);
+    await message.remove();
+    for (const names of [made, tried]) names.delete(name);
+    return end === undefined ? 'Workflow' : 'Ended';
+  };
+  const taking = waiting.map((message, at) => take(readings[at], message));
+  // After a failure the next pass reads the same messages, so this pass must have finished completely.
+  await Promise.allSettled(taking);
+  return Promise.all(taking);
+}
+
+async function reportRejection(id: string, end: CanvasRejection, context: StoreContext, ports: CanvasPorts): Promise<void> {
+  await failClientIdsOfMessage(context.text, end, { ports, deps: context.deps });
+  await storeRejection(id, end, ports, resultExpiryIn(context.text));
+  if (end.status === 'FAILURE') warnOfRefusal(id, end, context);
+}
+
+/** Parses the first messages, as many as fit in one batch. */
+async function readBatch(
+  waiting: readonly WaitingMessage[],
+  context: Parameters<typeof readWithRoutes>[1],
+  isEngineFull: boolean,
+): Promise<readonly (ParsedCanvas | undefined)[]> {
+  const readings: (ParsedCanvas | undefined)[] = [];
+  let largeBytes = 0;
+  for (const message of waiting) {
+    if (message.text.length > yieldAboveLength) await turnOfOthers();
+    const reading = await readWithRoutes(message, context);
+    readings.push(reading);
+    if (reading?.is !== 'Workflow') continue;
+    // Capacity is computed only before each call, and short messages may decompress to large canvases.
+    largeBytes += largeBytesOf(reading.wanted);
+    if (largeBytes >= limits.sentCanvasBytes || (isEngineFull && reading.small === undefined)) break;
+  }
+  return readings;
+}
+
+type Accepted = Extract<ParsedCanvas, { is: 'Workflow' }>;
+
+interface QueueContext {
+  readonly queue: TaskQueue;
+  readonly deps: ControllerDeps;
+}
+
+type StoreContext = QueueContext & Pick<IntakeContext, 'tried' | 'noted' | 'left'> & { readonly text: string };
+
+/** Undefined if the run is stored. Otherwise the rejection of the canvas, or `NoRoom` if the engine is full. */
+type StoreResult = CanvasRejection | 'NoRoom' | undefined;
+
+async function storeIfNew(reading: Accepted, context: StoreContext): Promise<StoreResult> {
+  if (context.deps.objectless.has(keyOf(reading.wanted))) return undefined;
+  return reading.call === undefined ? storeRun(reading, context) : storeFromTemplate(reading, reading.call, context);
+}
+
+/** Stores the run as a Workflow object, or in Redis as a CanvasRun. */
+async function storeRun(read: Accepted, context: StoreContext): Promise<StoreResult> {
+  const { queue, deps, left, text } = context;
+  const isPromised = isPromisedWorkflow(read, queue);
+  const isWanted = isPromised && takeWorkflowQuota(keyOf(read.wanted), context);
+  const reading = markIfChildCanvas(read, isWanted, context);
+  const { wanted, notes, apart, small } = reading;
+  // A message may be read again after its run has already started and ended as a CanvasRun.
+  if (isWanted && apart === undefined)
+    return (await deps.objectless.hasRunNamed(queue, wanted.metadata.name)) ? undefined : createWorkflow(reading, context);
+  if (hasWorkflow(keyOf(wanted), deps)) return checkExistingWorkflow(reading.id, context);
+  const run = { wanted, notes, apart, bytes: text.length, small, isWanted, isOwed: isPromised && !isWanted };
+  if (!(await deps.objectless.add(queue, { ...run, isEngineFull: left.isEngineFull }))) return 'NoRoom';
+  if (!isWanted) warnOnce(notes, context);
+  return undefined;
+}
+
+function takeWorkflowQuota(key: string, { left, tried }: StoreContext): boolean {
+  if (left.places <= 0 && !tried.has(key)) return false;
+  left.places -= 1;
+  return true;
+}
+
+function hasWorkflow(key: string, { reflectors: { workflows } }: ControllerDeps): boolean {
+  return workflows.get(key) !== undefined || workflows.expected.list().some((each) => keyOf(each) === key);
+}
+
+/**
+ * Marks a canvas that a task of a live run has sent. Small canvases never wait in their queue, so their parents are not
+ * looked up.
+ */
+function markIfChildCanvas(reading: Accepted, isWanted: boolean, { queue, deps, text }: StoreContext): Accepted {
+  const isPlain = reading.small !== undefined && !isWanted;
+  if (isPlain || parentRunsOf(text, queue.metadata.namespace, deps).length === 0) return reading;
+  return { ...reading, wanted: asChildCanvas(reading.wanted) };
+}
+
+function isPromisedWorkflow({ call, isTooLarge = false }: Accepted, { spec }: TaskQueue): boolean {
+  return spec.canvases?.workflowAfter === undefined || isTooLarge || call !== undefined;
+}
+
+/** If the template fails, an earlier pass may still have created the Workflow, before the template changed. */
+async function storeFromTemplate(reading: Accepted, call: TemplateCall, context: StoreContext): Promise<StoreResult> {
+  const { queue, deps } = context;
+  const wanted = await withTemplate(reading.wanted, call, deps);
+  if ('metadata' in wanted) return storeRun({ ...reading, wanted }, context);
+  const name = { namespace: queue.metadata.namespace, name: workflowNameOf(reading.id) };
+  const earlier = await readObject<Workflow>(deps.client, resources.workflows, name);
+  return earlier === undefined ? wanted : checkExistingWorkflow(reading.id, context);
+}
+
+function warnOnce(notes: readonly string[], { queue, deps, noted }: QueueContext & Pick<IntakeContext, 'noted'>): void {
+  if (notes.length === 0) return;
+  const newWarnings = notes.filter((note) => recordIfNew(noted, `${keyOf(queue)} note `, note));
+  recordCanvasWarnings({ resource: resources.taskQueues, regarding: queue }, newWarnings, deps);
+}
+
+/**
+ * Logs a rejected canvas and records an Event. Many clients never read a result, and there is no Workflow that would
+ * show it.
+ */
+function warnOfRefusal(
+  id: string,
+  { exception }: CanvasRejection,
+  { queue, deps, noted }: QueueContext & Pick<IntakeContext, 'noted'>,
+): void {
+  const why = truncateText(plainLine(exceptionRepr(exception)), maxReasonLength);
+  deps.log.warn({ taskQueue: keyOf(queue), taskId: truncateText(id, maxReasonLength), why }, 'a canvas was refused');
+  if (!recordIfNew(noted, `${keyOf(queue)} refusal `, why)) return;
+  deps.events.recordEvent({
+    ...{ resource: resources.taskQueues, regarding: queue, type: 'Warning', action: 'Create' },
+    ...{ reason: 'CanvasRefused', message: `a canvas does not run: ${why}` },
+  });
+}
+
+/** Records the text and returns true, unless it was seen before or there are too many of its kind. */
+function recordIfNew(noted: Set<string>, kind: string, text: string): boolean {
+  if (noted.has(kind + text) || [...noted].filter((each) => each.startsWith(kind)).length >= maxWarningsPerKind) return false;
+  noted.add(kind + text);
+  return true;
+}
+
+/** Creates the Workflow unless an earlier pass has done so. Resolves to the rejection if it cannot be created. */
+async function createWorkflow(
+  { id, wanted, notes }: Accepted,
+  { queue, deps, tried }: StoreContext,
+): Promise<CanvasRejection | undefined> {
+  const { client, reflectors } = deps;
+  tried.add(keyOf(wanted));
+  try {
+    const created = await createObject<Workflow>(client, resources.workflows, wanted);
+    reflectors.workflows.expected.add(created);
+    recordCanvasWarnings({ resource: resources.workflows, regarding: created }, notes, deps);
+    return undefined;
+  } catch (error) {
+    if (isKubeError(error, 'AlreadyExists')) return checkExistingWorkflow(id, { queue, deps });
+    if (isKubeError(error) && isPermanentRejection(error)) return rejectionOf(error);
+    throw error;
+  }
+}
+
+/** Accepts an existing Workflow of this name only if it was created for this task id. */
+async function checkExistingWorkflow(id: string, { queue, deps }: QueueContext): Promise<CanvasRejection | undefined> {
+  const name = { namespace: queue.metadata.namespace, name: workflowNameOf(id) };
+  const found = await readObject<Workflow>(deps.client, resources.workflows, name);
+  if (found === undefined) throw new Error(`Workflow ${name.name} was there and is gone; trying again`);
+  if (sentCanvasOf(found)?.taskId !== id)
+    return canvasFailure(`somebody else made a Workflow named ${name.name}; delete it and send the canvas again`);
+  deps.reflectors.workflows.expected.add(found);
+  return undefined;
+}
+
+/**
+ * Whether the API server would reject this object again. A missing permission or an exhausted quota is not the canvas's
+ * fault, so the canvas then waits.
+ */
+function isPermanentRejection({ code, message, isNamespaceGoing }: KubeError): boolean {
+  if (code === 'Invalid') return true;
+  return code === 'Forbidden' && !isNamespaceGoing && !/cannot create resource|exceeded quota/.test(message);
+}
+
+function rejectionOf({ message }: KubeError): CanvasRejection {
+  if (/too large|larger than max/.test(message)) return objectTooLargeFailure;
+  return canvasFailure(`the API server refuses the Workflow: ${message}`);
+}
+
+interface Unreadable {
+  readonly waiting: WaitingMessage;
+  readonly error: DecodeError;
+}
+
+/** Dead-letters a message that cannot be decoded. Its client gets a failure if the message at least has an id. */
+async function refuseUnreadable(ports: CanvasPorts, { waiting, error }: Unreadable): Promise<TakeOutcome> {
+  const id = idIn(waiting.text);
+  if (id !== undefined) await storeRejection(id, canvasFailure(error.message), ports);
+  await waiting.deadLetter({ reason: error.code, message: error.message });
+  return 'Ended';
+}
+
+function idIn(text: string): string | undefined {
+  try {
+    const { headers } = JSON.parse(text) as { headers?: { id?: unknown } };
+    return typeof headers?.id === 'string' && headers.id !== '' ? headers.id : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+async function storeRejection(
+  id: string,
+  { status, exception }: CanvasRejection,
+  { results }: CanvasPorts,
+  expiry?: ResultExpiry,
+): Promise<void> {
+  const resultText = encodeException(exception);
+  const dateDone = new Date().toISOString().replace('Z', '+00:00');
+  const text = encodeResultMeta({ id, status, resultText, dateDone });
+  await results.store([{ id, text, isForWorkers: true, expiresSeconds: resultTtlSeconds(text, expiry) }]);
+}

@@ -1,0 +1,71 @@
+// Describes the worker's configuration in terms of Celery's settings, for `celery inspect conf`, `stats` and `report`.
+import type { RedisAddress } from '#core/connection/redis-address.ts';
+import { version } from '#io/process/version.ts';
+import { RESULT_EXPIRES_SECONDS } from '#io/results/redis/redis-result-store.ts';
+import type { Config } from './config.ts';
+import type { WorkerInfo } from './control/worker-info.ts';
+
+export function workerInfoOf(config: Config): WorkerInfo {
+  const { connection, concurrency, trackStarted, queues, tasksPath } = config;
+  const { broker, results, keyPrefix, resultKeyPrefix } = connection;
+  const optionsOf = (prefix: string, { sentinels }: RedisAddress): object => ({
+    ...(prefix === '' ? {} : { global_keyprefix: prefix }),
+    ...(sentinels === undefined ? {} : { master_name: sentinels.master }),
+  });
+  return {
+    version,
+    conf: {
+      broker_url: redactedUrl(broker),
+      result_backend: redactedUrl(results),
+      broker_transport_options: optionsOf(keyPrefix, broker),
+      result_backend_transport_options: optionsOf(resultKeyPrefix, results),
+      worker_concurrency: concurrency,
+      task_track_started: trackStarted ?? null,
+      task_queues: queues,
+      include: tasksPath.split(':'),
+    },
+    defaults: {
+      accept_content: ['json'],
+      enable_utc: true,
+      result_expires: RESULT_EXPIRES_SECONDS,
+      result_serializer: 'json',
+      task_acks_late: true,
+      task_ignore_result: false,
+      task_reject_on_worker_lost: true,
+      task_serializer: 'json',
+      timezone: 'UTC',
+      worker_prefetch_multiplier: 1,
+    },
+    broker: brokerInfo(broker),
+  };
+}
+
+/** The URL of a server as Celery shows it: with stars in place of the password. */
+function redactedUrl({ tls, db, username = '', password, sentinels, ...server }: RedisAddress): string {
+  const account = username === '' && password === undefined ? '' : `${username}:********@`;
+  const plain = tls ? 'rediss' : 'redis';
+  const scheme = sentinels === undefined ? plain : 'sentinel';
+  return (sentinels?.hosts ?? [server])
+    .map(({ host, port }) => `${scheme}://${account}${host.includes(':') ? `[${host}]` : host}:${port}/${db}`)
+    .join(';');
+}
+
+function brokerInfo({ tls, host, port, db, username, sentinels }: RedisAddress): object {
+  return {
+    hostname: host,
+    userid: username ?? null,
+    virtual_host: String(db),
+    port,
+    insist: false,
+    ssl: tls,
+    transport: sentinels === undefined ? 'redis' : 'sentinel',
+    connect_timeout: 5,
+    transport_options: {},
+    login_method: null,
+    uri_prefix: null,
+    heartbeat: 0,
+    failover_strategy: 'round-robin',
+    alternates: [],
+    credential_provider: null,
+  };
+}

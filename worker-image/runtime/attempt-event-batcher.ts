@@ -1,0 +1,71 @@
+// Packs a worker's attempt events (a task has started or ended) into numbered batches, with a limited number of
+// tracebacks. Periodically a batch also has a roll call: the list of all running attempts, which corrects for lost
+// events.
+import { eventLimits, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
+import type { AttemptEventBatch, EventBatchWriter } from '#core/attempts/event-batch.ts';
+import { truncateText } from '#core/base/truncate.ts';
+import { defined } from '#core/base/defined.ts';
+
+export interface ReportedAttempt {
+  readonly note: AttemptEvent;
+  readonly traceback: string | undefined;
+}
+
+type RunningAttempts = Pick<ReadonlyMap<unknown, ReportedAttempt>, 'size' | 'values'>;
+
+/** `python/arpeggio_launcher/attempts/batches.py` does the same for Celery workers. */
+export class AttemptEventBatcher {
+  readonly #writer: EventBatchWriter;
+  #serial = 0;
+  #rollCallAtMs: number;
+  #lostSinceMs: number | undefined;
+  /** The tracebacks since the last roll call: the task and the type of error of each. */
+  #tracebacks: string[] = [];
+  /** True while the operator may show an attempt as running whose end will never be reported. */
+  needsRollCall = false;
+
+  constructor(writer: EventBatchWriter) {
+    this.#writer = writer;
+    this.#rollCallAtMs = writer.startedAtMs;
+  }
+
+  make(changed: readonly ReportedAttempt[], running: RunningAttempts, atMs: number): AttemptEventBatch[] {
+    const isNeeded = changed.length > 0 || running.size > 0 || this.needsRollCall;
+    const isRollCall = isNeeded && Math.abs(atMs - this.#rollCallAtMs) >= eventTimes.snapshotIntervalMs;
+    if (isRollCall) [this.#rollCallAtMs, this.#tracebacks, this.needsRollCall] = [atMs, [], false];
+    const batches: AttemptEventBatch[] = [];
+    for (let at = 0; at < Math.max(changed.length, Number(isRollCall)); at += eventLimits.inBatch) {
+      const listsRunning = isRollCall && at + eventLimits.inBatch >= changed.length && running.size <= eventLimits.inRollCall;
+      const runningEvents = listsRunning ? [...running.values()].map(({ note }) => note) : undefined;
+      batches.push(this.#batchOf(changed.slice(at, at + eventLimits.inBatch), runningEvents, atMs));
+    }
+    return batches;
+  }
+
+  /** Makes the next batch say that events were lost since this time. */
+  recordLoss(sinceMs: number): void {
+    this.#lostSinceMs = Math.min(this.#lostSinceMs ?? Infinity, Math.floor(sinceMs));
+    this.needsRollCall = true;
+  }
+
+  #batchOf(attempts: readonly ReportedAttempt[], running: readonly AttemptEvent[] | undefined, atMs: number): AttemptEventBatch {
+    const tracebacks = Object.fromEntries(
+      attempts
+        .filter(({ note, traceback }) => traceback !== undefined && this.#takeTracebackQuota(note))
+        .map(({ note, traceback = '' }) => [note.id, truncateText(traceback, eventLimits.tracebackCharacters)]),
+    );
+    const lostSinceMs = this.#lostSinceMs;
+    this.#lostSinceMs = undefined;
+    this.#serial += 1;
+    const events = attempts.map(({ note }) => note);
+    return { atMs, ...this.#writer, serial: this.#serial, ...defined({ lostSinceMs, running }), tracebacks, notes: events };
+  }
+
+  #takeTracebackQuota({ task, error = '' }: AttemptEvent): boolean {
+    if (this.#tracebacks.length >= eventLimits.tracebacks) return false;
+    const kind = `${task} ${error.split('(')[0] ?? ''}`;
+    if (this.#tracebacks.filter((each) => each === kind).length >= eventLimits.tracebacksOfKind) return false;
+    this.#tracebacks.push(kind);
+    return true;
+  }
+}

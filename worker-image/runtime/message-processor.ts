@@ -1,0 +1,267 @@
+// Takes each claimed message from start to acknowledgement: runs its task (or determines its outcome without a run),
+// stores the result, publishes the messages that follow, and then frees its slot. `worker.ts` decides when a message
+// gets here.
+import { attemptEndOf } from '#core/attempts/attempt-end.ts';
+import type { ResultMeta } from '#core/celery/result-meta.ts';
+import { isAwaited } from '#core/celery/running-primary.ts';
+import type { TaskMessage } from '#core/celery/task-message.ts';
+import { markRequeued, markYielded } from '#core/celery/redelivery.ts';
+import { markUnknownTask } from '#core/celery/unknown-since.ts';
+import type { Outcome } from '#core/execution/outcome.ts';
+import { settle, type TaskEffects } from '#core/execution/settle.ts';
+import { stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
+import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
+import type { SettleContext } from '#core/execution/settle-context.ts';
+import type { Delivery } from '#io/brokers/broker.ts';
+import { messagePriority } from '#io/brokers/message-text.ts';
+import type { TaskInfo } from '../tasks/task-options.ts';
+import { AttemptEventReporter } from './attempt-events.ts';
+import { settleUnreadable } from './unreadable-message.ts';
+import { handleCarrier } from './errback-carrier.ts';
+import { explainLoss } from './explain-loss.ts';
+import { applyEffects, type ApplyEffectsPorts } from './apply-effects.ts';
+import type { TriageDecision } from './triage-message.ts';
+import { reportFailedChord, reportPrimaryEnd } from './report-primary.ts';
+import { Settler } from './settler.ts';
+import { PrimaryWatcher } from './primary-watcher.ts';
+import type { TaskEvents } from './task-events.ts';
+import type { TaskExecutor } from './task-executor.ts';
+import { logTaskFailure } from './log-failure.ts';
+import type { WorkMeter } from './work-meter.ts';
+import { tryUntilStored } from './try-until-stored.ts';
+import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
+
+/** A message that can be handled now, and need not wait. */
+export type ReadyMessage = Exclude<TriageDecision, { todo: 'Wait' }>;
+
+/** How a task ended, and when this worker started handling its message. */
+interface TaskEnd {
+  readonly outcome: Outcome;
+  readonly beganMs: number;
+  /** The worker of the primary call has already logged the outcome. */
+  readonly isLogged?: boolean;
+  readonly mergedInto?: string | undefined;
+}
+
+export interface MessageProcessorOptions {
+  readonly ports: WorkerPorts;
+  readonly settings: WorkerSettings;
+  readonly runs: TaskExecutor;
+  readonly events: TaskEvents;
+  readonly isRevoked: (id: string) => boolean;
+  /** Called after each message that was released. */
+  readonly onRelease: () => void;
+}
+
+export class MessageProcessor {
+  readonly #options: MessageProcessorOptions;
+  readonly #settler: Settler;
+  readonly #performPorts: ApplyEffectsPorts;
+  readonly #attemptEvents: AttemptEventReporter | undefined;
+  readonly #primaryWatcher: PrimaryWatcher | undefined;
+  readonly #context: Required<Omit<SettleContext, 'nowMs'>>;
+  #busy = 0;
+  /**
+   * The suspects among the messages: tasks that may be the reason for a worker's death. Maps the tag of each to the
+   * number of tasks that may run while it runs, itself included.
+   */
+  readonly #suspectLimits = new Map<string, number>();
+  /**
+   * True once the drain time is over. Tasks that end from then on were killed by this worker, so they have no outcome.
+   */
+  #isAborted = false;
+  #onIdle: (() => void) | undefined;
+
+  constructor(options: MessageProcessorOptions) {
+    this.#options = options;
+    const { ports, settings, runs, isRevoked } = options;
+    this.#settler = new Settler(ports, () => this.#busy === 1);
+    const onChordFailure = (member: TaskMessage, failure: ResultMeta) => reportFailedChord(member, failure, ports);
+    this.#performPorts = { ...ports, settler: this.#settler, onChordFailure };
+    const { survivors } = ports.consumer;
+    const terminate = (ids: ReadonlySet<string>): void => void runs.terminate(ids);
+    this.#primaryWatcher = survivors && new PrimaryWatcher({ ...ports, survivors, isRevoked, terminate });
+    const write = ports.writeAttemptEvents;
+    this.#attemptEvents = write && new AttemptEventReporter({ ...ports, write, worker: settings.hostname, pod: settings.pod });
+    const arityOf = (task: string): number | undefined => ports.tasks.get(task)?.arity;
+    const defaultsOf = (task: string): TaskInfo | undefined => ports.tasks.get(task);
+    this.#context = { newId: ports.newId, arityOf, defaultsOf, origin: settings.hostname };
+  }
+
+  /** The number of messages that are being handled. */
+  get busy(): number {
+    return this.#busy;
+  }
+
+  /** How many tasks may run at once because of suspects; `Infinity` when there are none. */
+  get concurrencyLimit(): number {
+    return this.#suspectLimits.size === 0 ? Infinity : Math.min(...this.#suspectLimits.values());
+  }
+
+  /** Handles a message, then releases it. */
+  handle(delivery: Delivery, received: ReadyMessage): void {
+    const { ports, runs } = this.#options;
+    // Deduplicated calls take no time, and would make the tasks that the pool is scaled for look quick.
+    const meter = received.todo === 'End' && received.mergedInto !== undefined ? undefined : runs.tally.work;
+    meter?.began(ports.nowMs());
+    void this.#occupySlot(delivery, this.#handle(delivery, received), meter);
+  }
+
+  /** Puts a message at the back of its queue. */
+  moveToBack(delivery: Delivery): void {
+    void this.#occupySlot(delivery, this.#republishAtBack(delivery, delivery.text));
+  }
+
+  #republishAtBack({ queue, tag, isLined }: Delivery, originalText: string): Promise<void> {
+    const text = isLined === true ? markYielded(originalText, tag) : originalText;
+    const publications = [{ queue, priority: messagePriority(text), text }];
+    return this.#settler.settle({ publications, results: [], deadLetters: [], tag });
+  }
+
+  /**
+   * Resolves to true when all messages are handled, or to false after `graceMs`. The outcomes of tasks that still run
+   * then are discarded.
+   */
+  async drain(graceMs: number): Promise<boolean> {
+    const { promise: idle, resolve } = Promise.withResolvers<boolean>();
+    this.#onIdle = () => resolve(true);
+    if (this.#busy === 0) resolve(true);
+    const stop = this.#options.ports.after(graceMs, () => resolve(false));
+    const isClean = await idle;
+    stop();
+    this.#isAborted = !isClean;
+    this.#attemptEvents?.close();
+    this.#primaryWatcher?.close();
+    return isClean;
+  }
+
+  /** Counts a message as busy until its work is done, and then notifies `meter`. */
+  async #occupySlot(delivery: Delivery, work: Promise<void>, meter?: WorkMeter): Promise<void> {
+    const { ports } = this.#options;
+    this.#busy += 1;
+    if (delivery.suspicion !== undefined) {
+      this.#suspectLimits.set(delivery.tag, delivery.suspicion.atOnce);
+      this.#reportCapacity();
+    }
+    try {
+      await work;
+    } catch (error) {
+      ports.log.error({ err: error, tag: delivery.tag }, 'a message could not be handled');
+    }
+    meter?.ended(ports.nowMs());
+    this.#release(delivery);
+  }
+
+  /** Reports how many tasks may run beside suspects. The autoscaler must not count capacity that has to stay unused. */
+  #reportCapacity(): void {
+    this.#options.ports.lease.reportCapacity?.(this.#suspectLimits.size === 0 ? undefined : this.concurrencyLimit);
+  }
+
+  #release(delivery: Delivery): void {
+    const { tag } = delivery;
+    this.#attemptEvents?.ended(delivery);
+    const { ports, runs, onRelease } = this.#options;
+    this.#busy -= 1;
+    if (this.#suspectLimits.delete(tag)) this.#reportCapacity();
+    runs.takeLost(tag);
+    ports.lease.released([tag]);
+    onRelease();
+    if (this.#busy === 0) this.#onIdle?.();
+  }
+
+  async #handle(delivery: Delivery, received: ReadyMessage): Promise<void> {
+    const { ports } = this.#options;
+    const beganMs = ports.nowMs();
+    if (received.todo === 'Run') this.#attemptEvents?.began(delivery, received.message);
+    switch (received.todo) {
+      case 'Bury': {
+        const { code, message } = received.error;
+        ports.log.warn({ queue: delivery.queue, code }, `dead letter: ${message}`);
+        return this.#settler.settle(settleUnreadable(delivery, received.error, beganMs));
+      }
+      case 'End':
+        return this.#endWithoutRun(delivery, received, beganMs);
+      case 'PassOn':
+        return this.#republishAtBack(delivery, markUnknownTask(delivery.text, beganMs));
+      case 'Carry':
+        return this.#handleCarrier(delivery, received.message);
+      case 'Run':
+        return this.#run(delivery, received.message, beganMs);
+    }
+  }
+
+  async #run(delivery: Delivery, message: TaskMessage, beganMs: number): Promise<void> {
+    const { runs, events } = this.#options;
+    const watcher = isAwaited(message) ? this.#primaryWatcher : undefined;
+    events.started(message);
+    watcher?.began(message);
+    const outcome = await runs.run(delivery, message);
+    watcher?.ended(message, { mayRunAgain: outcome.kind === 'Retried' || outcome.kind === 'Requeued' });
+    await this.#end(delivery, message, { outcome, beganMs });
+  }
+
+  async #endWithoutRun(delivery: Delivery, received: ReadyMessage & { todo: 'End' }, beganMs: number): Promise<void> {
+    const { ports, runs } = this.#options;
+    const { message, outcome: decidedOutcome, mergedInto } = received;
+    this.#attemptEvents?.began(delivery, message, mergedInto);
+    const outcome = await (mergedInto === undefined ? explainLoss(message, decidedOutcome, ports) : runs.adopt(message, decidedOutcome));
+    const isLogged = mergedInto !== undefined && outcome === decidedOutcome;
+    await this.#end(delivery, message, { outcome, beganMs, isLogged, mergedInto });
+  }
+
+  #handleCarrier(delivery: Delivery, carrier: TaskMessage): Promise<void> {
+    const { ports, runs } = this.#options;
+    return handleCarrier(delivery, carrier, {
+      ports,
+      settler: this.#settler,
+      context: this.#settleContext(),
+      run: async (message) => {
+        const outcome = await runs.run(delivery, message, carrier.id);
+        return this.#isAborted ? undefined : outcome;
+      },
+    });
+  }
+
+  async #end(delivery: Delivery, message: TaskMessage, end: TaskEnd): Promise<void> {
+    const { outcome, beganMs, isLogged, mergedInto } = end;
+    const { ports, runs, events, settings } = this.#options;
+    const isLost = runs.takeLost(delivery.tag);
+    if (this.#isAborted || (isLost && outcome.kind !== 'Succeeded')) return;
+    if (settings.logsFailures !== false && isLogged !== true) logTaskFailure(ports.log, message, outcome);
+    const reportEnd = (ended?: ResultMeta): void => {
+      events.ended(message, outcome, { ended, beganMs });
+      const end = attemptEndOf(outcome, { isRetried: ended?.status === 'RETRY', nowMs: ports.nowMs() });
+      this.#attemptEvents?.ended(delivery, end, 'traceback' in outcome ? outcome.traceback : null);
+    };
+    if (outcome.kind === 'Requeued') {
+      reportEnd();
+      return this.#republishAtBack(delivery, markRequeued(delivery.text) ?? delivery.text);
+    }
+    const context = this.#settleContext();
+    const native = settle(message, outcome, context);
+    const step = stepEndOf(message, outcome, native, context);
+    const effects = withMergedInto(step === undefined ? native : step.settled(await this.#claim(step)), mergedInto);
+    // This comes before the result is stored: a client that has seen the result and calls again must not be merged into
+    // this run.
+    if (isAwaited(message)) await reportPrimaryEnd({ message, outcome, ended: effects.ended }, ports);
+    await applyEffects(delivery, message, effects, { ports: this.#performPorts, context });
+    // Events come last, so that whoever receives one finds the result.
+    reportEnd(effects.ended);
+  }
+
+  #claim({ claim }: StepEnd): Promise<ClaimVerdict> {
+    const { ports } = this.#options;
+    return tryUntilStored(ports, () => ports.claims?.claim(claim) ?? Promise.resolve('Unrecorded'));
+  }
+
+  #settleContext(): SettleContext {
+    const { newId, arityOf, defaultsOf, origin } = this.#context;
+    return { newId, arityOf, defaultsOf, origin, nowMs: this.#options.ports.nowMs() };
+  }
+}
+
+function withMergedInto(effects: TaskEffects, mergedInto: string | undefined): TaskEffects {
+  if (mergedInto === undefined) return effects;
+  const store = effects.store.map((meta) => (meta.id === effects.ended?.id ? { ...meta, mergedInto } : meta));
+  return { ...effects, store };
+}
