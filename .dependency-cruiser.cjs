@@ -2,9 +2,9 @@
 const rule = (name, from, to, comment) => ({ name, severity: 'error', comment, from, to });
 
 /** The folders of a large part, from the ground up. The files beside them stand on all of them. */
-const rooms = {
+const layers = {
   'core/workflow': ['state', 'evaluate', 'values', 'decide', 'publish', 'recovery', 'status', 'retention'],
-  'operator/engine': ['memory', 'ports', 'window', 'recovery', 'cache', 'run', 'stopping', 'driver', 'missing-messages'],
+  'operator/engine': ['memory', 'ports', 'backpressure', 'recovery', 'cache', 'run', 'stopping', 'driver', 'missing-messages'],
 };
 
 /** A folder knows nothing of those above it, nor of the files beside it. */
@@ -21,7 +21,7 @@ const orderOf = ([part, folders]) =>
 
 module.exports = {
   forbidden: [
-    ...Object.entries(rooms).flatMap(orderOf),
+    ...Object.entries(layers).flatMap(orderOf),
     rule('core-is-pure', { path: '^core/' }, { dependencyTypes: ['core'] }, 'core does no IO: no node: modules.'),
     rule(
       'core-stands-alone',
@@ -68,13 +68,13 @@ module.exports = {
     rule(
       'desired-and-conditions-are-pure',
       { path: '^operator/(desired|conditions)/' },
-      { path: '^(io|operator/(control|controllers|runs))/' },
+      { path: '^(io|operator/(control|controllers|engine|sent-canvases/intake))/' },
       'Builders and conditions do no IO.',
     ),
     rule(
       'controllers-stand-on-top',
-      { path: '^operator/(conditions|connections|depths|desired|engines|observed|runs)/' },
-      { path: '^operator/(controllers|maintenance)/' },
+      { path: '^operator/(conditions|connections|maintenance/depths|desired|engine|observed)/' },
+      { path: '^operator/(controllers|sent-canvases/intake|maintenance(?!/depths/))/' },
       'Controllers and jobs stand on what is observed, asked and driven, not the other way about.',
     ),
     rule(
@@ -103,7 +103,7 @@ module.exports = {
     ),
     rule(
       'shells-know-no-adapter',
-      { path: '^(operator/engine|worker-image/(runtime|control))/' },
+      { path: '^(operator/engine(?!/registry/)|worker-image/(runtime|control))/' },
       { path: '^io/(kube|[^/]+/redis)/' },
       'Shells take ports and clock as arguments.',
     ),
@@ -116,7 +116,7 @@ module.exports = {
     rule(
       'the-local-mode-takes-shells-only',
       { path: '^cli/(local|testing)/' },
-      { path: '^(operator/(?!runs/)|worker-image/(?!(runtime|tasks)/))' },
+      { path: '^(operator/(?!engine/(?!registry/))|worker-image/(?!(runtime|tasks)/))' },
       'Of other programs only what takes its ports and its clock as arguments.',
     ),
     rule(

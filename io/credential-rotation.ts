@@ -2,7 +2,8 @@
 // Secret again.
 import { firstErrorText } from './server-failure.ts';
 
-const authErrorPattern = /WRONGPASS|NOAUTH|invalid (username-)?password|refuses the user name|ACCESS[-_]REFUSED|certificate/i;
+const authErrorPattern =
+  /WRONGPASS|NOAUTH|invalid (username-)?password|refuses the user name|ACCESS[-_]REFUSED|certificate/i;
 
 /** Whether a connection failed because of its password or the server's certificate. A newer Secret may fix both. */
 export function isCredentialError(error: unknown): boolean {
@@ -10,4 +11,6 @@ export function isCredentialError(error: unknown): boolean {
 }
 
 /** Reloads the credentials and the CA. Returns undefined if they cannot be read, or are now for another server. */
-export type ReloadCredentials<Address> = () => { readonly address: Address; readonly ca: string | undefined } | undefined;
+export type ReloadCredentials<Address> = () =>
+  | { readonly address: Address; readonly ca: string | undefined }
+  | undefined;

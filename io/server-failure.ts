@@ -31,7 +31,8 @@ export function connectionFailureRules<Address extends { readonly host: string }
     {
       pattern: /ECONNREFUSED/,
       reason: 'Unreachable',
-      formatMessage: (address) => `${describeServer(address)} refuses connections: is the server running, and is the port right?`,
+      formatMessage: (address) =>
+        `${describeServer(address)} refuses connections: is the server running, and is the port right?`,
     },
     {
       pattern: /EADDRNOTALLOWED/,
@@ -42,7 +43,8 @@ export function connectionFailureRules<Address extends { readonly host: string }
     {
       pattern: /ENOTFOUND|EAI_AGAIN/,
       reason: 'Unreachable',
-      formatMessage: ({ host }) => `the host name ${host} is not known: check its spelling, and that the Service exists`,
+      formatMessage: ({ host }) =>
+        `the host name ${host} is not known: check its spelling, and that the Service exists`,
     },
     {
       pattern: /ALTNAME|does not match certificate's altnames/,
@@ -68,7 +70,9 @@ export function describeConnectFailure<Address extends { readonly host: string }
 ): string {
   const errorMessage = firstErrorText(error);
   const { code = '', name = '' } = error as { readonly code?: string; readonly name?: string };
-  const row = connectionFailureRules(describeServer).find(({ pattern: fits }) => fits.test(`${code} ${name} ${errorMessage}`));
+  const row = connectionFailureRules(describeServer).find(({ pattern: fits }) =>
+    fits.test(`${code} ${name} ${errorMessage}`),
+  );
   return row?.formatMessage(address, errorMessage) ?? `${describeServer(address)} does not answer: ${errorMessage}`;
 }
 

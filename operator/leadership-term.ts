@@ -101,7 +101,8 @@ function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: Term
   const capacity = new LiveCapacity({ reflectors, readingOf: (ref) => depths.get(ref), nowMs: () => timers.nowMs() });
   const engines = new EngineRegistry({
     ...{ ...shared, isLeading, tracing, cacheConfig: config, engineOn: ports.engineOn },
-    ...{ payloadLimits: payloadsWithin(config.payloadLimits, memoryBudgets), memory: new RunsMemory(memoryBudgets, forceGc) },
+    payloadLimits: payloadsWithin(config.payloadLimits, memoryBudgets),
+    memory: new RunsMemory(memoryBudgets, forceGc),
     capacityOf: ({ ref }, queue) => capacity.capacityOf(ref, queue),
     imagesIn: (namespace) => new QueueImages(namespace, reflectors),
     connectionOf: (ref) => {
@@ -110,13 +111,11 @@ function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: Term
     },
   });
   const history = new RunHistory({
-    ...{
-      ...shared,
-      connections,
-      store: ports.pastRuns,
-      bounds: { ...config.history, maxAgeMs: Math.min(config.history.maxAgeMs, config.recordsMaxAgeMs ?? Infinity) },
-      areCopied: config.historyUrl !== undefined,
-    },
+    ...shared,
+    connections,
+    store: ports.pastRuns,
+    bounds: { ...config.history, maxAgeMs: Math.min(config.history.maxAgeMs, config.recordsMaxAgeMs ?? Infinity) },
+    areCopied: config.historyUrl !== undefined,
     timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,
   });
   const objectless = new CanvasRunRegistry({

@@ -84,5 +84,8 @@ function setGauges(
   setClusterGauges({ ...objects, smallRuns: running.smallRuns() }, nowMs(), set);
   setRedisGauges(objects.taskQueues, (ref) => running.redisMemory.get(ref), set);
   setScheduleGauges(schedules, nowMs(), set);
-  setTroubleGauges({ schedules, templates: inPartition(reflectors.workflowTemplates.list()), pools: objects.workerPools }, set);
+  setTroubleGauges(
+    { schedules, templates: inPartition(reflectors.workflowTemplates.list()), pools: objects.workerPools },
+    set,
+  );
 }

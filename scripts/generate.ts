@@ -8,7 +8,6 @@ import { argv, exit } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { buildLuaScripts, luaScriptsPath } from './generated/lua-scripts.ts';
 
-
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 
 function isStale(path: string, text: string): boolean {
@@ -23,7 +22,11 @@ function isStale(path: string, text: string): boolean {
 if (!argv.includes('--check')) await writeFile(join(root, luaScriptsPath), buildLuaScripts());
 const { buildGeneratedFiles } = await import('./generated/files.ts');
 const { releasedNames } = await import('./generated/released-names.ts');
-const { buildReleasedNamesPage, releasedNamesPath, missingReleasedNames: vanishedNames } = await import('./generated/released-names-page.ts');
+const {
+  buildReleasedNamesPage,
+  releasedNamesPath,
+  missingReleasedNames: vanishedNames,
+} = await import('./generated/released-names-page.ts');
 
 const names = releasedNames();
 const files = new Map([...buildGeneratedFiles(), [releasedNamesPath, buildReleasedNamesPage(names)]]);

@@ -42,7 +42,10 @@ function manifest(): object {
 }
 
 function pack(): string {
-  const output = execFileSync('npm', ['pack', '--json', '--pack-destination', target], { cwd: folder, encoding: 'utf8' });
+  const output = execFileSync('npm', ['pack', '--json', '--pack-destination', target], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
   const packed = JSON.parse(output) as readonly { readonly filename: string }[] | Record<string, { filename: string }>;
   return join(target, Object.values(packed)[0]?.filename ?? '');
 }

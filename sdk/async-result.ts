@@ -131,7 +131,9 @@ export class AsyncResult<Value = unknown> {
     let lastError: unknown;
     const onTimeout = (): void => {
       const detail = lastError instanceof Error ? lastError.message : `it is ${last?.state ?? 'not known yet'}`;
-      timeoutController.abort(new TimeoutError(`${this.id} has not ended within ${timeout} s: ${detail}`, { cause: lastError }));
+      timeoutController.abort(
+        new TimeoutError(`${this.id} has not ended within ${timeout} s: ${detail}`, { cause: lastError }),
+      );
     };
     const timer = timeout * 1_000 > maxTimerMs ? undefined : setTimeout(onTimeout, timeout * 1_000);
     try {

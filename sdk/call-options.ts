@@ -132,7 +132,9 @@ const callChecks: Readonly<Record<keyof CallOptions, Check>> = {
   cache: expecting("an object such as { ttl: '24h', version: '3' }", (value) => {
     const { ttl, version = '', sameImage = false, ...others } = (value ?? {}) as Readonly<Record<string, unknown>>;
     const hasValidTtl = isPositive(typeof ttl === 'string' ? parseDurationMs(ttl) : ttl);
-    return hasValidTtl && typeof version === 'string' && typeof sameImage === 'boolean' && Object.keys(others).length === 0;
+    return (
+      hasValidTtl && typeof version === 'string' && typeof sameImage === 'boolean' && Object.keys(others).length === 0
+    );
   }),
   retry(value) {
     const read = readRetry(value);

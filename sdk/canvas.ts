@@ -140,7 +140,9 @@ export class Canvas<Input extends unknown[] = [], Output = unknown> {
   /** A chain of this canvas and the next: Celery's `|`. */
   pipe<Next extends Step>(next: Next & Takes<[Output], Next>): Canvas<Input, OutputOf<Next>> {
     const steps = [this.#contents, contentsOf(next, 'the argument of pipe')];
-    return new Canvas(composedContents(nodeOf('celery.chain', { parts: { tasks: steps.map(({ node }) => node) } }), steps));
+    return new Canvas(
+      composedContents(nodeOf('celery.chain', { parts: { tasks: steps.map(({ node }) => node) } }), steps),
+    );
   }
 
   /** Returns a copy that can be changed independently. */

@@ -12,7 +12,11 @@ export function parseStoredResult(text: string | undefined): ResultSnapshot {
   const { status: state, resultText, excType, excMessageText, traceback, childrenText, isReference } = decoded.value;
   const known = { state, children: idsIn(JSON.parse(childrenText)), ...defined({ mergedInto: mergedIntoOf(text) }) };
   if (excType !== undefined) {
-    const failure = { type: excType, message: formatExceptionArguments(excMessageText), traceback: traceback ?? undefined };
+    const failure = {
+      type: excType,
+      message: formatExceptionArguments(excMessageText),
+      traceback: traceback ?? undefined,
+    };
     return { ...known, failure };
   }
   if (isReference) return { ...known, unavailable: `it is in the store for large values: ${resultText}` };

@@ -31,7 +31,10 @@ export async function waitForResult(id: string, options: WaitOptions): Promise<R
   }
 }
 
-async function pollUntilFinal(id: string, { results, signal, onReading, onError }: WaitOptions): Promise<ResultSnapshot> {
+async function pollUntilFinal(
+  id: string,
+  { results, signal, onReading, onError }: WaitOptions,
+): Promise<ResultSnapshot> {
   let changed = Promise.withResolvers<undefined>();
   const wake = (): void => changed.resolve(undefined);
   let stop: (() => void) | undefined;

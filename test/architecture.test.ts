@@ -86,7 +86,7 @@ describe('the layers', () => {
     const takers = result.modules.filter(({ source, dependencies }) =>
       dependencies.some(
         ({ resolved }) =>
-          /^(operator\/runs|worker-image\/runtime)\//.test(resolved) &&
+          /^(operator\/engine|worker-image\/runtime)\//.test(resolved) &&
           !resolved.startsWith(source.split('/')[0] ?? ''),
       ),
     );

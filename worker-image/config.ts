@@ -161,7 +161,11 @@ interface IntegerLimits {
   readonly max: number;
 }
 
-function integerOf(env: Environment, name: string, { fallback: otherwise, min: least, max: most }: IntegerLimits): number {
+function integerOf(
+  env: Environment,
+  name: string,
+  { fallback: otherwise, min: least, max: most }: IntegerLimits,
+): number {
   const text = env[name];
   if (text === undefined || text === '') return otherwise;
   const value = Number(text);

@@ -62,23 +62,23 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
   const results = new RedisResultStore({ client: resultsClient, openSubscriber, prefix: resultPrefix });
   const openBlocking = (): Redis => open('broker', 'wake');
   const logicalClock = new LogicalClock();
-  const consumerOptions = { db: connection.broker.db, prefix, told, queues, podUid, results: resultsLocationOf(config, results) };
+  const resultsLocation = resultsLocationOf(config, results);
+  const consumerOptions = { db: connection.broker.db, prefix, told, queues, podUid, results: resultsLocation };
   const readAgain = amqpCredentialReloader(config.connectionFolder, amqp);
   const onError = (error: string): void => log.warn({ error }, 'RabbitMQ is not reachable');
   const publisherOptions = { amqp, ca, name: `arpeggio-worker:${podName}`, resultPrefix, readAgain, onError };
-  const withRetries = <T>(call: () => Promise<T>): Promise<T> => tryUntilStored({ log, after: systemClock.after }, call);
-  const opened = await withRetries(() => openConsumer({ client, openBlocking, logicalClock, ...consumerOptions, ...publisherOptions }));
+  const withRetries = <T>(call: () => Promise<T>): Promise<T> =>
+    tryUntilStored({ log, after: systemClock.after }, call);
+  const opened = await withRetries(() =>
+    openConsumer({ client, openBlocking, logicalClock, ...consumerOptions, ...publisherOptions }),
+  );
   const { consumer, findLost, publishEvents } = opened;
   const broker = new RedisBroker({ client, prefix, told });
   const causes = new DeathCauses(client, new BrokerKeys(prefix));
   await withRetries(() => causes.began(consumer.incarnation, Date.now()));
   const restored = await withRetries(() => broker.requeueFromDeadWorkers(podUid));
   log.info({ incarnation: consumer.incarnation, restored }, 'the worker is connected');
-  const values = openValueStore({
-    ...{ connection, mountPath: config.valuesPath, accountNow: config.valuesAccount, identity: config.identity },
-    ...{ redis: resultsClient, after: systemClock.after },
-    warn: (error) => log.warn({ error }, 'large values that nobody needs could not be deleted; trying again'),
-  });
+  const values = openValues(config, resultsClient, log);
   return {
     broker,
     consumer,
@@ -104,11 +104,24 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
   };
 }
 
+function openValues(config: Config, redis: Redis, log: WorkerLog): ReturnType<typeof openValueStore> {
+  const { connection, identity, valuesPath: mountPath, valuesAccount: accountNow } = config;
+  const warn = (error: string): void =>
+    log.warn({ error }, 'large values that nobody needs could not be deleted; trying again');
+  return openValueStore({ connection, mountPath, accountNow, identity, redis, after: systemClock.after, warn });
+}
+
 type RedisRole = 'broker' | 'results';
 
-function openRedisFor({ connection, connectionFolder, podName }: Config, log: WorkerLog, role: RedisRole, purpose: string): Redis {
+function openRedisFor(
+  { connection, connectionFolder, podName }: Config,
+  log: WorkerLog,
+  role: RedisRole,
+  purpose: string,
+): Redis {
   const { [role]: address, ca } = connection;
-  const onError = (error: string): void => log.warn({ server: formatRedisServer(address), error }, 'Redis is not reachable');
+  const onError = (error: string): void =>
+    log.warn({ server: formatRedisServer(address), error }, 'Redis is not reachable');
   const readAgain = redisCredentialReloader(connectionFolder, role, address);
   return openRedis({ address, ca, name: `arpeggio-${purpose}:${podName}`, onError, readAgain });
 }

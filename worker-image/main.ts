@@ -52,7 +52,11 @@ async function run(config: Config, log: Logger): Promise<number> {
   const connections = await openConnections(config, log);
   isConnected = true;
   connected.resolve(connections);
-  const tracing = await openTraces('arpeggio-worker', { ratio: config.traceRatio, about: traceAttributesOf(config), log });
+  const tracing = await openTraces('arpeggio-worker', {
+    ratio: config.traceRatio,
+    about: traceAttributesOf(config),
+    log,
+  });
   const { worker, lease } = openWorker(config, { runners, connections, log, tracing, logs: logCapture?.logs });
   // The first task may be the one that killed the last process, and may do so again at once.
   await Promise.all([lease.begun(), logCapture?.logs.flush()]);
@@ -63,7 +67,9 @@ async function run(config: Config, log: Logger): Promise<number> {
   // The kubelet kills a process that does not exit, but only if it sent the signal itself.
   setTimeout(() => process.exit(1), config.drainMs + REQUEUE_GRACE_MS).unref();
   log.info({ signal: reason, running: worker.busy, drainMs: config.drainMs }, 'the worker drains');
-  connections.whenLockedOut((error) => exitWithError(log, { error }, 'Redis refuses this pod, so its tasks run again elsewhere'));
+  connections.whenLockedOut((error) =>
+    exitWithError(log, { error }, 'Redis refuses this pod, so its tasks run again elsewhere'),
+  );
   const isClean = await worker.drain(config.drainMs);
   await runners.threads.close();
   // Requeue unfinished messages now. The next start of the container would do that, but there may be none.

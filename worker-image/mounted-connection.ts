@@ -31,7 +31,10 @@ export function redisCredentialReloader(
 }
 
 /** Like `redisCredentialReloader`, for RabbitMQ. */
-export function amqpCredentialReloader(folder: string | undefined, initial: AmqpAddress | undefined): ReloadCredentials<AmqpAddress> {
+export function amqpCredentialReloader(
+  folder: string | undefined,
+  initial: AmqpAddress | undefined,
+): ReloadCredentials<AmqpAddress> {
   return () => {
     const { amqp, ca } = tryReadConnection(folder) ?? {};
     if (amqp === undefined || (['host', 'port', 'tls', 'vhost'] as const).some((key) => amqp[key] !== initial?.[key]))

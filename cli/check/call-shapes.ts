@@ -6,7 +6,15 @@ import { mapAt } from '#core/workflow/values/value.ts';
 import type { ManifestStep } from './manifest-steps.ts';
 
 /** What the engine prepends to the `args` of a step (`core/workflow/publish/call.ts`). */
-export type PrependedArgument = 'Nothing' | 'Result' | 'Results' | 'Item' | 'Batch' | 'Unpacked' | 'Outcome' | 'Failure';
+export type PrependedArgument =
+  | 'Nothing'
+  | 'Result'
+  | 'Results'
+  | 'Item'
+  | 'Batch'
+  | 'Unpacked'
+  | 'Outcome'
+  | 'Failure';
 
 /** One way in which a step calls its task, without the values. */
 export interface CallShape {

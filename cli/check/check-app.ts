@@ -34,9 +34,12 @@ export async function checkApp(checked: CheckResult, { ask, others }: CheckAppOp
   const isKnown = ({ step }: ManifestStep): boolean => known.has(step.task);
   const names = new Set([...known].filter((name) => !name.startsWith('celery.')));
   const appQueues = new Set(steps.filter(isKnown).map((written) => queues.nameOf(written)));
-  const isInOtherQueue = (written: ManifestStep): boolean => appQueues.size > 0 && !appQueues.has(queues.nameOf(written));
+  const isInOtherQueue = (written: ManifestStep): boolean =>
+    appQueues.size > 0 && !appQueues.has(queues.nameOf(written));
   return [
-    ...steps.filter((written) => !isKnown(written)).map((written) => unknownTaskFinding(written, names, isInOtherQueue(written))),
+    ...steps
+      .filter((written) => !isKnown(written))
+      .map((written) => unknownTaskFinding(written, names, isInOtherQueue(written))),
     ...calls.flatMap(({ written, shape }, index) => {
       const mismatch = inspection.misfits[index] ?? undefined;
       return mismatch === undefined ? [] : [signatureMismatchFinding(written, shape, mismatch)];
@@ -51,7 +54,11 @@ export async function checkApp(checked: CheckResult, { ask, others }: CheckAppOp
  * Reports an unknown task. It is only a warning if no known task uses its queue, because it may belong to another app,
  * unless its name looks like a typo.
  */
-function unknownTaskFinding({ step, finding }: ManifestStep, names: ReadonlySet<string>, isInOtherQueue: boolean): Finding {
+function unknownTaskFinding(
+  { step, finding }: ManifestStep,
+  names: ReadonlySet<string>,
+  isInOtherQueue: boolean,
+): Finding {
   const near = nearestTask(step.task, [...names]);
   const makeFinding = (severity: Finding['severity'], advice: string): Finding =>
     finding({ severity, message: `the app has no such task; ${advice}` }, '.task');

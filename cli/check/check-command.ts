@@ -71,7 +71,10 @@ function drawWorkflow({ manifest, spec }: CheckedWorkflow, { graph }: CheckComma
 }
 
 /** Returns the objects that contain an error. `manifests` must be in file order. */
-function manifestsWithErrors(manifests: readonly Manifest[], findings: readonly Finding[]): ReadonlySet<Manifest | undefined> {
+function manifestsWithErrors(
+  manifests: readonly Manifest[],
+  findings: readonly Finding[],
+): ReadonlySet<Manifest | undefined> {
   const errors = findings.filter(({ severity }) => severity === 'error');
   if (errors.length === 0) return new Set();
   const starts = manifests.map((manifest) => ({ manifest, ...positionIn(manifest.file, manifest.root.start) }));

@@ -38,13 +38,15 @@ type ReportError = (path: string, message: string) => void;
 /** Reports what the API server would reject in an object's metadata. */
 export function checkMetadata(manifest: Manifest): readonly Finding[] {
   const findings: Finding[] = [];
-  const reportError: ReportError = (path, message) => findings.push(findingOf(manifest, path, { severity: 'error', message }));
+  const reportError: ReportError = (path, message) =>
+    findings.push(findingOf(manifest, path, { severity: 'error', message }));
   const { metadata } = fieldsOf(manifest.value);
   if (metadata !== undefined && metadata !== null && (typeof metadata !== 'object' || Array.isArray(metadata)))
     reportError('metadata', 'must be an object');
   const fields = fieldsOf(metadata);
   for (const key of Object.keys(fields))
-    if (!userFields.includes(key) && !serverFields.includes(key)) reportError(`metadata.${pathSegmentOf(key)}`, unknownField(key, userFields));
+    if (!userFields.includes(key) && !serverFields.includes(key))
+      reportError(`metadata.${pathSegmentOf(key)}`, unknownField(key, userFields));
   checkName(manifest, reportError);
   const { namespace } = fields;
   if (typeof namespace === 'string' ? !isNamespace(namespace) : isSet(namespace))
@@ -75,7 +77,10 @@ function checkName(manifest: Manifest, reportError: ReportError): void {
   const labelled = labelledWithName.get(manifest.kind);
   if (!parsed.success) reportError('metadata.name', parsed.error.issues[0]?.message ?? 'is no object name');
   else if (labelled !== undefined && parsed.data.length > maxLabelLength)
-    reportError('metadata.name', `may have ${maxLabelLength} characters at most, for it stands in a label of ${labelled}`);
+    reportError(
+      'metadata.name',
+      `may have ${maxLabelLength} characters at most, for it stands in a label of ${labelled}`,
+    );
 }
 
 /** Checks labels or annotations, which map keys to strings. */
@@ -92,7 +97,8 @@ function checkStringMap(texts: unknown, path: string, reportError: ReportError):
   }
 }
 
-const invalidKeyMessage = 'is no key here: letters, digits, -, _ and ., 63 at most, and perhaps a domain and / before them';
+const invalidKeyMessage =
+  'is no key here: letters, digits, -, _ and ., 63 at most, and perhaps a domain and / before them';
 
 function annotationProblem(key: string, value: unknown): string | undefined {
   if (!isQualifiedName(key.toLowerCase())) return invalidKeyMessage;

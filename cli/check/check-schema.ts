@@ -75,7 +75,9 @@ function messageOf(issue: z.core.$ZodIssue): string {
         ? `${limitSubjectOf(issue.origin)} ${issue.minimum} or more`
         : issue.message;
     case 'too_big':
-      return issue.message.startsWith('Too big') ? `${limitSubjectOf(issue.origin)} ${issue.maximum} at most` : issue.message;
+      return issue.message.startsWith('Too big')
+        ? `${limitSubjectOf(issue.origin)} ${issue.maximum} at most`
+        : issue.message;
     default:
       return issue.message;
   }

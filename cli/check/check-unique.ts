@@ -46,7 +46,9 @@ export function checkUniqueRoutes(
   const entries = uniqueEntries(queues);
   return entries.flatMap(({ task, finding }) => {
     const { queue: sentTo, doubt } = routes.get(task) ?? {};
-    const hasRuleInTargetQueue = entries.some((each) => each.task === task && routedQueueOf(each.queue).queueName === sentTo);
+    const hasRuleInTargetQueue = entries.some(
+      (each) => each.task === task && routedQueueOf(each.queue).queueName === sentTo,
+    );
     if (sentTo === undefined || doubt !== undefined || hasRuleInTargetQueue) return [];
     const message = `the app sends this task to its queue ${sentTo}, where its calls are not merged; list it under unique of the TaskQueue for ${sentTo}`;
     return [finding({ severity: 'warning', message })];

@@ -21,7 +21,11 @@ const prependedDescriptions: Readonly<Record<PrependedArgument, readonly [shown:
 const maxArgumentsShown = 6;
 
 /** Says how the task would be called, why that fails, and what to change. */
-export function signatureMismatchFinding(written: ManifestStep, shape: CallShape, mismatch: SignatureMismatch): Finding {
+export function signatureMismatchFinding(
+  written: ManifestStep,
+  shape: CallShape,
+  mismatch: SignatureMismatch,
+): Finding {
   const { task } = written.step;
   const { parameters, problem, unknown, isDoubtful } = mismatch;
   const doubt = isDoubtful ? ', unless a decorator or its class changes the arguments' : '';
@@ -38,9 +42,14 @@ export function signatureMismatchFinding(written: ManifestStep, shape: CallShape
 
 function formatCall({ front, args, keywords, isOpen }: CallShape, { inFront }: SignatureMismatch): string {
   const isWholeFailure = front === 'Failure' && inFront > 1;
-  const first = isWholeFailure ? ['<request>', '<exc>', '<traceback>'] : Array<string>(inFront).fill(prependedDescriptions[front][0]);
+  const first = isWholeFailure
+    ? ['<request>', '<exc>', '<traceback>']
+    : Array<string>(inFront).fill(prependedDescriptions[front][0]);
   const all = [...first, ...Array.from({ length: args }, (_, at) => `args[${at}]`)];
-  const positional = all.length > maxArgumentsShown ? [...all.slice(0, maxArgumentsShown), `${all.length - maxArgumentsShown} more`] : all;
+  const positional =
+    all.length > maxArgumentsShown
+      ? [...all.slice(0, maxArgumentsShown), `${all.length - maxArgumentsShown} more`]
+      : all;
   return [...positional, ...keywords.map((name) => `${name}=…`), ...(isOpen ? ['…'] : [])].join(', ');
 }
 

@@ -40,7 +40,9 @@ export class StepQueues {
     const escalateTo = open.has('escalateTo') ? undefined : step.retry?.escalateTo;
     const isParameterized = open.has(step.queue === undefined ? 'defaultQueue' : 'queue');
     const problems = [
-      isParameterized ? undefined : (this.#unservedQueueWarning(written, step.queue) ?? this.#routeMismatchWarning(written, route)),
+      isParameterized
+        ? undefined
+        : (this.#unservedQueueWarning(written, step.queue) ?? this.#routeMismatchWarning(written, route)),
       escalateTo === undefined ? undefined : this.#unservedQueueWarning(written, escalateTo),
     ];
     return problems.flatMap((message) => (message === undefined ? [] : [finding({ severity: 'warning', message })]));

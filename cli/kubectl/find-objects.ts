@@ -94,7 +94,11 @@ async function findCanvas<T extends KubeObject>(call: Invocation, kind: Kind, wo
 }
 
 /** Returns the newest CanvasRun, if it is newer than the given Workflow. */
-async function findNewerCanvasRun<T extends KubeObject>(call: Invocation, kind: Kind, than: T | undefined): Promise<T | undefined> {
+async function findNewerCanvasRun<T extends KubeObject>(
+  call: Invocation,
+  kind: Kind,
+  than: T | undefined,
+): Promise<T | undefined> {
   if (kind !== 'workflow') return undefined;
   const { namespace } = call.cluster;
   const firsts: KubeObject[] = than === undefined ? [] : [than];

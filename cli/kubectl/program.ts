@@ -5,7 +5,13 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { openTerminal, type Terminal } from '../show/terminal.ts';
 import { version } from '../version.ts';
 import type { Invocation } from './invocation.ts';
-import { clusterOptions, toCommanderSyntax, kubectlFlagsIn, rareOptionsHelp, collectRepeated } from './cluster-options.ts';
+import {
+  clusterOptions,
+  toCommanderSyntax,
+  kubectlFlagsIn,
+  rareOptionsHelp,
+  collectRepeated,
+} from './cluster-options.ts';
 import { openCluster } from './cluster.ts';
 import { complete, completionScript } from './shell-completion.ts';
 import { formatCommandError } from './format-error.ts';
@@ -38,7 +44,8 @@ export async function runPlugin(argv: readonly string[], signal: AbortSignal): P
     return code;
   } catch (error) {
     // Commander has already printed the usage error, the help or the version.
-    if (error instanceof CommanderError) return error.exitCode === 0 ? pluginExitCodes.Succeeded : pluginExitCodes.Unusable;
+    if (error instanceof CommanderError)
+      return error.exitCode === 0 ? pluginExitCodes.Succeeded : pluginExitCodes.Unusable;
     if (signal.aborted) return pluginExitCodes.Cancelled;
     const text = formatCommandError(error);
     if (text === undefined) throw error;

@@ -9,7 +9,10 @@ export const installNamespaceFlag = [
   '--arpeggio-namespace <name>',
   'where Arpeggio is installed; default: where its data API is, else arpeggio-system',
 ] as const;
-export const noCacheFlag = ['--no-cache', 'run tasks with cache even if it has their results, and replace those'] as const;
+export const noCacheFlag = [
+  '--no-cache',
+  'run tasks with cache even if it has their results, and replace those',
+] as const;
 export const followFlags = [
   ['-w, --watch', 'show the run until it ends; the exit code is its outcome'],
   ['--wait', 'wait until the run ends; the exit code is its outcome'],

@@ -32,7 +32,9 @@ export function withClusterFlags<T extends Why>(call: ClusterTarget, why: T): T 
   const { command, others } = why;
   return {
     ...why,
-    ...(command === undefined ? {} : { command: [command, ...clusterFlagsOf(call, command.startsWith('helm '))].join(' ') }),
+    ...(command === undefined
+      ? {}
+      : { command: [command, ...clusterFlagsOf(call, command.startsWith('helm '))].join(' ') }),
     ...(others === undefined ? {} : { others: others.map((other) => withClusterFlags(call, other)) }),
   };
 }

@@ -49,7 +49,12 @@ export function chooseWorkflow(checked: CheckResult, choice: WorkflowSelector): 
   return templateRun(checked, choice, manifest);
 }
 
-function scheduledRun(checked: CheckResult, choice: WorkflowSelector, schedule: CheckedSchedule, firing: ScheduledRunTimes): ChosenWorkflow {
+function scheduledRun(
+  checked: CheckResult,
+  choice: WorkflowSelector,
+  schedule: CheckedSchedule,
+  firing: ScheduledRunTimes,
+): ChosenWorkflow {
   const { manifest } = schedule;
   const filled = withRunTimes(schedule.spec.workflow, firing);
   if (filled.ok && unresolvedTemplateOf(filled.value) !== undefined)
@@ -60,14 +65,24 @@ function scheduledRun(checked: CheckResult, choice: WorkflowSelector, schedule: 
   return { manifest, spec: spec.value, firing };
 }
 
-function templateRun(checked: CheckResult, { file, parameters = [] }: WorkflowSelector, manifest: Manifest): CheckedWorkflow {
+function templateRun(
+  checked: CheckResult,
+  { file, parameters = [] }: WorkflowSelector,
+  manifest: Manifest,
+): CheckedWorkflow {
   const template = templateOf(
     manifest,
     checked.templates.map((each) => each.manifest),
   );
   if (template === undefined)
-    throw new Unusable(`${file} lacks WorkflowTemplate ${templateCallOf(manifest).template.name}; put it into the same file`);
-  return { manifest, spec: applyParameters(templateSourceOf(template), templateCallOf(manifest), parameters).resolved, template };
+    throw new Unusable(
+      `${file} lacks WorkflowTemplate ${templateCallOf(manifest).template.name}; put it into the same file`,
+    );
+  return {
+    manifest,
+    spec: applyParameters(templateSourceOf(template), templateCallOf(manifest), parameters).resolved,
+    template,
+  };
 }
 
 /** Returns the selected manifest. Throws `Unusable`, listing the candidates, if none or several match. */

@@ -31,7 +31,7 @@ export function openLocalWorker(options: LocalWorkerOptions): TaskWorker {
   // Reports queue depths to the engine, which in a cluster the operator gets by polling the broker. Without them, tasks
   // that wait in this worker for a rate limit or an eta would keep the engine from sending others.
   const reportQueueDepths = (): void => local.engine.recordWaiting(broker.depths(queues.names));
-  const lease = { took: reportQueueDepths, released: () => undefined };
+  const lease = { claimed: reportQueueDepths, released: () => undefined };
   const ports = {
     consumer,
     results,

@@ -68,7 +68,9 @@ export class LocalWorkers {
     const appTasks = (await this.python?.open()) ?? [];
     const duplicate = appTasks.find((name) => exported.has(name));
     if (duplicate !== undefined)
-      throw new Unusable(`the task ${duplicate} is both in the Celery app and in a module of --tasks; rename one of them`);
+      throw new Unusable(
+        `the task ${duplicate} is both in the Celery app and in a module of --tasks; rename one of them`,
+      );
     return new Set([...exported, ...appTasks]);
   }
 
@@ -85,7 +87,10 @@ export class LocalWorkers {
     const { python } = this;
     await Promise.race([ended, python?.fatalError ?? ended]);
     if (python === undefined) return undefined;
-    const notice = setTimeout(() => say('waiting for the tasks that tasks have sent; Ctrl-C stops them'), noticeDelayMs);
+    const notice = setTimeout(
+      () => say('waiting for the tasks that tasks have sent; Ctrl-C stops them'),
+      noticeDelayMs,
+    );
     let broken: string | undefined;
     void python.fatalError.then((sentence) => (broken = sentence));
     const shouldWait = (): boolean => broken === undefined && this.#hasWork(python);

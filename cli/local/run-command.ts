@@ -89,7 +89,8 @@ async function runWith(cache: LocalCache, command: RunCommand, terminal: Termina
   routeUncaughtErrors();
   const [cost, clock] = [new LocalCost(), new RunClock(() => stage.run?.stepCount ?? 0)];
   const { modules: paths, python: choice } = tasksOf(command);
-  const loaded = paths.length === 0 ? undefined : await openTaskModules(paths, (error) => logBackgroundError(log, error));
+  const loaded =
+    paths.length === 0 ? undefined : await openTaskModules(paths, (error) => logBackgroundError(log, error));
   const queues = queuesOf(prepared, (task) => choice !== undefined && loaded?.tasks.has(task) !== true);
   const workers = await LocalWorkers.open({
     ...{ choice, queues, results, cache, clock, cost, log },
@@ -196,7 +197,8 @@ function workflowToRun(checked: CheckResult, command: RunCommand, terminal: Term
   const { name } = workflow.manifest;
   if (workflow.spec.suspend === true)
     throw new Unusable(`Workflow ${name} has suspend: true, and nobody here would resume it; take that away`);
-  if (workflow.firing !== undefined && !command.isQuiet) terminal.err(`${describeScheduledTime(name, workflow.firing)}\n`);
+  if (workflow.firing !== undefined && !command.isQuiet)
+    terminal.err(`${describeScheduledTime(name, workflow.firing)}\n`);
   return workflow;
 }
 

@@ -81,7 +81,9 @@ async function printSummary(run: LocalRun, status: WorkflowStatus, context: Summ
   const printed = new Set<string>();
   for (const failure of failures) {
     const who = describeFailedElement(failure);
-    terminal.err(`${terminal.style('red', plainLine(who))}${plainText(describeStepFailure(failure).slice(who.length))}\n`);
+    terminal.err(
+      `${terminal.style('red', plainLine(who))}${plainText(describeStepFailure(failure).slice(who.length))}\n`,
+    );
     const details = await detailsOf(run, failure, context);
     const key = `${failure.path} ${details}`;
     if (details !== '' && !printed.has(key)) terminal.err(`${terminal.style('dim', plainText(details))}\n`);
@@ -89,7 +91,9 @@ async function printSummary(run: LocalRun, status: WorkflowStatus, context: Summ
   }
   terminal.err(moreFailuresText(status));
   for (const { path, task, state: handlerState, message: handlerMessage } of handlers) {
-    const how = plainText(`${path}: ${task} ${handlerState}${handlerMessage === undefined ? '' : `: ${handlerMessage}`}`);
+    const how = plainText(
+      `${path}: ${task} ${handlerState}${handlerMessage === undefined ? '' : `: ${handlerMessage}`}`,
+    );
     if (handlerState !== 'Succeeded') terminal.err(`${how}\n`);
   }
 }

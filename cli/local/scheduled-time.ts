@@ -25,7 +25,10 @@ const dayMs = 86_400_000;
 const dateTimePattern = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?::(\d\d)(?:\.\d+)?)? ?(Z|[+-]\d\d(?::?\d\d)?)?)?$/;
 
 /** Returns the values of `$schedule` for one run, the same as a backfill would use. Throws `Unusable`. */
-export function resolveScheduledTime(timetable: Timetable, { at, nowMs, option }: ScheduledTimeSelector): ScheduledRunTimes {
+export function resolveScheduledTime(
+  timetable: Timetable,
+  { at, nowMs, option }: ScheduledTimeSelector,
+): ScheduledRunTimes {
   const ms =
     at === undefined ? timeBefore(timetable, Math.floor(nowMs / 1_000) * 1_000 + 1_000) : parseTime(at, timetable);
   if (typeof ms === 'string') throw new Unusable(plainLine(`${option} is ${at ?? ''}${ms}`));

@@ -41,7 +41,10 @@ export async function openTaskModules(
     const isDebugged = debuggerUrl() !== undefined;
     const infos = threads.tasks.map((info) => (isDebugged ? { ...info, inline: true } : info));
     const hasInline = infos.some(({ inline }) => inline);
-    const inline = new InlineRunner(hasInline ? await loadTasks(tasksPath, onBackgroundError) : new Map(), onBackgroundError);
+    const inline = new InlineRunner(
+      hasInline ? await loadTasks(tasksPath, onBackgroundError) : new Map(),
+      onBackgroundError,
+    );
     return { tasks: new Map(infos.map((info) => [info.name, info])), threads, inline };
   } catch (error) {
     throw unusable(error);

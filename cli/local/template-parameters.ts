@@ -25,12 +25,19 @@ export interface ResolvedTemplateCall {
 const maxValueLength = 60;
 
 /** Resolves a template with the user's parameter values. Throws `Unusable`, naming each invalid value. */
-export function applyParameters(template: TemplateSource, before: TemplateCall, given: ParameterValues): ResolvedTemplateCall {
+export function applyParameters(
+  template: TemplateSource,
+  before: TemplateCall,
+  given: ParameterValues,
+): ResolvedTemplateCall {
   const { name } = template.metadata;
   const parsed = parseTemplate(template.spec);
   if (!parsed.ok) throw new Unusable(`WorkflowTemplate ${name} is invalid: ${summariseProblems(parsed.error)}`);
   const { parameters } = parsed.value;
-  const values = { ...before.template.parameters, ...(isAssignmentList(given) ? parseAssignments(given, parameters) : given) };
+  const values = {
+    ...before.template.parameters,
+    ...(isAssignmentList(given) ? parseAssignments(given, parameters) : given),
+  };
   const call = { ...before, template: { name, ...(Object.keys(values).length === 0 ? {} : { parameters: values }) } };
   const resolved = resolveTemplate(template, call);
   if (resolved.ok) return { call, resolved: resolved.value };
@@ -66,7 +73,13 @@ function formatProblem({ path, message }: SpecProblem, values: Readonly<Record<s
 }
 
 /** Describes a parameter in one line: `  rows (integer, default 240): How many rows to load.` */
-export function describeParameter({ name, type, default: defaultValue, enum: choices, description }: Parameter): string {
+export function describeParameter({
+  name,
+  type,
+  default: defaultValue,
+  enum: choices,
+  description,
+}: Parameter): string {
   const facts = [
     choices === undefined ? type : choices.map(textOfValue).join(' | '),
     defaultValue === undefined ? 'required' : `default ${textOfValue(defaultValue).slice(0, maxValueLength)}`,

@@ -14,7 +14,10 @@ interface ObjectSpan {
  * Returns the objects in a document. kubectl treats any object with `items` as a list, such as the `List` of `kubectl
  * get` or the API server's `WorkflowList`.
  */
-export function objectsIn(root: MappingNode, reportError: (offset: number, message: string) => void): readonly ObjectSpan[] {
+export function objectsIn(
+  root: MappingNode,
+  reportError: (offset: number, message: string) => void,
+): readonly ObjectSpan[] {
   const items = root.entries.get('items')?.node;
   if (items === undefined) return [{ node: root, from: 0, to: Infinity }];
   if (items.kind !== 'Sequence') {

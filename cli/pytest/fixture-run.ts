@@ -70,7 +70,10 @@ export class FixtureRun {
   }
 
   /** Starts a run. `nth` is its index within the test, so that runs get distinct but reproducible task ids. */
-  static async begin(request: StartRunRequest, { nth, cache }: { nth: number; cache: LocalCache }): Promise<FixtureRun> {
+  static async begin(
+    request: StartRunRequest,
+    { nth, cache }: { nth: number; cache: LocalCache },
+  ): Promise<FixtureRun> {
     const { concurrency = defaultTestConcurrency, startAtMs = Date.parse(defaultStartTime) } = request;
     const clock = new VirtualClock(startAtMs);
     const { workflow, queues: declared } = workflowOf(request, startAtMs);

@@ -15,7 +15,10 @@ export interface LogEntry {
 }
 
 /** Formats an entry like `[preprocess chain[1].group[0]] read it rows=12`. */
-export function formatLogLine({ level, message, task, path, fields }: LogEntry, { style }: Pick<Terminal, 'style'>): string {
+export function formatLogLine(
+  { level, message, task, path, fields }: LogEntry,
+  { style }: Pick<Terminal, 'style'>,
+): string {
   const origin =
     task === undefined ? 'arpeggio' : path === undefined ? task : `${task} ${path.replace(/^spec\.?/, '')}`;
   const rest = Object.entries(fields).map(([key, value]) => ` ${key}=${fieldText(value)}`);

@@ -29,7 +29,8 @@ export function openTerminal(allowsColour: boolean, shown: 'stdout' | 'stderr' =
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined);
   const out = resultWriter() ?? stdout.write.bind(stdout);
   const err = stderr.write.bind(stderr);
-  const hasColours = allowsColour && displayStream.isTTY && displayStream.hasColors() && process.env['NO_COLOR'] === undefined;
+  const hasColours =
+    allowsColour && displayStream.isTTY && displayStream.hasColors() && process.env['NO_COLOR'] === undefined;
   return {
     out: (text) => void out(text),
     err: (text) => void err(text),

@@ -22,14 +22,20 @@ export interface TestedWorkflow {
 /** Throws an Error that lists every mistake in the workflow, including unknown tasks. */
 export function readWorkflow(
   given: GivenWorkflow,
-  { known, missing, ...choice }: Pick<WorkflowSelector, 'name' | 'parameters' | 'firing'> & Pick<KnownTasks, 'known' | 'missing'>,
+  {
+    known,
+    missing,
+    ...choice
+  }: Pick<WorkflowSelector, 'name' | 'parameters' | 'firing'> & Pick<KnownTasks, 'known' | 'missing'>,
 ): TestedWorkflow {
   const file = sourceOf(given);
   const { manifests, findings } = parseManifests(file);
   const checked = checkManifests(manifests, { known, severity: 'error', missing });
   const errors = sortFindings([...findings, ...checked.findings]).filter(({ severity }) => severity === 'error');
   if (errors.length > 0)
-    throw new Error(errors.map(given instanceof URL || typeof given === 'string' ? formatFinding : formatWithoutPosition).join('\n'));
+    throw new Error(
+      errors.map(given instanceof URL || typeof given === 'string' ? formatFinding : formatWithoutPosition).join('\n'),
+    );
   return {
     workflow: chooseWorkflow(checked, { ...choice, file: file.name, option: 'the option name: ' }),
     queues: checked.queues,

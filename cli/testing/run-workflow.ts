@@ -43,7 +43,13 @@ export async function startWorkflow(workflow: GivenWorkflow, options: TestOption
   const runner = new RecordingRunner(registry, clock);
   const queues = new LocalQueues(tested.queues.map(routedQueueOf), queueNamesIn(spec), spec.defaultQueue);
   const cache = contentsOf(options.cache);
-  const local = await openLocalEngine({ clock, cache, log: silentLog, slots: concurrency, sweepIntervalMs: testSweepIntervalMs });
+  const local = await openLocalEngine({
+    clock,
+    cache,
+    log: silentLog,
+    slots: concurrency,
+    sweepIntervalMs: testSweepIntervalMs,
+  });
   const worker = {
     local,
     queues,

@@ -9,4 +9,9 @@ export const defaultTestConcurrency = 1_000;
  * The sweep only ensures that the clock always has a timer.
  */
 export const testSweepIntervalMs = 30 * 24 * 3_600_000;
-export const silentLog = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+export const silentLog = {
+  debug: () => undefined,
+  info: () => undefined,
+  warn: () => undefined,
+  error: () => undefined,
+};

@@ -10,7 +10,10 @@ export type AttemptEnd = Pick<AttemptEvent, 'attempt' | 'error' | 'untilMs'>;
 /**
  * `isRetried` says whether the worker has published the task again, which it does not do after the last allowed retry.
  */
-export function attemptEndOf(outcome: Outcome, { isRetried, nowMs }: { isRetried: boolean; nowMs: number }): AttemptEnd {
+export function attemptEndOf(
+  outcome: Outcome,
+  { isRetried, nowMs }: { isRetried: boolean; nowMs: number },
+): AttemptEnd {
   if (outcome.kind === 'Succeeded') return { attempt: 'Returned' };
   if (outcome.kind === 'Ignored' || outcome.kind === 'Requeued') return { attempt: outcome.kind };
   if (outcome.kind === 'Revoked') return { attempt: 'Stopped', error: outcome.reason };

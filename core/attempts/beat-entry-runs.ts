@@ -56,7 +56,8 @@ export function withLatestRun(
 /** Whether other calls of the task may have evicted this run's attempt from the list of latest attempts. */
 export function mayBeEvicted({ id, sentAtMs }: PendingBeatRun, latest: readonly EndedAttempt[]): boolean {
   return (
-    latest.length >= attemptRetention.latestAttempts && latest.every((each) => each.id !== id && each.endedAtMs >= sentAtMs)
+    latest.length >= attemptRetention.latestAttempts &&
+    latest.every((each) => each.id !== id && each.endedAtMs >= sentAtMs)
   );
 }
 
@@ -87,7 +88,11 @@ function hasFailed(end: EndedAttempt): boolean {
  * Returns the final attempt of a run, if it has one. A task that was lost with its worker usually runs again, so `Lost`
  * is final only for an old run.
  */
-function finalAttemptOf(run: PendingBeatRun, attempts: readonly EndedAttempt[], isOld: boolean): EndedAttempt | undefined {
+function finalAttemptOf(
+  run: PendingBeatRun,
+  attempts: readonly EndedAttempt[],
+  isOld: boolean,
+): EndedAttempt | undefined {
   const [last] = latestAttemptsOf(
     attempts.filter(({ id }) => id === run.id),
     1,

@@ -39,7 +39,11 @@ export class JsonPart {
   /** Throws RangeError for a text that is nested too deeply. */
   static of(json: string): JsonPart {
     const text = json.trim();
-    return new JsonPart({ text, ends: text.length < minIndexedLength ? noEnds : indexLongValues(text) }, 0, text.length);
+    return new JsonPart(
+      { text, ends: text.length < minIndexedLength ? noEnds : indexLongValues(text) },
+      0,
+      text.length,
+    );
   }
 
   get text(): JsonText {

@@ -60,7 +60,9 @@ const literalByPlaceholder = new Map(Object.entries(placeholders).map(([word, te
 export function stringifyPythonJson(value: unknown, replacer: Replacer): JsonText {
   const text = stringify(value, replacer) ?? 'null';
   return (
-    text.includes('e999') ? replaceOutsideStrings(text, placeholderOrQuote, (found) => literalByPlaceholder.get(found) ?? found) : text
+    text.includes('e999')
+      ? replaceOutsideStrings(text, placeholderOrQuote, (found) => literalByPlaceholder.get(found) ?? found)
+      : text
   ) as JsonText;
 }
 

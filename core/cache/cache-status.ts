@@ -99,7 +99,11 @@ export function withCacheStatus(
   const steps = (status.steps ?? []).map((row) => {
     const rowHits = hits.get(row.id);
     const source = { cachedFrom: from.get(row.id), otherImage: images.get(row.id) };
-    return { ...row, ...(rowHits && hitFields(rowHits, source, before.get(row.id))), ...defined({ waitsFor: waitOf(row) }) };
+    return {
+      ...row,
+      ...(rowHits && hitFields(rowHits, source, before.get(row.id))),
+      ...defined({ waitsFor: waitOf(row) }),
+    };
   });
   const totals = totalsOf(view.plan, hits);
   const added = statesWithTaskCounts.has(status.state) ? formatCacheSuffix(totals, steps) : '';
@@ -119,7 +123,11 @@ function totalsOf(plan: Plan, hits: ReadonlyMap<number, Hits>): Totals {
 /**
  * The rows of the current status that wait for an equal call. They are kept until this operator knows the waits itself.
  */
-function unconfirmedWaits(next: WorkflowStatus, shown?: WorkflowStatus, cache?: CacheObservations): readonly StepStatus[] {
+function unconfirmedWaits(
+  next: WorkflowStatus,
+  shown?: WorkflowStatus,
+  cache?: CacheObservations,
+): readonly StepStatus[] {
   if (cache?.knowsWaits !== false || next.finishedAt !== undefined) return [];
   return shown?.steps?.filter(({ waitsFor }) => waitsFor !== undefined) ?? [];
 }
@@ -128,7 +136,8 @@ function unconfirmedWaits(next: WorkflowStatus, shown?: WorkflowStatus, cache?: 
 function formatCacheSuffix({ cached, cachedByOtherImage }: Totals, steps: readonly StepStatus[]): string {
   const waiting = steps.find(({ waitsFor }) => waitsFor !== undefined);
   const image = steps.findLast(({ otherImage }) => otherImage !== undefined)?.otherImage;
-  const hits = cached === undefined ? '' : `; ${cached} from the cache${describeOtherImageHits(cachedByOtherImage, image)}`;
+  const hits =
+    cached === undefined ? '' : `; ${cached} from the cache${describeOtherImageHits(cachedByOtherImage, image)}`;
   if (waiting === undefined) return hits;
   const { name, task, path, waitsFor = '' } = waiting;
   return `${hits}; ${plainLine(name ?? task ?? path)} waits for the same call in Workflow ${waitsFor}`;

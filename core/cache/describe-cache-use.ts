@@ -17,7 +17,14 @@ export function describeCacheUse(row: CacheFields): string | undefined {
   return parts.length === 0 ? undefined : parts.join(', ');
 }
 
-function describeHits({ cached, cachedFrom, cachedItems, cachedByOtherImage, otherImage, progress }: CacheFields): string {
+function describeHits({
+  cached,
+  cachedFrom,
+  cachedItems,
+  cachedByOtherImage,
+  otherImage,
+  progress,
+}: CacheFields): string {
   const items = cachedItems === undefined ? '' : ` (${cachedItems} ${cachedItems === 1 ? 'item' : 'items'})`;
   const from = cachedFrom === undefined ? '' : ` from ${cachedFrom}`;
   // Only the row of a map has both hits and progress, and so needs a count.

@@ -8,7 +8,16 @@ import { withCountedMembers } from './counted-members.ts';
 import type { ArgumentText, Canvas, Element, MapSource, TaskElement } from './element.ts';
 import { referredNames } from './referred-names.ts';
 import { isOverInput } from './plan.ts';
-import type { Argument, NamedValue, Plan, PlanStep, ParallelMembers, StepCondition, StepInput, StepRole } from './plan.ts';
+import type {
+  Argument,
+  NamedValue,
+  Plan,
+  PlanStep,
+  ParallelMembers,
+  StepCondition,
+  StepInput,
+  StepRole,
+} from './plan.ts';
 
 interface StepContext {
   readonly path: string;
@@ -107,7 +116,11 @@ function addMembers(draft: Draft, element: Element, context: StepContext, index:
 }
 
 /** Adds the members of a group or chord header. `context.path` is the path of their list. */
-function addParallelMembers(draft: Draft, all: readonly Element[], context: StepContext): ParallelMembers & { members: number[] } {
+function addParallelMembers(
+  draft: Draft,
+  all: readonly Element[],
+  context: StepContext,
+): ParallelMembers & { members: number[] } {
   const pathOf = (i: number): string => `${context.path}[${i}]`;
   const graph = memberGraphOf(all, draft.steps.length);
   if (graph === undefined)
@@ -115,7 +128,11 @@ function addParallelMembers(draft: Draft, all: readonly Element[], context: Step
   for (const [name, index] of graph.names) draft.names.set(name, index);
   const consumed = new Set(all.flatMap((each, i) => (takesInput(each) ? (graph.parents[i] ?? []) : [])));
   const members = all.map((each, i) => {
-    const memberContext = { ...context, path: pathOf(i), valueWanted: context.valueWanted || consumed.has(draft.steps.length) };
+    const memberContext = {
+      ...context,
+      path: pathOf(i),
+      valueWanted: context.valueWanted || consumed.has(draft.steps.length),
+    };
     const parents = graph.parents[i] ?? [];
     return parents.length === 0
       ? addElement(draft, each, memberContext)
@@ -155,7 +172,12 @@ function sourceOf(draft: Draft, over: MapSource, path: string): MapSource<NamedV
   return { from: 'Input', ...defined({ named: over.named && namedValueOf(draft, over.named, path) }) };
 }
 
-function addChord(draft: Draft, element: Extract<Element, { kind: 'Chord' }>, context: StepContext, index: number): Inner {
+function addChord(
+  draft: Draft,
+  element: Extract<Element, { kind: 'Chord' }>,
+  context: StepContext,
+  index: number,
+): Inner {
   const within = { ...context, parent: index };
   const { members: header, ...graph } = addParallelMembers(draft, element.header, {
     ...within,

@@ -137,7 +137,16 @@ function taskGraphElement(task: Signature, position: TreePosition): GraphElement
   return { ...position, kind: 'task', label: task.task, details: taskDetails(task), children: [] };
 }
 
-const displayedOptions = ['queue', 'priority', 'countdown', 'eta', 'expires', 'timeLimit', 'softTimeLimit', 'waitLimit'] as const;
+const displayedOptions = [
+  'queue',
+  'priority',
+  'countdown',
+  'eta',
+  'expires',
+  'timeLimit',
+  'softTimeLimit',
+  'waitLimit',
+] as const;
 
 function taskDetails(task: Partial<StepSignature>): readonly string[] {
   const { retry, cache } = task;

@@ -41,7 +41,13 @@ function elementOf(spec: SpecElement): Element {
     return { kind: 'Group', members: spec.group.map(elementOf), ...failureLimitOf(spec), ...common };
   if (spec.chord !== undefined) {
     const { header, body } = spec.chord;
-    return { kind: 'Chord', header: header.map(elementOf), body: elementOf(body), ...failureLimitOf(spec.chord), ...common };
+    return {
+      kind: 'Chord',
+      header: header.map(elementOf),
+      body: elementOf(body),
+      ...failureLimitOf(spec.chord),
+      ...common,
+    };
   }
   if (spec.map !== undefined) return { ...mapOf(spec.map), ...common };
   return { ...taskOf(spec), ...common };

@@ -128,7 +128,8 @@ function splitFor(plan: Plan, map: MapStep): readonly number[] {
       : membersOf(step)
           .slice(-1)
           .map((last): Split => [last, levels]);
-    for (const each of [...inner, ...(mayPassInputThrough(step) ? splitInput(plan, step.input, levels) : [])]) pending.push(each);
+    for (const each of [...inner, ...(mayPassInputThrough(step) ? splitInput(plan, step.input, levels) : [])])
+      pending.push(each);
   }
   return tasks;
 }

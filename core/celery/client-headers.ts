@@ -53,7 +53,10 @@ const fieldHeaders = ['shadow', 'group', 'group_index', 'stamped_headers', 'stam
  * Converts a client's headers to the fields of a message. `arpeggioHeaders` take precedence, and come first for readers
  * that search the raw text.
  */
-export function headerFields(clientHeaders: ReadonlyMap<string, JsonText>, arpeggioHeaders: ReadonlyMap<string, JsonText>): HeaderFields {
+export function headerFields(
+  clientHeaders: ReadonlyMap<string, JsonText>,
+  arpeggioHeaders: ReadonlyMap<string, JsonText>,
+): HeaderFields {
   if (clientHeaders.size === 0) return { headers: arpeggioHeaders };
   const headers = new Map(arpeggioHeaders);
   for (const [name, text] of clientHeaders) if (!arpeggioHeaders.has(name)) headers.set(name, text);

@@ -176,7 +176,10 @@ export function taskOnWire(header: JsonText): string {
 }
 
 /** The real task name of a message, which is in `referenceArgumentsHeader` if `task` is a placeholder. */
-export function realTaskNameOf({ task, [referenceArgumentsHeader]: header }: Readonly<Record<string, unknown>>): unknown {
+export function realTaskNameOf({
+  task,
+  [referenceArgumentsHeader]: header,
+}: Readonly<Record<string, unknown>>): unknown {
   return (task === largeValuesTask || task === largeListsTask) && Array.isArray(header) ? header[1] : task;
 }
 

@@ -42,7 +42,9 @@ export function rangeText({ fields, isFlat, only }: ResultRange): JsonText {
 }
 
 /** The fields that a range covers in the Redis hash of a run's stored results. */
-export function rangeHashFieldsOf({ fields: [step, member, count, stepStride, memberStride] }: ResultRange): readonly string[] {
+export function rangeHashFieldsOf({
+  fields: [step, member, count, stepStride, memberStride],
+}: ResultRange): readonly string[] {
   return Array.from({ length: count }, (_, at) => `${step + at * stepStride}:${member + at * memberStride}`);
 }
 

@@ -23,6 +23,8 @@ export function formatWorkerCount(count: number): string {
   return count === 1 ? 'a worker' : `${count} workers`;
 }
 
-export function poisonDeadLetterOf(task: PoisonDetails): { readonly reason: 'Poison'; readonly message: string } | undefined {
+export function poisonDeadLetterOf(
+  task: PoisonDetails,
+): { readonly reason: 'Poison'; readonly message: string } | undefined {
   return task.isTriedElsewhere === true ? undefined : { reason: 'Poison', message: describePoison(task) };
 }

@@ -25,12 +25,16 @@ export function lossesOf({ headers, retries, redelivered }: DeliveryFields): Los
   const recordedDeaths = countOf(headers.get(deathsHeader), retries);
   // Deliveries that the recorded deaths do not account for come from an older worker or operator, which counted every
   // loss and did not distinguish a stop from a death.
-  const deaths = recordedDeaths === undefined ? deliveries : recordedDeaths + Math.max(0, deliveries - deliveriesAt(recordedDeaths));
+  const deaths =
+    recordedDeaths === undefined ? deliveries : recordedDeaths + Math.max(0, deliveries - deliveriesAt(recordedDeaths));
   return { wasInterrupted: deliveries > 0, deaths };
 }
 
 /** The last `count` workers that count against a task, the earliest first. Older releases did not name them. */
-export function lostWorkersOf(message: Omit<DeliveryFields, 'redelivered'>, count: number): readonly (string | undefined)[] {
+export function lostWorkersOf(
+  message: Omit<DeliveryFields, 'redelivered'>,
+  count: number,
+): readonly (string | undefined)[] {
   const cappedCount = Math.min(count, MAX_DEATHS);
   return [...Array.from({ length: cappedCount }, () => undefined), ...recordedWorkersOf(message)].slice(-cappedCount);
 }

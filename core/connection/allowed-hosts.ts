@@ -24,7 +24,10 @@ function matches(pattern: string, { host, port }: Pick<RedisAddress, 'host' | 'p
  * Checks the hosts of a Redis address, including its Sentinels, and marks it with the checks that remain for connect
  * time. The error is a clause for the caller to add a subject to.
  */
-export function checkRedisAddressAllowed(address: RedisAddress, allowedHosts: readonly string[]): Result<RedisAddress, string> {
+export function checkRedisAddressAllowed(
+  address: RedisAddress,
+  allowedHosts: readonly string[],
+): Result<RedisAddress, string> {
   const { sentinels } = address;
   if (sentinels === undefined) return checkHostAllowed(address, allowedHosts);
   const hosts = [];
@@ -50,7 +53,10 @@ export function checkHostAllowed<T extends Pick<RedisAddress, 'host' | 'port'>>(
 }
 
 /** Whether an administrator listed exactly this host. It may then resolve to any address. */
-export function isExplicitlyListedHost(address: Pick<RedisAddress, 'host' | 'port'>, allowedHosts: readonly string[]): boolean {
+export function isExplicitlyListedHost(
+  address: Pick<RedisAddress, 'host' | 'port'>,
+  allowedHosts: readonly string[],
+): boolean {
   return allowedHosts.some((pattern) => !pattern.trim().startsWith('*') && isAllowedHost(address, [pattern]));
 }
 

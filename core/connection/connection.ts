@@ -133,7 +133,12 @@ function parseAmqpConnection(
   const { results, operatorResults = results } = addresses.value;
   if (results === undefined || operatorResults === undefined)
     return refuse('results', 'is missing; RabbitMQ keeps no results, so give the URL of a Redis: redis://host:6379/0');
-  const parsed = parseOptionalKeys(data, { broker: results, results, operatorBroker: operatorResults, operatorResults });
+  const parsed = parseOptionalKeys(data, {
+    broker: results,
+    results,
+    operatorBroker: operatorResults,
+    operatorResults,
+  });
   if (!parsed.ok) return parsed;
   return ok({ ...parsed.value, ...amqp, keyPrefix: inFlightKeyPrefix(parsed.value.resultKeyPrefix, amqp.amqp) });
 }

@@ -6,7 +6,11 @@ import { parseObjectStoreLocation, type ObjectStoreLocation } from './value-addr
  * Whether a namespace's store is within one of `locations`. They are written like the Secret's key `values`, and
  * `{namespace}` is replaced by the Secret's namespace.
  */
-export function isAllowedIdentityLocation(store: ObjectStoreLocation, namespace: string, locations: readonly string[]): boolean {
+export function isAllowedIdentityLocation(
+  store: ObjectStoreLocation,
+  namespace: string,
+  locations: readonly string[],
+): boolean {
   return locations.some((text) => {
     const location = parseObjectStoreLocation(text.replaceAll('{namespace}', namespace));
     return location.ok && isWithin(store, location.value);

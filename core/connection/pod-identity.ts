@@ -34,7 +34,10 @@ export function identitySourceOf(env: Variables): IdentitySource | undefined {
   }
   const url = envValue('AWS_CONTAINER_CREDENTIALS_FULL_URI');
   if (url === undefined) return undefined;
-  const [file, token] = [envValue('AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE'), envValue('AWS_CONTAINER_AUTHORIZATION_TOKEN')];
+  const [file, token] = [
+    envValue('AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE'),
+    envValue('AWS_CONTAINER_AUTHORIZATION_TOKEN'),
+  ];
   return { kind: 'Container', url, tokenFile: file, token };
 }
 

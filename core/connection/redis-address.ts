@@ -53,7 +53,11 @@ export function parseRedisAddress(text: string, sentinels: SentinelSettings = {}
 }
 
 /** The server of an address, for messages and logs. */
-export function formatRedisServer({ host, port, sentinels }: Pick<RedisAddress, 'host' | 'port' | 'sentinels'>): string {
+export function formatRedisServer({
+  host,
+  port,
+  sentinels,
+}: Pick<RedisAddress, 'host' | 'port' | 'sentinels'>): string {
   return sentinels === undefined ? `${host}:${port}` : `${sentinels.master} (Sentinel ${host}:${port})`;
 }
 

@@ -25,7 +25,8 @@ export function validateTlsOptions(url: URL, tlsScheme: string): string | undefi
   const [name] = options.find(([each, value]) => redundantOptions[each]?.test(value) !== true) ?? [];
   if (name === undefined) return undefined;
   const trust = 'put the certificate of its authority into the key ca.crt';
-  if (name in redundantOptions) return `has ${name} with a value that does not check the server; remove it, and ${trust}`;
+  if (name in redundantOptions)
+    return `has ${name} with a value that does not check the server; remove it, and ${trust}`;
   if (name === 'ssl_ca_certs') return `has ssl_ca_certs, a file that the operator cannot read; remove it, and ${trust}`;
   return 'has an ssl_ option that is not taken; only ssl_cert_reqs=required and ssl_check_hostname=true are';
 }

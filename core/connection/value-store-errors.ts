@@ -29,7 +29,8 @@ export const storeErrorAdvice: Readonly<Record<string, string>> = {
 };
 
 /** The message for a value that is missing from the store. */
-export const missingValueMessage = 'is not there any more: a person or a lifecycle rule deleted it; create the Workflow again';
+export const missingValueMessage =
+  'is not there any more: a person or a lifecycle rule deleted it; create the Workflow again';
 
 /** Advice for all other codes: for failures of the store itself, and for requests that it rejects. */
 export const fallbackStoreAdvice = {
@@ -50,7 +51,10 @@ export const transientErrorCodes: readonly string[] = [
  * Returns the advice for an error, and whether it is permanent (`isRefusal`). `failure_of` in the launcher's
  * `object_store.py` must decide in the same way.
  */
-export function classifyStoreError(status: number, code = ''): { readonly wayOut: string; readonly isRefusal: boolean } {
+export function classifyStoreError(
+  status: number,
+  code = '',
+): { readonly wayOut: string; readonly isRefusal: boolean } {
   const isRefusal = status < 500 && status !== 408 && status !== 429 && !transientErrorCodes.includes(code);
   const name = isRefusal ? code.replace(/\..*/, '') : code;
   const known = Object.hasOwn(storeErrorAdvice, name) ? storeErrorAdvice[name] : undefined;

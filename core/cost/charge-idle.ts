@@ -86,7 +86,11 @@ interface CheckedPod {
   readonly isIdle: boolean;
 }
 
-function checkPod(name: string, stored: PodAccount, { podNamed, nowMs, overflowedAtMs }: IdleChargeContext): CheckedPod {
+function checkPod(
+  name: string,
+  stored: PodAccount,
+  { podNamed, nowMs, overflowedAtMs }: IdleChargeContext,
+): CheckedPod {
   const pod = podNamed(name);
   const account = { ...stored, unknownUntilMs: Math.max(stored.unknownUntilMs, overflowedAtMs), seenAtMs: nowMs };
   // The pod was deleted while no operator was watching, so its time is counted until it was last seen.
@@ -105,7 +109,11 @@ function closeAccount({ account, goneAtMs, isMute }: CheckedPod, { charges }: Id
   return { ...accountant.account, slots: 0, gpus: 0, heldFor: undefined };
 }
 
-function chargeIdlePod({ account, isMute }: CheckedPod, heldFor: PodHold | undefined, context: IdleChargeContext): PodAccount {
+function chargeIdlePod(
+  { account, isMute }: CheckedPod,
+  heldFor: PodHold | undefined,
+  context: IdleChargeContext,
+): PodAccount {
   const { charges, nowMs, isLive } = context;
   const { lastRun } = account;
   const accountant = new PodAccountant(account, charges);

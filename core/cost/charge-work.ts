@@ -92,7 +92,11 @@ function knownRangeOf(last: AttemptEventBatch | undefined): { readonly heardUnti
  * Returns the correction for the worker's clock. A batch cannot have been written in the future or in a period that is
  * already charged, so such a timestamp shows that the clock is wrong.
  */
-function clockCorrectionOf({ shiftMs, bookedUntilMs, slots }: PodAccount, last: AttemptEventBatch | undefined, nowMs: number): number {
+function clockCorrectionOf(
+  { shiftMs, bookedUntilMs, slots }: PodAccount,
+  last: AttemptEventBatch | undefined,
+  nowMs: number,
+): number {
   if (last === undefined || last.atMs === 0) return shiftMs;
   const atMs = last.atMs + shiftMs;
   const isWrong = atMs > nowMs + skewMs || (slots > 0 && atMs < bookedUntilMs - skewMs);

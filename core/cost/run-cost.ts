@@ -69,7 +69,8 @@ export function unpackRunCost(text: string | null | undefined): RunCost | undefi
   const steps: Charge[] = [];
   for (let at = 4; at < list.length; at += 6) {
     const task: unknown = list[at + 1];
-    if (typeof task === 'string') steps.push({ run: '', step: Math.floor(validAmountOf(list[at])), task, ...usageAt(at + 2) });
+    if (typeof task === 'string')
+      steps.push({ run: '', step: Math.floor(validAmountOf(list[at])), task, ...usageAt(at + 2) });
   }
   return { total: usageAt(0), steps };
 }
@@ -78,7 +79,11 @@ export function showRunCost({ total, steps }: RunCost): CostReport {
   const shown = costliest(steps, costLimits.shownSteps).toSorted((one, other) => one.step - other.step);
   return {
     ...showUsage(total),
-    steps: shown.map((each) => ({ step: each.step, task: truncateText(plainLine(each.task), 253), ...showUsage(each) })),
+    steps: shown.map((each) => ({
+      step: each.step,
+      task: truncateText(plainLine(each.task), 253),
+      ...showUsage(each),
+    })),
   };
 }
 

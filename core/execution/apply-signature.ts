@@ -80,7 +80,9 @@ export function applyDecodedSignature(signature: Signature, input: SuccessorInpu
 /** A composite has arguments if the client called it with some. They go to its first tasks. */
 function withArgs({ argsText, immutable }: Signature, input: SuccessorInput): SuccessorInput {
   const compositeArgs = elements(argsText) ?? [];
-  return compositeArgs.length === 0 ? input : { ...input, args: immutable ? compositeArgs : [...input.args, ...compositeArgs] };
+  return compositeArgs.length === 0
+    ? input
+    : { ...input, args: immutable ? compositeArgs : [...input.args, ...compositeArgs] };
 }
 
 /** Only the first step is published. Its messages carry the remaining steps. */

@@ -66,7 +66,10 @@ export function withOptions(signature: Signature, options: Iterable<Option>): Si
 }
 
 /** Appends to options that are lists. `chain` is in reverse order, so later steps are put in front. */
-export function appendListOptions(signature: Signature, lists: Readonly<Record<string, readonly JsonText[]>>): Signature {
+export function appendListOptions(
+  signature: Signature,
+  lists: Readonly<Record<string, readonly JsonText[]>>,
+): Signature {
   const changed: Option[] = [];
   for (const [name, more] of Object.entries(lists)) {
     if (more.length === 0) continue;
@@ -182,7 +185,10 @@ export function membersOf(group: Signature, id: JsonText): Parts {
     const groupIndex = Number.isFinite(parentIndex) ? parentIndex + index / parts.value.length : index;
     const options = [...positionOptionsOf(group, member), ['group_index', stringifyJson(groupIndex)] as const];
     const placed = withOptions({ ...member, options: new Map([['group_id', id], ...member.options]) }, options);
-    return appendListOptions(placed, index === 0 ? { link: listOption(group, 'link').map(immutable), ...errbacks } : errbacks);
+    return appendListOptions(
+      placed,
+      index === 0 ? { link: listOption(group, 'link').map(immutable), ...errbacks } : errbacks,
+    );
   });
   return ok(members);
 }
@@ -197,5 +203,8 @@ export function bodyOf(chord: Signature, body: Signature): Signature {
   // A countdown or eta on a chord applies to its header, not to its body.
   const userOptions = userOptionsOf(chord).filter(([name]) => name !== 'countdown' && name !== 'eta');
   const lists = ['link', 'link_error', 'chain'].map((name) => [name, listOption(chord, name)] as const);
-  return appendListOptions(withOptions(body, [...positionOptionsOf(chord, body), ...userOptions]), Object.fromEntries(lists));
+  return appendListOptions(
+    withOptions(body, [...positionOptionsOf(chord, body), ...userOptions]),
+    Object.fromEntries(lists),
+  );
 }

@@ -22,7 +22,10 @@ export function settleDrop(message: TaskMessage, context: SettleContext): TaskEf
   );
   return {
     ...revoked,
-    store: [...(storesResult ? revoked.store : []), ...ids.map((id) => ({ ...ended, id, groupId: null, parentId: null }))],
+    store: [
+      ...(storesResult ? revoked.store : []),
+      ...ids.map((id) => ({ ...ended, id, groupId: null, parentId: null })),
+    ],
     chordParts: [...revoked.chordParts, ...parts],
   };
 }

@@ -134,7 +134,11 @@ interface Successors {
 const noSuccessors: Successors = { drafts: [], children: [], chords: noEffects.chords };
 
 /** Makes the messages of the callbacks, then of the chain's next step. If one is malformed, none is sent. */
-function applySuccessors(message: TaskMessage, first: JsonText, context: SettleContext): Result<Successors, DecodeError> {
+function applySuccessors(
+  message: TaskMessage,
+  first: JsonText,
+  context: SettleContext,
+): Result<Successors, DecodeError> {
   const { callbacks, chain } = message.embed;
   if (callbacks.length === 0 && chain.length === 0) return ok(noSuccessors);
   const input = { parent: message, args: [first], context };

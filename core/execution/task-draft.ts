@@ -68,7 +68,8 @@ const traceHeaders = [traceparentHeader, tracestateHeader, baggageHeader];
 /** What follows a task belongs to the same trace, unless its signature names another. */
 function headersOf(signature: Signature, parent: SuccessorInput['parent']): ReadonlyMap<string, JsonText> {
   const signatureHeaders = entries(presentOption(signature, 'headers') ?? '{}') ?? new Map<string, JsonText>();
-  if (signatureHeaders.has(traceparentHeader) || !traceHeaders.some((name) => parent.headers.has(name))) return signatureHeaders;
+  if (signatureHeaders.has(traceparentHeader) || !traceHeaders.some((name) => parent.headers.has(name)))
+    return signatureHeaders;
   const inherited = traceHeaders.flatMap((name) => {
     const text = signatureHeaders.has(name) ? undefined : parent.headers.get(name);
     return text === undefined ? [] : [[name, text] as const];

@@ -23,7 +23,9 @@ export function unreachableTasksOf(text: JsonText): readonly UnreachableTask[] {
 export function unreachableTasksIn(signature: Signature): readonly UnreachableTask[] {
   const parts = partsOf(signature);
   const found = parts.length === 0 ? [taskOf(signature)] : parts.flatMap(unreachableTasksIn);
-  return signature.subtaskType === 'chord' ? found : [...found, ...listOption(signature, 'chain').flatMap(unreachableTasksOf)];
+  return signature.subtaskType === 'chord'
+    ? found
+    : [...found, ...listOption(signature, 'chain').flatMap(unreachableTasksOf)];
 }
 
 /** The parts of a composite; none for a task. */

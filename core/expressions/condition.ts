@@ -5,7 +5,14 @@ import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import { expressionValueOf } from './expression-value.ts';
-import { evaluateToBoolean, newCelEnvironment, readExpression, memoizeParser, type Dialect, type Program } from './read-expression.ts';
+import {
+  evaluateToBoolean,
+  newCelEnvironment,
+  readExpression,
+  memoizeParser,
+  type Dialect,
+  type Program,
+} from './read-expression.ts';
 import type { SyntaxNode } from './syntax.ts';
 
 /** The data that a condition can read. */

@@ -131,7 +131,9 @@ function visitAccess(node: SyntaxNode, findings: Findings, variables: readonly s
   const { of, field } = access;
   for (const [name, fields] of findings.vocabulary.fields)
     if (isName(of, name, variables))
-      return fields.includes(field) ? validAccess : `asks for ${name}.${field}; there are ${fieldsText(name, fields, 'and')}`;
+      return fields.includes(field)
+        ? validAccess
+        : `asks for ${name}.${field}; there are ${fieldsText(name, fields, 'and')}`;
   return findings.vocabulary.hasSteps ? visitStep(access, findings, variables) : undefined;
 }
 

@@ -22,7 +22,10 @@ export function pitfallsOf({ text, root }: ParsedExpression): readonly string[] 
 function pitfallsIn(node: SyntaxNode, text: string, isInsideInt: boolean): readonly string[] {
   const pitfall = isInsideInt ? undefined : pitfallOf(node, text);
   const isIntCall = isCallOf(node, 'int');
-  return [...(pitfall === undefined ? [] : [pitfall]), ...childNodesOf(node).flatMap((part) => pitfallsIn(part, text, isIntCall))];
+  return [
+    ...(pitfall === undefined ? [] : [pitfall]),
+    ...childNodesOf(node).flatMap((part) => pitfallsIn(part, text, isIntCall)),
+  ];
 }
 
 function pitfallOf(node: SyntaxNode, text: string): string | undefined {

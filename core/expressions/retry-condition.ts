@@ -1,7 +1,14 @@
 // Parses and evaluates `retry.when`: a CEL expression over the error and the attempt number that decides whether a
 // failed task is retried.
 import { ok, type Result } from '#core/base/result.ts';
-import { evaluateToBoolean, newCelEnvironment, readExpression, memoizeParser, type Dialect, type Program } from './read-expression.ts';
+import {
+  evaluateToBoolean,
+  newCelEnvironment,
+  readExpression,
+  memoizeParser,
+  type Dialect,
+  type Program,
+} from './read-expression.ts';
 import type { SyntaxNode } from './syntax.ts';
 
 /** The failed attempt for which a retry is being decided. */
@@ -34,6 +41,9 @@ export const parseRetryCondition: (text: string) => Result<RetryCondition, strin
   return read.ok ? ok({ text, root: read.value.root, program: read.value.program }) : read;
 });
 
-export function evaluateRetryCondition(condition: RetryCondition, { error, attempt }: FailedAttempt): Result<boolean, string> {
+export function evaluateRetryCondition(
+  condition: RetryCondition,
+  { error, attempt }: FailedAttempt,
+): Result<boolean, string> {
   return evaluateToBoolean(condition, { error: new Map(Object.entries(error)), attempt: BigInt(attempt) });
 }

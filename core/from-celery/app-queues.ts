@@ -49,8 +49,14 @@ export function readAppQueues(settings: Fields, warnings: TranslationWarnings): 
   const commonArguments = maxPriority === undefined ? {} : { 'x-max-priority': maxPriority };
   const ofType = (setting: string): Fields =>
     settingOf(settings, setting) === 'quorum' ? { 'x-queue-type': 'quorum' } : {};
-  const declared = entriesIn(settingOf(settings, 'task_queues'), warnings).map((entry) => queueOf(entry, defaultBinding, warnings));
-  const implicitQueue = { name: defaultQueue, arguments: ofType('task_default_queue_type'), bindings: [defaultBinding] };
+  const declared = entriesIn(settingOf(settings, 'task_queues'), warnings).map((entry) =>
+    queueOf(entry, defaultBinding, warnings),
+  );
+  const implicitQueue = {
+    name: defaultQueue,
+    arguments: ofType('task_default_queue_type'),
+    bindings: [defaultBinding],
+  };
   const listed = (declared.length > 0 ? declared : [implicitQueue]).map((queue) => ({
     ...queue,
     arguments: { ...commonArguments, ...queue.arguments },
@@ -99,7 +105,10 @@ function entryIn(value: unknown, warnings: TranslationWarnings): readonly Entry[
 function queueOf(entry: Entry, defaultBinding: Binding, warnings: TranslationWarnings): AppQueue {
   const { name, queue_arguments: declared, bindings } = entry;
   if (entry['durable'] === false || entry['auto_delete'] === true || entry['exclusive'] === true)
-    warnings.add(`transient ${name}`, `the queue ${excerpt(name)} is declared as transient, and a TaskQueue is durable`);
+    warnings.add(
+      `transient ${name}`,
+      `the queue ${excerpt(name)} is declared as transient, and a TaskQueue is durable`,
+    );
   const bound = Array.isArray(bindings) ? bindings.filter(isFields) : [];
   return {
     name,

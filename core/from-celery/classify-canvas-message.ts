@@ -51,7 +51,11 @@ export function classifyCanvasMessage(message: TaskMessage, { nowMs, ...context 
 /** The caller's headers are stored in an annotation, and all annotations of an object are limited to 256 KiB. */
 const maxCallerHeaderBytes = 64 * 1024;
 
-function classifyTemplateCall(name: string, message: TaskMessage, { nowMs, maxHeaderBytes }: CanvasContext): CanvasVerdict {
+function classifyTemplateCall(
+  name: string,
+  message: TaskMessage,
+  { nowMs, maxHeaderBytes }: CanvasContext,
+): CanvasVerdict {
   const call = templateCallOf(name, message, nowMs);
   if (!call.ok) return refused(call.error);
   const { headers } = sentRunOf(message, false);

@@ -35,7 +35,10 @@ export function collapseWideGroups(element: Element, mode: CollapseMode, hasInpu
   const { link, linkError, name, dependsOn } = element;
   const common = { link, linkError, ...defined({ name, dependsOn }) };
   if (element.kind === 'Chain')
-    return { ...element, members: element.members.map((each, at) => collapseWideGroups(each, mode, hasInput || at > 0)) };
+    return {
+      ...element,
+      members: element.members.map((each, at) => collapseWideGroups(each, mode, hasInput || at > 0)),
+    };
   if (element.kind !== 'Group' && element.kind !== 'Chord') return element;
   const members = (element.kind === 'Group' ? element.members : element.header).map((each) =>
     collapseWideGroups(each, mode, hasInput || each.dependsOn !== undefined),
@@ -72,7 +75,8 @@ function isExpressibleInSpec({ each }: MapElement, hasInput: boolean): boolean {
  */
 function mapOf(members: readonly Element[]): MapElement | undefined {
   const [first] = members;
-  if (first === undefined || members.length <= maxUncollapsedGroupSize || members.length > limits.mapItems) return undefined;
+  if (first === undefined || members.length <= maxUncollapsedGroupSize || members.length > limits.mapItems)
+    return undefined;
   if (elementsIn(first).some((each) => each.kind === 'Map' || hasNameOrDependsOn(each))) return undefined;
   const shape = shapeOf(first);
   if (!members.every((member) => shapeOf(member) === shape)) return undefined;

@@ -85,7 +85,8 @@ function routeBySettings(
   const priority = typeof options['priority'] === 'number' ? options['priority'] : undefined;
   const found = destinationOf(options, queues);
   if (!found.ok) return defined({ priority, doubt: found.error });
-  const [unread] = 'queue' in taskOptions ? [] : [...routes.functions, ...routes.expressions.map(({ pattern }) => pattern)];
+  const [unread] =
+    'queue' in taskOptions ? [] : [...routes.functions, ...routes.expressions.map(({ pattern }) => pattern)];
   const isDefault = found.value === queues.defaultQueue && !('queue' in options);
   return defined({
     // Settings without a default queue may be those of a TypeScript worker, whose tasks go to the TaskQueue `default`.

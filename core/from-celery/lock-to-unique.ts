@@ -36,7 +36,9 @@ type Key = { readonly key?: string; readonly remark?: string } | { readonly obst
 
 /** Builds the entry of `unique` that replaces a lock. */
 export function suggestUniqueForLock(task: string, lock: TaskLock): UniqueSuggestion {
-  const refused = (obstacle: string): UniqueSuggestion => ({ remarks: [`${task} needs its lock, because ${obstacle}`] });
+  const refused = (obstacle: string): UniqueSuggestion => ({
+    remarks: [`${task} needs its lock, because ${obstacle}`],
+  });
   if (lock.isBlocking === true)
     return refused('with blocking a repeated call waits and runs too, and unique would merge it');
   const found = keyOf(task, lock);

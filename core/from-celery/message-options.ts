@@ -36,7 +36,10 @@ export interface MessageOptionsContext {
 const maxHeaderNameBytes = 255;
 
 /** Builds the check that a task's headers, together with those of the entire canvas, fit into `maxBytes`. */
-export function headerSizeCheck(maxBytes: number, ofCanvas: SentMessage['headers'] = {}): MessageOptionsContext['checkHeaders'] {
+export function headerSizeCheck(
+  maxBytes: number,
+  ofCanvas: SentMessage['headers'] = {},
+): MessageOptionsContext['checkHeaders'] {
   const sizeOf = (headers: Iterable<readonly [string, string]>): number =>
     [...headers].reduce((sum, [name, text]) => sum + name.length + text.length, 0);
   const remainingBytes = maxBytes - sizeOf(Object.entries(ofCanvas));
@@ -50,14 +53,19 @@ export function headerSizeCheck(maxBytes: number, ofCanvas: SentMessage['headers
 }
 
 /** The id and the headers that Celery would derive from these options. Throws `Untranslatable`. */
-export function readMessageOptions(options: RawFields, path: string, { notes, checkHeaders }: MessageOptionsContext): SentMessage {
+export function readMessageOptions(
+  options: RawFields,
+  path: string,
+  { notes, checkHeaders }: MessageOptionsContext,
+): SentMessage {
   const headers = new Map<string, JsonText>();
   for (const [option, header] of asHeaders) {
     const value = options.get(option);
     if (isNonNull(value)) headers.set(header, value.text);
   }
   const stamps = stampsIn(options);
-  if (stamps.size > 0) headers.set('stamped_headers', stringifyJson([...stamps.keys()])).set('stamps', partsToJson(stamps));
+  if (stamps.size > 0)
+    headers.set('stamped_headers', stringifyJson([...stamps.keys()])).set('stamps', partsToJson(stamps));
   for (const [name, value] of readRawFields(options.get('headers'), `${path}.options.headers`)) {
     if (isTaskHeader(name)) headers.set(name, value.text);
     else notes.add(`header ${name}`, `${path} has the header ${excerpt(name)}, which only Arpeggio sets; rename it`);

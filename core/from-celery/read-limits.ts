@@ -7,7 +7,10 @@ import { isNonNull, type WireSignature } from './wire-signature.ts';
 type CompositeLimits = Pick<MapElement, 'maxFailures' | 'maxParallel' | 'batch'>;
 
 /** The values are not validated here, but later, as part of the spec that displays the canvas. */
-export function readCompositeLimits({ kwargs }: WireSignature, names: readonly (keyof CompositeLimits)[] = ['maxFailures']): CompositeLimits {
+export function readCompositeLimits(
+  { kwargs }: WireSignature,
+  names: readonly (keyof CompositeLimits)[] = ['maxFailures'],
+): CompositeLimits {
   return Object.fromEntries(
     names.flatMap((name) => {
       const part = kwargs.get(name);

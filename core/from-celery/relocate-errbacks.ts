@@ -32,7 +32,8 @@ function pushDownToTasks(element: Element, inherited: readonly Element[], placem
   // Celery calls every errback in the task's own list, even duplicates.
   const more = errbacks.slice(distinctErrbacks(element.linkError).length);
   if (element.kind === 'Task' || element.kind === 'Map') return withErrbacks(element, [...element.linkError, ...more]);
-  const down = (member: Element, isHeader = false): Element => pushDownToTasks(member, isHeader ? [] : errbacks, placement);
+  const down = (member: Element, isHeader = false): Element =>
+    pushDownToTasks(member, isHeader ? [] : errbacks, placement);
   if (element.kind === 'Chord')
     return {
       ...element,

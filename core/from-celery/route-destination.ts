@@ -45,7 +45,9 @@ function boundTo({ exchange = '', key = '' }: Address, { listed }: AppQueues): R
     bindings: bindings.filter((binding) => binding.exchange === exchange),
   }));
   if (key === hiddenValue) return fail('celery inspect conf hides its routing key');
-  const names = candidates.filter(({ bindings }) => bindings.some((each) => matchesBinding(each, key))).map(({ name }) => name);
+  const names = candidates
+    .filter(({ bindings }) => bindings.some((each) => matchesBinding(each, key)))
+    .map(({ name }) => name);
   const [name, other] = names;
   if (name !== undefined && other === undefined) return ok(name);
   const reached = names.join(' and ') || 'no queue of task_queues';

@@ -45,7 +45,12 @@ const highestPriority = 9;
 const maxAmqpPriority = 255;
 
 /** Throws `Untranslatable` for an invalid option. */
-export function translateSignatureOptions(task: string, given: RawFields, path: string, context: OptionContext): TaskOptions {
+export function translateSignatureOptions(
+  task: string,
+  given: RawFields,
+  path: string,
+  context: OptionContext,
+): TaskOptions {
   warnAboutUnsupported(given, path, context.notes);
   const { routeNote, ...declared } = context.declaredOf(task);
   const explicit = explicitOptions(given);
@@ -77,7 +82,12 @@ function retryIn(options: Fields, path: string, context: OptionContext): TaskOpt
  * Turns the cache off for a task that hides its arguments. Viewers see the key of each cache entry, which is a digest
  * of the arguments, and could use it to verify a guess.
  */
-function cacheOf(options: Fields, { headers = {} }: SentMessage, path: string, warnings: TranslationWarnings): TaskOptions['cache'] {
+function cacheOf(
+  options: Fields,
+  { headers = {} }: SentMessage,
+  path: string,
+  warnings: TranslationWarnings,
+): TaskOptions['cache'] {
   const policy = cachePolicyOf(options[cacheOption], path);
   const reprHeader = policy && reprHeaders.find((name) => headers[name] !== undefined);
   if (reprHeader === undefined) return policy;
@@ -131,14 +141,18 @@ function startOf(options: Fields, path: string, notes: TranslationWarnings): Tas
   const { eta } = options;
   const countdown = numberIn(options, 'countdown', path) ?? 0;
   if (countdown > 0) return { countdownMs: secondsToMs(countdown) };
-  return countdown === 0 && isPresent(eta) ? { etaMs: parseKombuDatetime(eta, { place: `${path}.options.eta`, notes }) } : {};
+  return countdown === 0 && isPresent(eta)
+    ? { etaMs: parseKombuDatetime(eta, { place: `${path}.options.eta`, notes }) }
+    : {};
 }
 
 function expiryOf(expires: unknown, path: string, notes: TranslationWarnings): Expiry | undefined {
   const after = numberOf(expires);
   // A zero or negative duration, as `deadline - now` may give, expires the task. A spec cannot express such a duration.
   if (after !== undefined) return secondsToMs(after) > 0 ? { afterMs: secondsToMs(after) } : { atMs: 0 };
-  return isPresent(expires) ? { atMs: parseKombuDatetime(expires, { place: `${path}.options.expires`, notes }) } : undefined;
+  return isPresent(expires)
+    ? { atMs: parseKombuDatetime(expires, { place: `${path}.options.expires`, notes }) }
+    : undefined;
 }
 
 /** A soft limit that is not below the hard limit has no effect in Celery, so it is dropped. */

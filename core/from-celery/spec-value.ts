@@ -25,7 +25,10 @@ export function toSpecValue(text: JsonText, onLoss?: OnLossyConversion): unknown
  * A `toSpecValue` with a size budget for the arguments of one spec. Once it is exceeded, `isFull` is true and the
  * values are meaningless.
  */
-export function specValuesWithinBudget(): { readonly show: (text: JsonText) => unknown; readonly isFull: () => boolean } {
+export function specValuesWithinBudget(): {
+  readonly show: (text: JsonText) => unknown;
+  readonly isFull: () => boolean;
+} {
   let remainingBytes: number = limits.shownSpecBytes;
   const show = (text: JsonText): unknown => {
     remainingBytes -= text.length;

@@ -89,7 +89,8 @@ function renderForYaml(written: Steps, run: Fields, warnings: TranslationWarning
 function renderForWorkflow(written: Steps, run: Fields): Rendered {
   const { show, isFull } = specValuesWithinBudget();
   const withArguments = renderWith({ ...written, root: collapseWideGroups(written.root, 'Sayable') }, run, show);
-  if (withArguments.ok && !isFull() && stringifyJson(withArguments.value.spec).length <= limits.shownSpecBytes) return withArguments;
+  if (withArguments.ok && !isFull() && stringifyJson(withArguments.value.spec).length <= limits.shownSpecBytes)
+    return withArguments;
   return renderWith({ ...written, root: collapseWideGroups(written.root, 'All') }, run, undefined);
 }
 

@@ -9,9 +9,23 @@ import { readCompositeLimits } from './read-limits.ts';
 import { mergedOptions } from './message-options.ts';
 import { stepTask } from './step-task.ts';
 import { translateMap } from './translate-map.ts';
-import { noHandlers, nothingInherited, translateTaskSignature, type Inherited, type SignatureScope, type TranslationContext } from './translate-task.ts';
+import {
+  noHandlers,
+  nothingInherited,
+  translateTaskSignature,
+  type Inherited,
+  type SignatureScope,
+  type TranslationContext,
+} from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { isNonNull, noRawFields, readSignature, signaturesIn, type RawFields, type WireSignature } from './wire-signature.ts';
+import {
+  isNonNull,
+  noRawFields,
+  readSignature,
+  signaturesIn,
+  type RawFields,
+  type WireSignature,
+} from './wire-signature.ts';
 
 type Translate = (sig: WireSignature, scope: SignatureScope) => Element;
 
@@ -76,7 +90,10 @@ function inheritedByMembers({ args, kwargs, options, immutable }: WireSignature,
     args: immutable ? args : [...inherited.args, ...args],
     kwargs: new Map([...(kwargs.get('kwargs')?.fields() ?? []), ...inherited.kwargs]),
     options: mergedOptions(without(options, uninheritedOptions), inherited.options),
-    ofLast: new Map([...inherited.ofLast, ...[...options].filter(([name, option]) => resultOptions.includes(name) && !option.isNull)]),
+    ofLast: new Map([
+      ...inherited.ofLast,
+      ...[...options].filter(([name, option]) => resultOptions.includes(name) && !option.isNull),
+    ]),
   };
 }
 
@@ -158,7 +175,10 @@ function translateChord(sig: WireSignature, scope: SignatureScope): Element {
 }
 
 /** The header is a list, or a group with options of its own. */
-function headerOf(value: JsonPart | undefined): { readonly members: JsonPart | undefined; readonly options: RawFields } {
+function headerOf(value: JsonPart | undefined): {
+  readonly members: JsonPart | undefined;
+  readonly options: RawFields;
+} {
   if (value?.fields()?.get('task')?.string !== 'celery.group') return { members: value, options: noRawFields };
   const { kwargs, options } = readSignature(value, 'header');
   return { members: kwargs.get('tasks'), options };
@@ -174,7 +194,12 @@ function translateParallelMap(sig: WireSignature, scope: SignatureScope): Elemen
   const list = sig.kwargs.get('it') ?? args[0];
   const items = list?.items()?.map(({ text }) => text);
   if (list !== undefined && items === undefined) throw new Untranslatable(`${path}.it`, 'is no list');
-  const each = translateElement(sig.kwargs.get('each'), { ...nothingInherited, options, path: `${path}.each`, reading });
+  const each = translateElement(sig.kwargs.get('each'), {
+    ...nothingInherited,
+    options,
+    path: `${path}.each`,
+    reading,
+  });
   if (isNonNull(sig.options.get('task_id')) || tasksIn(each).some(({ sent }) => sent?.id !== undefined))
     throw new Untranslatable(path, 'is a map with a task id, which all of its items would share; remove the id');
   const over = items === undefined ? ({ from: 'Input' } as const) : ({ from: 'List', items } as const);

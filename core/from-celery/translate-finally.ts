@@ -8,7 +8,10 @@ import { Untranslatable } from './untranslatable.ts';
 import { signaturesIn } from './wire-signature.ts';
 
 /** Each signature must be a single task without handlers, a name or an id. Throws `Untranslatable`. */
-export function translateFinally(signatures: JsonPart | undefined, reading: TranslationContext): readonly TaskElement[] {
+export function translateFinally(
+  signatures: JsonPart | undefined,
+  reading: TranslationContext,
+): readonly TaskElement[] {
   return signaturesIn(signatures).map((each, at) => {
     const path = `finally[${at}]`;
     const task = translateElement(each, { ...nothingInherited, path, reading });

@@ -18,7 +18,13 @@ export function translateMap(sig: WireSignature, scope: SignatureScope): Element
   const { task } = readSignature(sig.kwargs.get('task'), `${path}.task`);
   // The options of the map itself say how its message is sent. Those of the task have no effect in Celery.
   const call = { task, args: [], kwargs: noRawFields, options: sig.options, immutable: false };
-  const each = translateTaskSignature(call, { ...nothingInherited, options: scope.options, ofLast: scope.ofLast, path, reading });
+  const each = translateTaskSignature(call, {
+    ...nothingInherited,
+    options: scope.options,
+    ofLast: scope.ofLast,
+    path,
+    reading,
+  });
   const unpack = sig.task !== 'celery.map';
   if (sig.task !== 'celery.chunks') return mapOf(each, texts, unpack);
   const size = Math.max(1, Math.trunc(numberOf(parseLosslessJson(sig.kwargs.get('n')?.text ?? '1')) ?? 1));

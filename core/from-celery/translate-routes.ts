@@ -81,7 +81,11 @@ function firstWorkerSettings(replies: readonly (readonly [string, Fields])[], wa
   return settings;
 }
 
-function routeOf({ pattern, options }: RouteEntry, app: AppQueues, warnings: TranslationWarnings): readonly CeleryRoute[] {
+function routeOf(
+  { pattern, options }: RouteEntry,
+  app: AppQueues,
+  warnings: TranslationWarnings,
+): readonly CeleryRoute[] {
   const route = `the route of ${excerpt(pattern)}`;
   const found = destinationOf(options, app);
   if (!found.ok) {
@@ -103,14 +107,20 @@ function routeOf({ pattern, options }: RouteEntry, app: AppQueues, warnings: Tra
 }
 
 /** Warns about the routes that only Python can evaluate, and returns the queues that they name. */
-function queuesOfUnsupportedRoutes({ functions, expressions }: CeleryRoutes, warnings: TranslationWarnings): readonly string[] {
+function queuesOfUnsupportedRoutes(
+  { functions, expressions }: CeleryRoutes,
+  warnings: TranslationWarnings,
+): readonly string[] {
   for (const router of functions)
     warnings.add(
       `router ${router}`,
       `task_routes has ${excerpt(router)}, which only Celery can ask, so its queues may be missing; ${useInitAdvice}`,
     );
   for (const { pattern } of expressions)
-    warnings.add(`pattern ${pattern}`, `the route ${excerpt(pattern)} is no name and no glob with * or ?; ${useInitAdvice}`);
+    warnings.add(
+      `pattern ${pattern}`,
+      `the route ${excerpt(pattern)} is no name and no glob with * or ?; ${useInitAdvice}`,
+    );
   return expressions
     .flatMap(({ options }) => queueNameIn(options['queue']) ?? [])
     .filter((name) => name !== hiddenValue);

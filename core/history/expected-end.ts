@@ -67,7 +67,11 @@ export function comparablePastTimes({ evaluation }: RunView, past: readonly Past
  * Returns the milestone that ended last. `ends` memoizes the end times of milestones and is updated in place, because
  * they are expensive to compute for a wide map.
  */
-export function lastMilestoneOf(view: RunView, times: TaskTimes, ends = new Map<number, number>()): ReachedMilestone | undefined {
+export function lastMilestoneOf(
+  view: RunView,
+  times: TaskTimes,
+  ends = new Map<number, number>(),
+): ReachedMilestone | undefined {
   let last: ReachedMilestone | undefined;
   for (const step of milestonesOf(view.plan)) {
     if (!isOver(view.evaluation.states[step] ?? 'Waiting')) continue;

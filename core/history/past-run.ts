@@ -36,7 +36,13 @@ export interface PastDetails {
 }
 
 /** Size limits of a record. `names` applies to the names of tasks and to those of queues. */
-const recordLimits = { names: 50, labels: 20, failures: 20, messageCharacters: 512, specCharacters: 32 * 1024 } as const;
+const recordLimits = {
+  names: 50,
+  labels: 20,
+  failures: 20,
+  messageCharacters: 512,
+  specCharacters: 32 * 1024,
+} as const;
 
 /** The spec of a run with more steps is too long to store, so it is not even serialized. */
 const maxStepsOfStoredSpec = 2_000;
@@ -57,7 +63,12 @@ export function pastSummary({ workflow, status, view, queueOf }: EndedRun): Past
   const [{ message } = { message: '' }] = conditions;
   const { tasks, queues } = tasksAndQueuesOf(view, queueOf);
   return {
-    ...{ uid: runUidOf(workflow), workflow: name, state, message: truncateText(message, recordLimits.messageCharacters) },
+    ...{
+      uid: runUidOf(workflow),
+      workflow: name,
+      state,
+      message: truncateText(message, recordLimits.messageCharacters),
+    },
     ...defined({ startedAt, duration, run: status.run === run48Of(runUidOf(workflow)) ? undefined : status.run }),
     ...{ finishedAt, total, done, failed, tasks, queues },
     labels: Object.fromEntries(Object.entries(labels).slice(0, recordLimits.labels)),
@@ -84,13 +95,17 @@ export function pastDetails({ workflow: { spec }, status, view, times }: EndedRu
  * Collects the task names of a run and the queues that they were sent to. Among tasks that are routed alike, only the
  * first is looked up.
  */
-function tasksAndQueuesOf({ plan, state }: RunView, queueOf: EndedRun['queueOf']): Pick<PastSummary, 'tasks' | 'queues'> {
+function tasksAndQueuesOf(
+  { plan, state }: RunView,
+  queueOf: EndedRun['queueOf'],
+): Pick<PastSummary, 'tasks' | 'queues'> {
   const [tasks, queues] = [new Set<string>(), new Set<string>()];
   const firsts = routingRepresentativesOf(plan);
   for (const step of plan.steps) {
     if (step.kind !== 'Task' || firsts[step.index] !== step.index) continue;
     tasks.add(step.task);
-    const member = step.map === -1 ? 0 : mapInstancesOf(plan, state.maps, step.map).find(({ count }) => count > 0)?.first;
+    const member =
+      step.map === -1 ? 0 : mapInstancesOf(plan, state.maps, step.map).find(({ count }) => count > 0)?.first;
     const queue = member === undefined ? undefined : queueOf(slotOf(plan, state.maps, step.index, member));
     if (queue !== undefined) queues.add(queue);
   }

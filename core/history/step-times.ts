@@ -59,7 +59,10 @@ export function stepTimesOf(view: RunView, times: TaskTimes): RunStepTimes {
   for (const [step, dueTimes] of dueTimesInMaps(view, times)) {
     const first = dueTimes.reduce((earliest, due) => Math.min(earliest, due));
     const after = secondsOf(Math.max(0, first - times.dueAt(outermostOf(plan, step), 0)));
-    found.set(keys[step.index] ?? step.index, { after, tasks: dueTimes.filter((due) => due < first + burstTicks).length });
+    found.set(keys[step.index] ?? step.index, {
+      after,
+      tasks: dueTimes.filter((due) => due < first + burstTicks).length,
+    });
   }
   return Object.fromEntries([...found].slice(0, 2 * maxTimedSteps));
 }

@@ -32,7 +32,9 @@ export const logRetentionHint =
  */
 export function describeMissingLog(otherLogs: number): string {
   if (otherLogs === 0) return `no log of this attempt is kept. ${logRetentionHint}`;
-  return otherLogs === 1 ? 'the log above is that of another attempt' : 'the logs above are those of its other attempts';
+  return otherLogs === 1
+    ? 'the log above is that of another attempt'
+    : 'the logs above are those of its other attempts';
 }
 
 /**

@@ -23,7 +23,10 @@ export interface LogLinkContext {
 }
 
 /** The pool of an attempt. Its pods are named `<pool>-<template>-<pod>`. */
-export function poolOfAttempt<Pool extends LoggingPool>(pools: readonly Pool[], { pool, pod }: LogLinkContext): Pool | undefined {
+export function poolOfAttempt<Pool extends LoggingPool>(
+  pools: readonly Pool[],
+  { pool, pod }: LogLinkContext,
+): Pool | undefined {
   const name = pool ?? pod?.replace(/(?:-[a-z0-9]+)?-[a-z0-9]+$/, '');
   return pools.find(({ metadata }) => metadata.name === name);
 }

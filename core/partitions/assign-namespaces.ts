@@ -29,10 +29,16 @@ export function mergeNamespaceGroups(groups: readonly (readonly string[])[]): Na
  * Assigns each of these namespaces that has no owner to the least loaded operator, and reunites groups that are split.
  * Returns the same object if nothing changes.
  */
-export function assignNamespaces(partitions: Partitions, namespaces: Iterable<string>, demand: NamespaceDemand): Partitions {
+export function assignNamespaces(
+  partitions: Partitions,
+  namespaces: Iterable<string>,
+  demand: NamespaceDemand,
+): Partitions {
   const isSettled = (namespace: string): boolean =>
     partitions.owners.has(namespace) &&
-    demand.groupOf(namespace).every((each) => eventualOwnerOf(partitions, each) === eventualOwnerOf(partitions, namespace));
+    demand
+      .groupOf(namespace)
+      .every((each) => eventualOwnerOf(partitions, each) === eventualOwnerOf(partitions, namespace));
   const unsettled = [...namespaces].filter((namespace) => !isSettled(namespace));
   if (unsettled.length === 0 || partitions.operators.length === 0) return partitions;
   return withGroups(partitions, unitsOf(unsettled, demand).toReversed(), loadsOf(partitions, demand));
@@ -56,7 +62,11 @@ function withGroups(partitions: Partitions, units: readonly Unit[], loads: Map<s
  * Removes operators that have stopped or are unresponsive. Their namespaces go to the others, and no other namespace
  * moves.
  */
-export function withoutOperators(partitions: Partitions, removed: readonly string[], demand: NamespaceDemand): Partitions {
+export function withoutOperators(
+  partitions: Partitions,
+  removed: readonly string[],
+  demand: NamespaceDemand,
+): Partitions {
   if (removed.length === 0) return partitions;
   const operators = partitions.operators.filter((operator) => !removed.includes(operator));
   const moves = new Map([...partitions.moves].filter(([, destination]) => !removed.includes(destination)));

@@ -27,7 +27,8 @@ export function parsePartitions(text: string): Partitions {
   for (const { operator, words } of lines) {
     for (const [namespace = '', destination] of words.map((word) => word.split('>'))) {
       owners.set(namespace, operator);
-      if (destination !== undefined && [noOperator, ...operators].includes(destination)) moves.set(namespace, destination);
+      if (destination !== undefined && [noOperator, ...operators].includes(destination))
+        moves.set(namespace, destination);
     }
   }
   return { operators, owners, moves };

@@ -29,7 +29,9 @@ export function eventualOwnerOf({ owners, moves }: Partitions, namespace: string
 }
 
 export function withOperator(partitions: Partitions, operator: string): Partitions {
-  return partitions.operators.includes(operator) ? partitions : { ...partitions, operators: [...partitions.operators, operator] };
+  return partitions.operators.includes(operator)
+    ? partitions
+    : { ...partitions, operators: [...partitions.operators, operator] };
 }
 
 /** Requests that the owners of these namespaces release them to `destination`. */

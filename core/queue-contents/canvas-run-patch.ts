@@ -20,7 +20,8 @@ export function actionOfPatch(patch: unknown, run: CanvasRun): Result<CanvasRunA
   const { promote, cancel, retryFailed, ...inSpec } = fieldsOf(spec);
   const [other] = [...pathsOf('spec.', inSpec), ...pathsOf('metadata.', inMetadata), ...pathsOf('', others)];
   const promoteCommand = `kubectl arpeggio promote ${name} -n ${namespace}`;
-  if (other !== undefined) return fail(`${other} cannot change while ${name} has no Workflow; ${promoteCommand} creates it`);
+  if (other !== undefined)
+    return fail(`${other} cannot change while ${name} has no Workflow; ${promoteCommand} creates it`);
   const invalid = Object.entries({ promote, cancel }).find(([, value]) => typeof (value ?? false) !== 'boolean');
   if (invalid !== undefined) return fail(`spec.${invalid[0]} is ${JSON.stringify(invalid[1])}; give true or false`);
   const action = cancelOrRetryOf({ cancel, retryFailed }, run);

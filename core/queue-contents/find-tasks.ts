@@ -73,7 +73,9 @@ function matchesSelector(
   if (wanted.length === 0) return true;
   // Checks the state first, so that most tasks of a large run are rejected before their name is built.
   const [byState, others] = [wanted.filter(isOnState), wanted.filter((each) => !isOnState(each))];
-  return isSelected({ state }, byState) && (others.length === 0 || isSelected(selectableFieldsOf(run, slot, state), others));
+  return (
+    isSelected({ state }, byState) && (others.length === 0 || isSelected(selectableFieldsOf(run, slot, state), others))
+  );
 }
 
 /** The labels and fields by which tasks are selected. */

@@ -57,7 +57,8 @@ function parseTruncatedLetter(head: string, tail: string): ParsedDeadLetter {
   const fields = parseObjectOrUndefined(`${head.slice(0, Math.max(0, head.search(/,\s*"text":/)))}}`) ?? {};
   const { reason, message, at } = fields;
   const afterBody = tail.indexOf('\\"');
-  const messageTail = afterBody === -1 ? undefined : parseObjectOrUndefined(`{"text":"${tail.slice(afterBody)}`)?.['text'];
+  const messageTail =
+    afterBody === -1 ? undefined : parseObjectOrUndefined(`{"text":"${tail.slice(afterBody)}`)?.['text'];
   return {
     reason: stringOf(reason) ?? unreadable.reason,
     message: stringOf(message) ?? '',

@@ -43,7 +43,8 @@ export function canvasRunSelectionOf(
   fields: readonly Requirement[],
 ): Result<CanvasRunSelection, string> {
   const unknown = fields.find(({ key }) => !selectableFields.includes(key));
-  if (unknown !== undefined) return fail(`there is no field ${unknown.key} to select by: ${selectableFields.join(', ')}`);
+  if (unknown !== undefined)
+    return fail(`there is no field ${unknown.key} to select by: ${selectableFields.join(', ')}`);
   const ends = fields.filter(({ key }) => key === 'ended');
   const invalid = ends.flatMap(({ values }) => values).find((value) => value !== 'true' && value !== 'false');
   if (invalid !== undefined) return fail(`ended is "${invalid}"; give true or false`);
@@ -73,7 +74,8 @@ export function canvasRunSelectionOf(
 
 function matchesRequirement(run: CanvasRun, requirement: Requirement): boolean {
   const { key, operator, values } = requirement;
-  if (key === 'text') return values.some((word) => searchTextOf(run).includes(word.toLowerCase())) === (operator === 'In');
+  if (key === 'text')
+    return values.some((word) => searchTextOf(run).includes(word.toLowerCase())) === (operator === 'In');
   const { metadata, queue, status: { state = 'Pending', finishedAt } = {} } = run;
   const names = { 'metadata.name': metadata.name, 'metadata.namespace': metadata.namespace };
   return isSelected({ ...names, queue, state, ended: String(finishedAt !== undefined) }, [requirement]);

@@ -17,7 +17,17 @@ export interface PastSelection {
 }
 
 const timeFields: ReadonlySet<string> = new Set(['since', 'until']);
-const selectableFields = ['workflow', 'state', 'task', 'queue', 'text', 'since', 'until', 'metadata.name', 'metadata.namespace'];
+const selectableFields = [
+  'workflow',
+  'state',
+  'task',
+  'queue',
+  'text',
+  'since',
+  'until',
+  'metadata.name',
+  'metadata.namespace',
+];
 
 /** Builds the filter from the selectors of a list request. Fails with a message for the user. */
 export function pastSelectionOf(
@@ -26,7 +36,8 @@ export function pastSelectionOf(
   nowMs: number,
 ): Result<PastSelection, string> {
   const unknown = fields.find(({ key }) => !selectableFields.includes(key));
-  if (unknown !== undefined) return fail(`there is no field ${unknown.key} to select by: ${selectableFields.join(', ')}`);
+  if (unknown !== undefined)
+    return fail(`there is no field ${unknown.key} to select by: ${selectableFields.join(', ')}`);
   const [since, until] = ['since', 'until'].map((key) => parseTime(fields, key, nowMs));
   if (Number.isNaN(since) || Number.isNaN(until))
     return fail('since and until take a time or how long ago it was: since=24h, until=2027-01-31T08:00:00Z');
@@ -67,7 +78,8 @@ function searchTextOf({ workflow, state, message, tasks, queues, metadata }: Pas
 function matchesRequirement(run: PastWorkflow, requirement: Requirement): boolean {
   const { key, operator, values } = requirement;
   if (timeFields.has(key)) return true;
-  if (key === 'text') return values.some((word) => searchTextOf(run).includes(word.toLowerCase())) === (operator === 'In');
+  if (key === 'text')
+    return values.some((word) => searchTextOf(run).includes(word.toLowerCase())) === (operator === 'In');
   if (key === 'task' || key === 'queue') {
     const names = key === 'task' ? run.tasks : run.queues;
     return names.some((name) => values.includes(name)) === (operator === 'In');

@@ -23,7 +23,12 @@ export interface WaitingEntry {
 
 type OwningQueue = QueueWithRate & { readonly metadata: { readonly namespace: string; readonly name: string } };
 
-export function showQueuedTask(waiting: WaitingEntry, taskQueue: OwningQueue, options: ArgumentDisplayOptions, nowMs: number): QueuedTask {
+export function showQueuedTask(
+  waiting: WaitingEntry,
+  taskQueue: OwningQueue,
+  options: ArgumentDisplayOptions,
+  nowMs: number,
+): QueuedTask {
   const { entry, position, isScheduled, ahead, parked } = waiting;
   const { namespace, name: queue } = taskQueue.metadata;
   const { task, id, args, kwargs, eta, expires, workflowUid } = messageFactsOf(messageOfEntry(entry), options);

@@ -5,7 +5,6 @@ import { workerOptions } from '../celery/settings/worker-options.ts';
 import { celeryBeatSchema } from './celery-beat.ts';
 import { maxMemory, maxTasks } from './child-limits.ts';
 
-
 /**
  * One CEL rule for each `celery worker` option that `args` must not contain. A short option may have its value
  * attached, as in `-c4`.

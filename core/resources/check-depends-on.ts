@@ -37,7 +37,9 @@ export function checkDependsOn(members: readonly Sibling[], walk: SpecWalk): voi
   const cycle = order.error.flatMap((at) => members[at] ?? []);
   const names = cycle.map(({ fields }) => String(fields['name']).slice(0, 63));
   const shown =
-    names.length <= maxListedCycleMembers ? names : [...names.slice(0, maxListedCycleMembers), `${names.length - maxListedCycleMembers} more`];
+    names.length <= maxListedCycleMembers
+      ? names
+      : [...names.slice(0, maxListedCycleMembers), `${names.length - maxListedCycleMembers} more`];
   addProblem(
     walk,
     `${cycle[0]?.path}.dependsOn`,

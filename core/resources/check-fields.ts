@@ -66,8 +66,14 @@ export function checkTask(fields: Fields, path: string, { walk, spot }: CheckCon
   for (const key of ['args', 'kwargs']) collectResultReferences(fields[key], `${path}.${key}`, { walk, spot });
 }
 
-function checkLeaf(key: string, value: unknown, { path, walk }: { readonly path: string; readonly walk: SpecWalk }): void {
-  const [issue] = leafSchemas[key]?.safeParse(rawNumberToNaN(key in nestedFields ? withoutEmptyKeys(value) : value)).error?.issues ?? [];
+function checkLeaf(
+  key: string,
+  value: unknown,
+  { path, walk }: { readonly path: string; readonly walk: SpecWalk },
+): void {
+  const [issue] =
+    leafSchemas[key]?.safeParse(rawNumberToNaN(key in nestedFields ? withoutEmptyKeys(value) : value)).error?.issues ??
+    [];
   if (issue === undefined) return;
   // Keys inside arguments are the user's data, which messages must not repeat.
   const within = key === 'kwargs' ? [] : issue.path;
@@ -77,7 +83,11 @@ function checkLeaf(key: string, value: unknown, { path, walk }: { readonly path:
     return;
   }
   const [unknown = ''] = issue.keys;
-  addProblem(walk, `${path}.${key}.${unknown.slice(0, 64)}`, unknownField(unknown, Object.keys(nestedFields[key] ?? {})));
+  addProblem(
+    walk,
+    `${path}.${key}.${unknown.slice(0, 64)}`,
+    unknownField(unknown, Object.keys(nestedFields[key] ?? {})),
+  );
 }
 
 /**
@@ -95,7 +105,11 @@ function checkTimes(fields: Fields, path: string, walk: SpecWalk): void {
     addProblem(walk, path, 'has countdown and eta side by side; give one of them');
   const [hardMs, softMs] = [msOf(timeLimit), msOf(softTimeLimit)];
   if (hardMs !== undefined && softMs !== undefined && softMs >= hardMs)
-    addProblem(walk, `${path}.softTimeLimit`, 'is not below timeLimit; the task would be killed before it is told to end');
+    addProblem(
+      walk,
+      `${path}.softTimeLimit`,
+      'is not below timeLimit; the task would be killed before it is told to end',
+    );
   checkEmptyKeys(retry, `${path}.retry`, walk);
   const policy = withoutEmptyKeys(retry ?? {}) as Fields;
   checkBackoff(policy, `${path}.retry.backoff`, walk);
@@ -106,7 +120,8 @@ function checkTimes(fields: Fields, path: string, walk: SpecWalk): void {
 function checkEmptyKeys(retry: unknown, path: string, walk: SpecWalk): void {
   const known = Object.keys(retrySchema.shape);
   for (const [key, value] of Object.entries(retry ?? {}))
-    if (value === null && !known.includes(key)) addProblem(walk, `${path}.${key.slice(0, 64)}`, unknownField(key, known));
+    if (value === null && !known.includes(key))
+      addProblem(walk, `${path}.${key.slice(0, 64)}`, unknownField(key, known));
 }
 
 function checkRetryWhen({ when }: Fields, path: string, walk: SpecWalk): void {

@@ -18,7 +18,8 @@ export function checkReferences(walk: SpecWalk): void {
 function problemOf({ name, spot }: Reference, { names }: SpecWalk): string | undefined {
   const shown = JSON.stringify(name.slice(0, 63));
   const step = names.get(name);
-  if (step === undefined) return `speaks of ${shown}, but no element has that name; ${suggestFix(name, [...names.keys()])}`;
+  if (step === undefined)
+    return `speaks of ${shown}, but no element has that name; ${suggestFix(name, [...names.keys()])}`;
   switch (relationOf(step.spot, spot)) {
     case 'Before':
       return undefined;

@@ -3,7 +3,6 @@
 import type { ValidationRule } from './crd/open-api-schema.ts';
 import { elementKinds } from './element.ts';
 
-
 const count = (keys: readonly string[]): string => keys.map((key) => `(has(self.${key}) ? 1 : 0)`).join(' + ');
 const any = (keys: readonly string[]): string => keys.map((key) => `has(self.${key})`).join(' || ');
 

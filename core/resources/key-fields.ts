@@ -93,10 +93,14 @@ export const uniqueSchema = z
           .describe(
             'First, the default: a new call is merged into an equal one that waits or runs. Last: it replaces one that waits, and runs after one that runs.',
           ),
-        debounce: positiveDuration().exactOptional().describe('A call waits until no equal one has come for this long.'),
+        debounce: positiveDuration()
+          .exactOptional()
+          .describe('A call waits until no equal one has come for this long.'),
         maxDelay: positiveDuration()
           .exactOptional()
-          .describe(`How long debounce may hold a call back in all. The default is ${DEFAULT_MAX_DELAY_FACTOR} times debounce.`),
+          .describe(
+            `How long debounce may hold a call back in all. The default is ${DEFAULT_MAX_DELAY_FACTOR} times debounce.`,
+          ),
       })
       .meta({
         'x-kubernetes-validations': [

@@ -60,7 +60,8 @@ function uniqueRuleOf(entry: z.output<typeof uniqueSchema>[number]): UniqueRule 
     ...keyFieldsOf(key),
     keepsLast: flag(keep === 'Last'),
     debounceMs,
-    maxDelayMs: debounceMs === undefined ? undefined : (parseDurationMs(maxDelay) ?? DEFAULT_MAX_DELAY_FACTOR * debounceMs),
+    maxDelayMs:
+      debounceMs === undefined ? undefined : (parseDurationMs(maxDelay) ?? DEFAULT_MAX_DELAY_FACTOR * debounceMs),
     ignoreHeaders: ignored.length > 0 ? ignored : undefined,
     includeScheduled: flag(includeScheduled),
   });

@@ -14,7 +14,8 @@ const open = '[\\[{]';
 const close = '[\\]}]';
 const part = '[^\\[\\]{}"]|"[^"]*"';
 /** Matches a complete pair of brackets, with others nested inside it up to `depth`. */
-const balancedBrackets = (depth: number): string => `${open}(${part}${depth === 0 ? '' : `|${balancedBrackets(depth - 1)}`})*${close}`;
+const balancedBrackets = (depth: number): string =>
+  `${open}(${part}${depth === 0 ? '' : `|${balancedBrackets(depth - 1)}`})*${close}`;
 
 /** Matches a key with the value null inside the arguments of tasks. The JSON must not contain escaped quotes. */
 const nullWithin = (keys: string): string => `"(${keys})":${open}(${part}|${balancedBrackets(2)}|${open})*:null`;

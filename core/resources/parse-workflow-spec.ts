@@ -24,7 +24,16 @@ import { checkTemplateCopy } from './templates/check-template-copy.ts';
 import { signatureSchema } from './signature.ts';
 import { withoutEmptyKeys } from './empty-keys.ts';
 import type { SpecProblem } from './spec-problem.ts';
-import { asFields, asList, checkKeys, hasMaxProblems, addProblem, startSpecWalk, type Fields, type SpecWalk } from './spec-walk.ts';
+import {
+  asFields,
+  asList,
+  checkKeys,
+  hasMaxProblems,
+  addProblem,
+  startSpecWalk,
+  type Fields,
+  type SpecWalk,
+} from './spec-walk.ts';
 import { handlerOrder, runPosition, childPosition, type TreePosition } from './tree-position.ts';
 import { runFields, type WorkflowSpec } from './workflow.ts';
 
@@ -175,7 +184,8 @@ function checkChord(value: unknown, path: string, context: ElementContext): void
   const { header, body } = fields;
   if (header !== undefined) checkElements(header, `${path}.header`, { ...context, max: maxGroupSize, inOrder: false });
   const inner = body === undefined ? undefined : asFields(body, `${path}.body`, walk);
-  if (inner !== undefined) checkElement(inner, `${path}.body`, { ...context, spot: childPosition(spot, 1), hasInput: true });
+  if (inner !== undefined)
+    checkElement(inner, `${path}.body`, { ...context, spot: childPosition(spot, 1), hasInput: true });
 }
 
 function checkMapElement(value: unknown, path: string, context: ElementContext): void {
@@ -240,7 +250,10 @@ function checkHandlers(value: unknown, path: string, context: ElementContext): v
   for (const [index, item] of asList(value, path, { walk, max: maxHandlers }).entries()) {
     const fields = asFields(item, `${path}[${index}]`, walk);
     // A handler does not count as a nesting level, so that an element on the last level may have handlers.
-    const spot = { ...childPosition(context.spot, handlerOrder), depth: context.spot.depth + Number(context.isInHandler) };
+    const spot = {
+      ...childPosition(context.spot, handlerOrder),
+      depth: context.spot.depth + Number(context.isInHandler),
+    };
     if (fields !== undefined) checkElement(fields, `${path}[${index}]`, { ...context, spot, isInHandler: true });
   }
 }

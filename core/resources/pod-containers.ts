@@ -5,7 +5,6 @@ import { objectName, quantity } from './scalar-schemas.ts';
 import { environmentSourcesSchema } from './pod-volumes.ts';
 import { fieldReferenceSchema } from './pod-volume-sources.ts';
 
-
 const quantities = () => z.record(z.string().min(1).max(317), quantity()).meta({ maxProperties: 32 });
 
 const resourcesSchema = z.strictObject({

@@ -3,7 +3,6 @@
 import { z } from 'zod';
 import { objectName } from './scalar-schemas.ts';
 
-
 export const labelKey = () => z.string().min(1).max(317);
 export const labelValue = () => z.string().max(63);
 

@@ -2,7 +2,6 @@
 // would give access to the node, such as `hostPort`, are left out.
 import { z } from 'zod';
 
-
 /** The port on which a TypeScript worker serves the kubelet's probes. */
 export const healthPort = { name: 'health', containerPort: 8080 } as const;
 

@@ -8,7 +8,6 @@ import { labelKey, labelValue, placementSettings } from './pod-placement.ts';
 import { livenessProbeSchema, portsSchema } from './pod-ports-and-probe.ts';
 import { environmentSourcesSchema, volumesSchema } from './pod-volumes.ts';
 
-
 const acceleratorSchema = z.strictObject({
   resource: z
     .string()

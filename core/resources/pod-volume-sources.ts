@@ -3,7 +3,6 @@
 import { z } from 'zod';
 import { objectName, quantity } from './scalar-schemas.ts';
 
-
 const filesSchema = z
   .array(
     z.strictObject({

@@ -4,7 +4,6 @@ import { z } from 'zod';
 import { objectName } from './scalar-schemas.ts';
 import { optional, volumeSources as sources } from './pod-volume-sources.ts';
 
-
 const sourceNames = Object.keys(sources);
 
 const volumeSchema = z

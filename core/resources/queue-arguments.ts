@@ -35,7 +35,10 @@ const knownArguments = z.object({
     .describe(
       'If true, only one worker at a time gets messages. With perKey or unique, that does not hold among Celery workers.',
     ),
-  'x-queue-type': name().refine(alwaysInvalid, useFieldMessage('queueType')).exactOptional().describe('Refused: write queueType.'),
+  'x-queue-type': name()
+    .refine(alwaysInvalid, useFieldMessage('queueType'))
+    .exactOptional()
+    .describe('Refused: write queueType.'),
   'x-max-priority': z
     .int()
     .refine(alwaysInvalid, useFieldMessage('maxPriority'))

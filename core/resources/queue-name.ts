@@ -20,6 +20,13 @@ export const queueName = () =>
     .string()
     .min(1)
     .max(200)
-    .regex(namePattern, 'is no name of a queue: it may not hold any of , * ? $ " \\, blanks at its ends, or - at the front')
+    .regex(
+      namePattern,
+      'is no name of a queue: it may not hold any of , * ? $ " \\, blanks at its ends, or - at the front',
+    )
     .refine((name) => !reservedPrefix.test(name), reservedPrefixMessage)
-    .meta({ 'x-kubernetes-validations': [{ rule: `!self.matches('${reservedPrefix.source}')`, message: reservedPrefixMessage }] });
+    .meta({
+      'x-kubernetes-validations': [
+        { rule: `!self.matches('${reservedPrefix.source}')`, message: reservedPrefixMessage },
+      ],
+    });

@@ -26,7 +26,9 @@ export const retrySchema = z.strictObject(
     backoff: limitedDuration()
       .exactOptional()
       .describe('The wait before the first retry. It doubles for each further retry. The default is 1s.'),
-    maxBackoff: positiveDuration().exactOptional().describe('The longest wait between two attempts. The default is 10m.'),
+    maxBackoff: positiveDuration()
+      .exactOptional()
+      .describe('The longest wait between two attempts. The default is 10m.'),
     jitter: z
       .boolean('must be true or false')
       .exactOptional()

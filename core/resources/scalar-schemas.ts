@@ -4,7 +4,6 @@ import { z } from 'zod';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 
-
 const text = (typeError = 'must be text') => z.string(typeError);
 
 const elementNamePattern = /^[A-Za-z_][A-Za-z0-9_]*$/;

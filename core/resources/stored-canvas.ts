@@ -5,7 +5,6 @@ import { z } from 'zod';
 import { isPythonJson } from '#core/base/python-json.ts';
 import { mapFailuresSchema, maxFailuresSchema } from './max-failures.ts';
 
-
 const json = z.string().refine(isPythonJson);
 const jsonFrom = (bracket: string) => json.refine((text) => text.startsWith(bracket));
 const headers = z.record(z.string(), json).optional();
@@ -36,7 +35,13 @@ const taskFields = {
   kwargs: jsonFrom('{'),
   immutable: z.boolean(),
   queue: z.string().optional(),
-  ...{ priority: optionalInteger, countdownMs: optionalInteger, etaMs: optionalInteger, timeLimitMs: optionalInteger, softTimeLimitMs: optionalInteger },
+  ...{
+    priority: optionalInteger,
+    countdownMs: optionalInteger,
+    etaMs: optionalInteger,
+    timeLimitMs: optionalInteger,
+    softTimeLimitMs: optionalInteger,
+  },
   cache: z.strictObject({ ttlMs: z.int(), version: z.string(), sameImage: z.literal(true).optional() }).optional(),
   retry: z
     .strictObject({
@@ -69,7 +74,13 @@ const element: z.ZodType = z.lazy(() =>
   z.discriminatedUnion('kind', [
     z.strictObject({ ...commonFields(), ...taskFields }),
     z.strictObject({ ...commonFields(), kind: z.enum(['Chain', 'Group']), members: z.array(element), maxFailures }),
-    z.strictObject({ ...commonFields(), kind: z.literal('Chord'), header: z.array(element), body: element, maxFailures }),
+    z.strictObject({
+      ...commonFields(),
+      kind: z.literal('Chord'),
+      header: z.array(element),
+      body: element,
+      maxFailures,
+    }),
     z.strictObject({
       ...commonFields(),
       kind: z.literal('Map'),
@@ -80,7 +91,12 @@ const element: z.ZodType = z.lazy(() =>
         z.strictObject({ from: z.literal('Range'), start: z.literal(0), stop: z.int().min(0), step: z.literal(1) }),
       ]),
       unpack: z.boolean(),
-      ...{ chunk: optionalInteger, batch: optionalInteger, maxParallel: optionalInteger, maxFailures: mapFailuresSchema() },
+      ...{
+        chunk: optionalInteger,
+        batch: optionalInteger,
+        maxParallel: optionalInteger,
+        maxFailures: mapFailuresSchema(),
+      },
       isFolded: z.literal(true).optional(),
     }),
   ]),
@@ -91,6 +107,8 @@ const emptyList = z.array(z.never());
 export const storedCanvasSchema = z.strictObject({
   format: z.int().min(1),
   root: element,
-  finally: z.array(z.strictObject({ ...commonFields(), ...taskFields, link: emptyList, linkError: emptyList })).optional(),
+  finally: z
+    .array(z.strictObject({ ...commonFields(), ...taskFields, link: emptyList, linkError: emptyList }))
+    .optional(),
   sent: z.strictObject({ id, ...origin, headers, asCelery: z.literal(true).optional() }),
 });

@@ -5,7 +5,6 @@ import { limits } from '#core/base/limits.ts';
 import { count, timestamp } from './scalar-schemas.ts';
 import { taskLocationFields } from './task-location-fields.ts';
 
-
 export const stateNameSchema = () =>
   z
     .string()
@@ -24,7 +23,8 @@ export const itemPath = () =>
     .exactOptional()
     .describe('Inside a map within a map: the index of the item in each of these maps, the outermost first.');
 const taskNameField = () => z.string().max(255);
-const elementNameField = () => z.string().max(63).exactOptional().describe('The name that the element was given in spec.');
+const elementNameField = () =>
+  z.string().max(63).exactOptional().describe('The name that the element was given in spec.');
 
 export const stepStatusSchema = z.strictObject({
   id: count().describe("The step's number: the position of its element in the tree as written, counted from the root."),

@@ -90,7 +90,8 @@ function findQueue(table: RouteTable, request: RouteRequest): Result<RoutedQueue
   const [first, second] = matches;
   if (first !== undefined && second !== undefined) return conflict(request.task, matches);
   if (first !== undefined) return ok(first);
-  if (request.defaultQueue !== undefined) return findNamedQueue(table, request.task, request.defaultQueue, 'defaultQueue');
+  if (request.defaultQueue !== undefined)
+    return findNamedQueue(table, request.task, request.defaultQueue, 'defaultQueue');
   const fallback = table.byName.get(fallbackQueueName);
   if (fallback !== undefined) return ok(fallback);
   return fail({

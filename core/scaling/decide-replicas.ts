@@ -148,7 +148,10 @@ interface ScaleDownContext {
 }
 
 /** Delays a scale-down: pods are removed only after the delay, and the last one only after the idle timeout. */
-function delayScaleDown(settled: ScalingVerdict, { spec, current, delayMs, idleMs, nowMs }: ScaleDownContext): ScalingVerdict {
+function delayScaleDown(
+  settled: ScalingVerdict,
+  { spec, current, delayMs, idleMs, nowMs }: ScaleDownContext,
+): ScalingVerdict {
   const { replicas: wanted, history } = settled;
   const peak = history.find(({ untilMs }) => untilMs > nowMs - delayMs) ?? { wanted, untilMs: nowMs };
   // Keeps as many of the existing pods as were desired at any time within the delay.

@@ -63,7 +63,10 @@ export function divideDemand(pools: readonly PoolCapacity[], loads: Loads): Read
   for (const pool of known) {
     const overflowQueues = pool.queues.filter((queue) => isOverflowPool(pool, queue));
     const demand = takeRemainder(demands.get(pool.key), overflowQueues, left);
-    demands.set(pool.key, pool.stuck === undefined || overflowQueues.length > 0 ? demand : keepRequestedDemand(demand, pool, loads));
+    demands.set(
+      pool.key,
+      pool.stuck === undefined || overflowQueues.length > 0 ? demand : keepRequestedDemand(demand, pool, loads),
+    );
   }
   return new Map(pools.map(({ key }) => [key, demands.get(key)]));
 }

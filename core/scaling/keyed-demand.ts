@@ -33,6 +33,7 @@ export function startableKeyedLoad(load: QueueLoad, { rules, lines, tasksPerSlot
   const backlog = rules.maxInFlight === undefined ? starts : (starts + inFlight) * tasksPerSlot - inFlight;
   const waiting = Math.max(Math.min(lines.parked, Math.floor(backlog)), lines.needsWorker === true ? 1 : 0);
   // The keys of held tasks are unknown. Backpressure releases enough of them to show what can start.
-  const isUnlimited = rules.maxInFlight === undefined && rules.everyMs === undefined && lines.startable > lines.parked / 2;
+  const isUnlimited =
+    rules.maxInFlight === undefined && rules.everyMs === undefined && lines.startable > lines.parked / 2;
   return { ...load, waiting, held: isUnlimited ? load.held : 0 };
 }

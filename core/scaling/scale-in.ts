@@ -63,7 +63,10 @@ export function planScaleIn(pods: readonly ScaleInPod[], { replicas, wanted, mos
   const removable = chosen.filter(isRemovable);
   const remaining = Math.max(wanted, pods.length - countRemovable(pods, new Set(removable)));
   const next = replicas > wanted ? Math.min(replicas, remaining, most) : wanted;
-  const toRemove = [...removable, ...chosen.filter((pod) => !isRemovable(pod))].slice(0, Math.max(removable.length, pods.length - next));
+  const toRemove = [...removable, ...chosen.filter((pod) => !isRemovable(pod))].slice(
+    0,
+    Math.max(removable.length, pods.length - next),
+  );
   const isLowered = next < Math.max(replicas, pods.length);
   const costs = deletionCostsOf(pods, new Set(isLowered ? toRemove : []));
   return { resting, costs, replicas: next, ...(next > wanted ? { waitsFor: waitOf(chosen) } : {}) };

@@ -70,7 +70,10 @@ function decideRuns(known: CronWorkflowStatus, facts: ScheduleFacts, timetable: 
   } as const;
   const decision = { ...defaults, ...decideFirst(defaults.status, due, { ...facts, timetable }) };
   if (decision.start !== undefined || startMs === undefined || facts.obstacle !== undefined) return decision;
-  return { ...decision, start: { ...runRequestOf(startMs, timetable), ...defined({ backfill: backfill?.generation }) } };
+  return {
+    ...decision,
+    start: { ...runRequestOf(startMs, timetable), ...defined({ backfill: backfill?.generation }) },
+  };
 }
 
 /** Applies the `overlap` policy to the earliest run that is due. */

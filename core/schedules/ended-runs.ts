@@ -84,7 +84,10 @@ function withBackfillOutcome(status: CronWorkflowStatus, run: ActiveRun, state: 
  * Returns the runs with which a new one would overlap: those in `active`, and ended ones that are being retried.
  * Backfill runs do not count.
  */
-export function overlappingRunsOf({ active = [] }: CronWorkflowStatus, present: readonly Workflow[]): readonly Workflow[] {
+export function overlappingRunsOf(
+  { active = [] }: CronWorkflowStatus,
+  present: readonly Workflow[],
+): readonly Workflow[] {
   const listed = new Set(active.map(({ uid }) => uid));
   return present.filter(
     (workflow) =>
@@ -103,7 +106,8 @@ export function surplusRuns({ spec, status = {} }: CronWorkflow, present: readon
   const others = present.filter(
     ({ metadata }) => !listed.has(metadata.uid) && metadata.deletionTimestamp === undefined,
   );
-  const sortKeyOf = ({ metadata, status: runStatus }: Workflow): string => `${runStatus?.finishedAt ?? ''} ${metadata.name}`;
+  const sortKeyOf = ({ metadata, status: runStatus }: Workflow): string =>
+    `${runStatus?.finishedAt ?? ''} ${metadata.name}`;
   const ended = others
     .filter((workflow) => outcomeOf(workflow) !== undefined)
     .toSorted((one, other) => (sortKeyOf(one) < sortKeyOf(other) ? 1 : -1));

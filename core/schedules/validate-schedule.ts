@@ -45,7 +45,8 @@ function problemsOfRun({ workflow }: CronWorkflowSpec): readonly SpecProblem[] {
   if (!filled.ok) return underWorkflowPath(filled.error);
   if (filled.value['celeryCanvas'] !== undefined)
     return [{ path: 'spec.workflow.celeryCanvas', message: 'holds the task ids of one run; remove it' }];
-  if (unresolvedTemplateOf(filled.value) !== undefined) return underWorkflowPath(problemsOfCall(filled.value as TemplateCall));
+  if (unresolvedTemplateOf(filled.value) !== undefined)
+    return underWorkflowPath(problemsOfCall(filled.value as TemplateCall));
   const message = 'holds {"$parameter": …}, which only a template fills; write the value';
   const parsed = catchStackOverflow(() =>
     stringifyJson(filled.value).includes(`"${parameterKey}":`)

@@ -42,7 +42,10 @@ export interface DirectRoutes {
 export const RULE_CACHE_MS = 5_000;
 
 /** The declared options that a run's record stores: only those of its own tasks. Undefined if they have none. */
-export function declaredOptionsFor(tasks: Iterable<string>, optionsOf: (task: string) => Fields): DeclaredOptions | undefined {
+export function declaredOptionsFor(
+  tasks: Iterable<string>,
+  optionsOf: (task: string) => Fields,
+): DeclaredOptions | undefined {
   const entries = [...tasks].map((task) => [task, optionsOf(task)] as const);
   const some = entries.filter(([, options]) => Object.keys(options).length > 0);
   return some.length === 0 ? undefined : Object.fromEntries(some);

@@ -125,7 +125,8 @@ function agreesWithClaims(record: RunRecord, sent: readonly RecordedStep[], { st
  */
 function valuelessSuccesses(evidence: RecordEvidence, succeeded: ReadonlySet<number>): readonly RecordedStep[] {
   const { record } = evidence;
-  const awaited = record.owner === 'Finished' ? [] : finalSteps(record).filter(({ step }) => !isPastResultDeadline(evidence, step));
+  const awaited =
+    record.owner === 'Finished' ? [] : finalSteps(record).filter(({ step }) => !isPastResultDeadline(evidence, step));
   return record.steps.filter(
     (each) => hasSucceeded(record, each.step) && !succeeded.has(each.step) && !awaited.includes(each),
   );

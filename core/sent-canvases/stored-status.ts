@@ -74,7 +74,10 @@ export function viewOf({ plan, stored }: Pick<StoredWithPlan, 'plan' | 'stored'>
   return { plan, state, evaluation, payloadLimits: defaultPayloadLimits };
 }
 
-export function statusOfStored(run: StoredWithPlan, { nowMs, showResult, isConcluded }: StoredStatusOptions): WorkflowStatus {
+export function statusOfStored(
+  run: StoredWithPlan,
+  { nowMs, showResult, isConcluded }: StoredStatusOptions,
+): WorkflowStatus {
   const { stored, queues, workers, reports, lost } = run;
   const { rev, begunAtMs } = stored.head;
   const found = viewOf(run, nowMs);

@@ -27,5 +27,7 @@ export function errorTypeOfRun(view: RunView): string | undefined {
 }
 
 function typeIn(storedFailure: RetainedText | undefined): string | undefined {
-  return typeof storedFailure === 'string' ? displayError(decodeFailure(storedFailure), { areDiscreet: true }).type : undefined;
+  return typeof storedFailure === 'string'
+    ? displayError(decodeFailure(storedFailure), { areDiscreet: true }).type
+    : undefined;
 }

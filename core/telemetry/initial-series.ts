@@ -26,8 +26,7 @@ export function initSeries({ taskQueues, workerPools }: ClusterObjects, init: In
     if ((spec.perKey ?? spec.unique) !== undefined) init('arpeggio_queue_missing_key_total', of);
     for (const outcome of taskOutcomes) init('arpeggio_tasks_total', { ...of, outcome });
   }
-  for (const namespace of new Set(taskQueues.map(({ metadata }) => metadata.namespace)))
-    initNamespace(namespace, init);
+  for (const namespace of new Set(taskQueues.map(({ metadata }) => metadata.namespace))) initNamespace(namespace, init);
   for (const pool of workerPools) initPool(pool, init);
 }
 

@@ -8,10 +8,7 @@ export function setScheduleGauges(schedules: readonly CronWorkflow[], nowMs: num
   for (const [namespace, all] of Map.groupBy(schedules, ({ metadata }) => metadata.namespace)) {
     for (const [state, some] of Map.groupBy(all, ({ status }) => status?.state ?? 'Pending'))
       set('arpeggio_schedules', { namespace, state }, some.length);
-    const overdueMs = all.reduce(
-      (max, { status }) => Math.max(max, nowMs - (msOf(status?.nextRun ?? '') || nowMs)),
-      0,
-    );
+    const overdueMs = all.reduce((max, { status }) => Math.max(max, nowMs - (msOf(status?.nextRun ?? '') || nowMs)), 0);
     set('arpeggio_schedule_overdue_seconds', { namespace }, overdueMs / 1_000);
   }
   for (const schedule of schedules) setGaugesOfOne(schedule, set);

@@ -9,7 +9,10 @@ import type { ObjectIdentity, Trouble } from '../why/why.ts';
 import type { SetGauge } from './cluster-gauges.ts';
 
 /** Covers the problems that have no gauge of their own. The objects may be from any namespace. */
-export function setTroubleGauges({ schedules = [], templates = [], pools = [] }: ObservedNamespace, set: SetGauge): void {
+export function setTroubleGauges(
+  { schedules = [], templates = [], pools = [] }: ObservedNamespace,
+  set: SetGauge,
+): void {
   const report = (kind: ResourceKind, { namespace, name }: ObjectIdentity, troubles: readonly Trouble[]): void => {
     for (const { why } of troubles)
       set('arpeggio_trouble', { namespace, kind, name, cause: why.cause ?? 'Unknown' }, 1);

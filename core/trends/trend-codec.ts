@@ -6,7 +6,6 @@
 // - one object: `0:3,1,,,12 2:0,0,0,0,0 7:0,0,0,0,0 `
 import type { Sample } from './measures.ts';
 
-
 export const minuteMs = 60_000;
 export const pageMinutes = 180;
 export const retainedMinutes = 24 * 60;

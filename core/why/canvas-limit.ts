@@ -11,7 +11,8 @@ export function canvasLimitCause(queue: ObservedQueue): Cause | undefined {
   const { status, reason, message } = conditionOf(queue, 'TakesCanvases') ?? {};
   if (status !== 'False' || reason === 'Paused') return undefined;
   const sentence = `TaskQueue ${metadata.name} holds canvases back: ${message}`;
-  if (reason !== 'MaxRunning') return { cause: 'CanvasQueueFull', sentence, command: listQueuesCommand(metadata.namespace) };
+  if (reason !== 'MaxRunning')
+    return { cause: 'CanvasQueueFull', sentence, command: listQueuesCommand(metadata.namespace) };
   const doubled = 2 * (spec.canvases?.maxRunning ?? Infinity);
   const maxRunning = doubled > limits.runningCanvases ? null : doubled;
   return { cause: 'MaxRunning', sentence, command: patchCommand('taskqueues', metadata, { canvases: { maxRunning } }) };

@@ -25,7 +25,11 @@ export function mayRunAgain({ spec, status: { state, failed = 0 } = {} }: Pick<W
   return failed > 0 && (spec as { readonly retryItems?: boolean }).retryItems === true;
 }
 
-export function retryPatchOf(workflow: Pick<Workflow, 'spec' | 'status'>, nowMs: number, withItems = false): RetryPatch {
+export function retryPatchOf(
+  workflow: Pick<Workflow, 'spec' | 'status'>,
+  nowMs: number,
+  withItems = false,
+): RetryPatch {
   const spec = workflow.spec as {
     readonly retryFailed?: number;
     readonly cancel?: boolean;

@@ -12,7 +12,10 @@ export function withPredictions(why: Why, { status }: ObservedPool, { nowMs }: W
 /** Appends the pods that pools have for later steps of a Workflow. */
 export function withPodsAhead(why: Why, workflow: string, { pools = [], nowMs }: WhyContext): Why {
   const texts = pools.flatMap(({ metadata, status }) => {
-    const text = describePredictions(status?.ahead?.guesses.filter((prediction) => prediction.workflow === workflow) ?? [], nowMs);
+    const text = describePredictions(
+      status?.ahead?.guesses.filter((prediction) => prediction.workflow === workflow) ?? [],
+      nowMs,
+    );
     return text === undefined ? [] : [`in WorkerPool ${metadata.name}, ${text}`];
   });
   return { ...why, sentence: [why.sentence, ...texts].join('; ') };

@@ -7,7 +7,14 @@ import { keyRulesOf } from '#core/resources/key-rules-of.ts';
 import { keyRulesVersions, requiredKeyRulesVersion } from '#core/resources/key-rules-version.ts';
 import { createQueueCommand, describeCommand, pluginCommand, podsCommand, scaleCommand } from './suggested-commands.ts';
 import { rootCauseInMessage } from './root-cause.ts';
-import { conditionOf, type Cause, type PoolFault, type ObservedPool, type ObservedQueue, type WhyContext } from './why.ts';
+import {
+  conditionOf,
+  type Cause,
+  type PoolFault,
+  type ObservedPool,
+  type ObservedQueue,
+  type WhyContext,
+} from './why.ts';
 
 /** Returns why a pool takes no task of a queue at all. Undefined if it takes some, or will without intervention. */
 export function poolBlockerOf(pool: ObservedPool, context: WhyContext, queue: ObservedQueue): Cause | undefined {
@@ -76,7 +83,10 @@ function faultsInConditions(pool: Pick<ObservedPool, 'status'>): readonly PoolFa
   const [ready, schedulable] = [conditionOf(pool, 'Ready'), conditionOf(pool, 'PodsSchedulable')];
   const running = pool.status?.readyReplicas ?? 0;
   const unschedulable = schedulable?.status === 'False' ? [schedulable] : [];
-  const failing = [...(ready !== undefined && isFault(ready, unschedulable.length > 0) ? [ready] : []), ...unschedulable];
+  const failing = [
+    ...(ready !== undefined && isFault(ready, unschedulable.length > 0) ? [ready] : []),
+    ...unschedulable,
+  ];
   return failing.map(({ reason, message }) => ({ reason, message, running }));
 }
 

@@ -9,7 +9,14 @@ import { queueLocationOf, poolsByQueue, queuesByLocation } from './object-indexe
 import { faultCause, poolBlockerOf, poolBlockersOf } from './pool-blockers.ts';
 import { fullPoolCause, poolHasFreeSlot, slotsText, startingPodsCause } from './pool-capacity.ts';
 import { connectionTrouble, valueStoreProblem } from './queue-trouble.ts';
-import { conditionOf, isBlockingCause, type Cause, type ObservedPool, type ObservedQueue, type WhyContext } from './why.ts';
+import {
+  conditionOf,
+  isBlockingCause,
+  type Cause,
+  type ObservedPool,
+  type ObservedQueue,
+  type WhyContext,
+} from './why.ts';
 
 /**
  * Returns the main cause. Considers only the queue, its limits, and the pools that serve it. If these explain nothing,
@@ -18,11 +25,13 @@ import { conditionOf, isBlockingCause, type Cause, type ObservedPool, type Obser
 export function queueCauseOf(queue: ObservedQueue, context: WhyContext): Cause {
   const closed = connectionTrouble(queue) ?? pausesOf(queue, context)[0];
   if (closed !== undefined) return closed;
-  if (queue.spec.canvases !== undefined) return canvasLimitCause(queue) ?? unknownCauseOf('no bound holds its canvases back');
+  if (queue.spec.canvases !== undefined)
+    return canvasLimitCause(queue) ?? unknownCauseOf('no bound holds its canvases back');
   const serving = poolsServing(queue, context);
   if (serving === undefined || serving.length === 0) return withoutPools(queue, context);
   const working = serving.filter((pool) => poolBlockerOf(pool, context, queue) === undefined);
-  if (working.length > 0) return keyLimitCause(queue, false) ?? inFlightLimitCause(queue) ?? throughputCauseOf(queue, working, context);
+  if (working.length > 0)
+    return keyLimitCause(queue, false) ?? inFlightLimitCause(queue) ?? throughputCauseOf(queue, working, context);
   const stops = serving.flatMap((pool) => poolBlockerOf(pool, context, queue) ?? []);
   // Prefers a pool that somebody has stopped, because that is quicker to fix than a broken one.
   return stops.reduce((best, stop) => (best.cause === 'PoolBroken' && stop.cause !== 'PoolBroken' ? stop : best));
@@ -123,7 +132,9 @@ function causeDespiteFreeSlot(queue: ObservedQueue, pool: ObservedPool): Cause {
   return (
     keyLimitCause(queue, true) ??
     etaPermitsCause(queue) ??
-    (rateOut === '0/m' ? unknownCauseOf(slotsFact) : { cause: 'Backlog', sentence: `workers take ${rateOut}, and ${slotsFact}` })
+    (rateOut === '0/m'
+      ? unknownCauseOf(slotsFact)
+      : { cause: 'Backlog', sentence: `workers take ${rateOut}, and ${slotsFact}` })
   );
 }
 

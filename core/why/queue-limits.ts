@@ -45,7 +45,11 @@ const nearRate = 0.8;
 const seenWithinMs = 30_000;
 
 /** Returns the cause if `rateLimit` holds tasks back: the queue runs at its rate, or its pools could do more. */
-export function rateLimitCause(queue: ObservedQueue, pools: readonly ObservedPool[], hasFreeSlot: boolean): Cause | undefined {
+export function rateLimitCause(
+  queue: ObservedQueue,
+  pools: readonly ObservedPool[],
+  hasFreeSlot: boolean,
+): Cause | undefined {
   const { metadata, spec, status: { rateOut = '' } = {} } = queue;
   if (spec.rateLimit === undefined) return undefined;
   const intervalMs = parseRateLimitMs(spec.rateLimit) ?? 0;

@@ -14,7 +14,13 @@ import type { ObservedRun, WhyContext, Trouble } from './why.ts';
 export function observedRunOf(workflow: Workflow, context: WhyContext): ObservedRun {
   const { metadata, status = {} } = workflow;
   const why = whyWorkflow(workflow, context);
-  return { metadata, state: status.state ?? 'Pending', why, isHeldUp: isRunBlocked(status), heldIn: queuesBlocking(status) };
+  return {
+    metadata,
+    state: status.state ?? 'Pending',
+    why,
+    isHeldUp: isRunBlocked(status),
+    heldIn: queuesBlocking(status),
+  };
 }
 
 /**
@@ -64,6 +70,7 @@ function blockedRunTroubles(run: ObservedRun, context: WhyContext): readonly Tro
   );
   if (blockers.length > 0) return blockers;
   // Without the pools, the only recovery that can be detected is the end of a pause.
-  const isResolved = queues.length > 0 && (context.pools !== undefined || /TaskQueue \S+ is paused$/.test(run.why.sentence));
+  const isResolved =
+    queues.length > 0 && (context.pools !== undefined || /TaskQueue \S+ is paused$/.test(run.why.sentence));
   return isResolved ? [] : [ownTrouble(run)];
 }

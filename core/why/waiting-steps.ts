@@ -34,7 +34,9 @@ export function stepActivitiesOf(status: WorkflowStatus, context: WhyContext): r
 
 /** Returns everything that keeps the waiting steps of a run from a worker, in all their queues. */
 export function blockersOfRun(status: WorkflowStatus, context: WhyContext): readonly Cause[] {
-  const waits = stepActivitiesOf(status, context).filter(({ cause }) => cause !== undefined && cause.cause !== 'SameCall');
+  const waits = stepActivitiesOf(status, context).filter(
+    ({ cause }) => cause !== undefined && cause.cause !== 'SameCall',
+  );
   return [...new Set(waits.map(({ row }) => row.queue))].flatMap((name) => {
     const queue = queueNamed(name, context);
     if (queue === undefined) return [];
@@ -72,7 +74,8 @@ function causeOfStep({ taskId }: StepSummary, queue: ObservedQueue, context: Why
 
 function mapActivityOf(row: StepSummary, { running = 0, held = 0 }: WorkflowStatus, context: WhyContext): StepActivity {
   const queue = queueNamed(row.queue, context);
-  if (queue === undefined) return { row, runs: running > 0, cause: held > 0 ? missingQueueCause(row, context) : undefined };
+  if (queue === undefined)
+    return { row, runs: running > 0, cause: held > 0 ? missingQueueCause(row, context) : undefined };
   const cause = queueCauseOf(queue, context);
   const runs = running > 0 && (isAtWorkers(queue, running) || isProgressing(row, cause));
   return { row, runs, cause: hasWaitingMembers(queue, running, held) ? cause : undefined };
@@ -99,5 +102,7 @@ function inFlightOf({ status }: ObservedQueue): number {
 
 function missingQueueCause({ queue }: StepSummary, { queues }: WhyContext): Cause {
   if (queue === undefined) return unknownCauseOf('status does not name its queue');
-  return unknownCauseOf(queues === undefined ? `TaskQueue ${queue} was not read` : `there is no TaskQueue ${queue} any more`);
+  return unknownCauseOf(
+    queues === undefined ? `TaskQueue ${queue} was not read` : `there is no TaskQueue ${queue} any more`,
+  );
 }

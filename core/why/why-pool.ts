@@ -58,7 +58,10 @@ function blockedByQueue(pool: ObservedPool, context: WhyContext): Why | undefine
 }
 
 /** Returns the pool's queues that have waiting tasks or are paused, with their causes. */
-function waitsOf(pool: ObservedPool, context: WhyContext): readonly { readonly waiting: number; readonly cause: Cause }[] {
+function waitsOf(
+  pool: ObservedPool,
+  context: WhyContext,
+): readonly { readonly waiting: number; readonly cause: Cause }[] {
   const { queues = [], pools = [pool] } = context;
   return queuesByName(queues, pool.spec.queues).flatMap((queue) => {
     const waiting = waitingIn(queue) ?? 0;
@@ -81,6 +84,8 @@ function describeWorkingPool(pool: ObservedPool, context: WhyContext): Why {
   if (replicas === 0) return { sentence: `there is no work for WorkerPool ${name}, so it has no pods` };
   const busy = slots === undefined ? '' : `, and ${slotsText(pool)}`;
   return (
-    startingPodsCause(pool, context) ?? { sentence: `WorkerPool ${name} works: ${pluralize(replicas, 'pod')} ready${busy}` }
+    startingPodsCause(pool, context) ?? {
+      sentence: `WorkerPool ${name} works: ${pluralize(replicas, 'pod')} ready${busy}`,
+    }
   );
 }

@@ -18,7 +18,11 @@ const causesEvenWhenEmpty: ReadonlySet<CauseName> = new Set(['ConnectionNotReady
 export function whyQueue(queue: ObservedQueue, context: WhyContext = {}): Why {
   const troubles = queueTroubles(queue, context);
   const faults = (waitingIn(queue) ?? 0) > 0 ? poolFaultsOfQueue(queue, context) : [];
-  return combineWhys([combineSeriousTroubles(troubles) ?? describeHealthyQueue(queue, context), ...faults, ...warningsOf(troubles)]);
+  return combineWhys([
+    combineSeriousTroubles(troubles) ?? describeHealthyQueue(queue, context),
+    ...faults,
+    ...warningsOf(troubles),
+  ]);
 }
 
 function describeHealthyQueue(queue: ObservedQueue, context: WhyContext): Why {
@@ -30,7 +34,9 @@ function describeHealthyQueue(queue: ObservedQueue, context: WhyContext): Why {
     };
   const waiting = waitingIn(queue);
   if (waiting === undefined) return { sentence: `it is not known yet what waits in TaskQueue ${metadata.name}` };
-  return waiting === 0 ? describeEmptyQueue(queue) : withBacklogWait(withCause(tasksWait(waiting), queueCauseOf(queue, context)), queue);
+  return waiting === 0
+    ? describeEmptyQueue(queue)
+    : withBacklogWait(withCause(tasksWait(waiting), queueCauseOf(queue, context)), queue);
 }
 
 /** Returns all problems that need a person. A deliberately stopped pool counts only while tasks wait for it. */
@@ -45,7 +51,13 @@ export function queueTroubles(queue: ObservedQueue, context: WhyContext = {}): r
     cause === undefined ? [] : [troubleOf(cause, rootCauseOf(cause, queue))],
   );
   const named = [...blocked, ...own, ...heldCanvases(queue)];
-  return [...named, ...readyConditionTrouble(queue, named), ...lowMemory(queue), ...lostMessages(queue), ...missingKeys(queue)];
+  return [
+    ...named,
+    ...readyConditionTrouble(queue, named),
+    ...lowMemory(queue),
+    ...lostMessages(queue),
+    ...missingKeys(queue),
+  ];
 }
 
 /** Returns the root cause key, which a cause in this queue shares with the same cause in other queues. */

@@ -20,7 +20,10 @@ export interface RunningWorkflow {
 
 /** Anything that needs a person is reported first. */
 export function whyRunning(run: RunningWorkflow, context: WhyContext): Why {
-  const why = causeFromStatus(run, context) ?? explainSameCall(run) ?? explainTimer(run) ?? explainSteps(run, context) ?? { sentence: run.message };
+  const why = causeFromStatus(run, context) ??
+    explainSameCall(run) ??
+    explainTimer(run) ??
+    explainSteps(run, context) ?? { sentence: run.message };
   return withFailures(run, withPodsAhead(why, run.workflow.metadata.name, context));
 }
 
@@ -42,17 +45,24 @@ function withFailures({ workflow: { metadata }, status }: RunningWorkflow, why: 
  */
 function causeFromStatus(run: RunningWorkflow, context: WhyContext): Why | undefined {
   const { workflow, status, message } = run;
-  if (status.silentWorker !== undefined) return unresponsiveWorkerCause(status.silentWorker, workflow.metadata.namespace);
+  if (status.silentWorker !== undefined)
+    return unresponsiveWorkerCause(status.silentWorker, workflow.metadata.namespace);
   const lacksContext = context.queues === undefined || context.pools === undefined;
   // The queue alone may reveal the cause, and is preferred because it also gives a command.
-  const shown = lacksContext && isRunBlocked(status) && !isBlockingCause(explainSteps(run, context)) ? causeInMessage(message) : undefined;
+  const shown =
+    lacksContext && isRunBlocked(status) && !isBlockingCause(explainSteps(run, context))
+      ? causeInMessage(message)
+      : undefined;
   return shown && withCause('its tasks wait', shown);
 }
 
 /**
  * Reports a cached task that waits for the same call in another Workflow, while nothing else of the run is in progress.
  */
-function explainSameCall({ workflow: { metadata }, status: { steps = [], running = 0 } }: RunningWorkflow): Why | undefined {
+function explainSameCall({
+  workflow: { metadata },
+  status: { steps = [], running = 0 },
+}: RunningWorkflow): Why | undefined {
   const row = running === 0 ? steps.find(({ waitsFor }) => waitsFor !== undefined) : undefined;
   if (row?.waitsFor === undefined) return undefined;
   const command = pluginCommand('why', { name: row.waitsFor, namespace: metadata.namespace });

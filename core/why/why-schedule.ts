@@ -29,7 +29,8 @@ export interface ObservedSchedule {
 export function whySchedule(schedule: ObservedSchedule, context: WhyContext = {}): Why {
   const { metadata, spec } = schedule;
   const trouble = combineSeriousTroubles(scheduleTroubles(schedule, context));
-  if (spec.suspend !== true) return combineWhys([trouble ?? describeHealthySchedule(schedule), ...blockedRun(schedule, context)]);
+  if (spec.suspend !== true)
+    return combineWhys([trouble ?? describeHealthySchedule(schedule), ...blockedRun(schedule, context)]);
   const command = patchCommand('cronworkflows', metadata, { suspend: false });
   return combineWhys([{ sentence: `CronWorkflow ${metadata.name} is suspended`, command }, trouble]);
 }
@@ -161,16 +162,24 @@ function describeHealthySchedule(schedule: ObservedSchedule): Why {
     ...describeHistory(status),
   ];
   const run = behind?.workflow;
-  const command = run === undefined ? failed && describeCommand('cronworkflows', metadata) : whyCommandFor(run, metadata);
+  const command =
+    run === undefined ? failed && describeCommand('cronworkflows', metadata) : whyCommandFor(run, metadata);
   return { sentence: parts.join('; '), ...(command === undefined ? {} : { command }) };
 }
 
-function describeHistory({ lastOutcome, failing: failed, skips = [], backfill }: CronWorkflowStatus): readonly string[] {
+function describeHistory({
+  lastOutcome,
+  failing: failed,
+  skips = [],
+  backfill,
+}: CronWorkflowStatus): readonly string[] {
   const lost = backfill?.failed ?? 0;
   const error = failed === undefined ? '' : `; ${failed.workflow}: ${failed.message}`;
   return [
     ...(lastOutcome === undefined ? [] : [`its latest run ended as ${lastOutcome.state}${error}`]),
-    ...skips.map(({ reason, count, lastTime }) => `${pluralize(count, 'time')} skipped as ${reason}, up to ${lastTime}`),
+    ...skips.map(
+      ({ reason, count, lastTime }) => `${pluralize(count, 'time')} skipped as ${reason}, up to ${lastTime}`,
+    ),
     ...(lost === 0 ? [] : [`${pluralize(lost, 'run')} of its backfill failed`]),
   ];
 }

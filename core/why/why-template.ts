@@ -19,7 +19,9 @@ export function whyTemplate(template: ObservedTemplate): Why {
       command: doctorCommand(metadata),
     };
   return (
-    combineSeriousTroubles(templateTroubles(template)) ?? { sentence: `Workflows can be made from WorkflowTemplate ${metadata.name}` }
+    combineSeriousTroubles(templateTroubles(template)) ?? {
+      sentence: `Workflows can be made from WorkflowTemplate ${metadata.name}`,
+    }
   );
 }
 

@@ -27,7 +27,10 @@ export function whyWorkflow(workflow: Workflow, around: WhyContext = {}): Why {
   if (isRetryRequested(workflow)) return { sentence: retryRequestedText, command: describeRun(workflow) };
   const input: ExplainInput = { workflow, status, message: withoutCommand(condition.message), around };
   const explain = explainers[condition.reason as WorkflowReason] as ((input: ExplainInput) => Why) | undefined;
-  const why = withCanvasLimit(explain?.(input) ?? { sentence: condition.message, command: describeRun(workflow) }, input);
+  const why = withCanvasLimit(
+    explain?.(input) ?? { sentence: condition.message, command: describeRun(workflow) },
+    input,
+  );
   const needsWorkers =
     status.finishedAt === undefined && condition.status === 'Unknown' && condition.reason !== 'Cancelling';
   return combineWhys([why, ...(needsWorkers ? blockersOfRun(status, around) : [])]);

@@ -53,9 +53,12 @@ export async function startDashboard(options: DashboardOptions): Promise<Running
     timers: processTimers,
     ...{ rows, forwarder, watchNamespaces, version },
   };
-  const server = createServer({ maxHeaderSize: 64 * 1024, keepAliveTimeout: keepAliveTimeoutMs }, (request, response) => {
-    void respond(request, response, context, log);
-  });
+  const server = createServer(
+    { maxHeaderSize: 64 * 1024, keepAliveTimeout: keepAliveTimeoutMs },
+    (request, response) => {
+      void respond(request, response, context, log);
+    },
+  );
   const port = await listen(server, config);
   const health = await openHealthServer({
     port: config.healthPort,

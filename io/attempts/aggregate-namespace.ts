@@ -48,9 +48,21 @@ export async function aggregateNamespace(
   namespace: NamespaceAggregationContext,
   batches: readonly AttemptEventBatch[],
   time: Pick<Aggregation, 'nowMs' | 'maxAgeMs'>,
-): Promise<{ readonly writes: readonly RedisWrite[]; readonly byName: AttemptsByTask; readonly cost: AggregatedCost | undefined }> {
+): Promise<{
+  readonly writes: readonly RedisWrite[];
+  readonly byName: AttemptsByTask;
+  readonly cost: AggregatedCost | undefined;
+}> {
   const { kept } = namespace;
-  const aggregation: Aggregation = { kept, ...time, writes: [], ended: [], late: [], tracebacks: new Map(), works: new Map() };
+  const aggregation: Aggregation = {
+    kept,
+    ...time,
+    writes: [],
+    ended: [],
+    late: [],
+    tracebacks: new Map(),
+    works: new Map(),
+  };
   const { writes, works } = aggregation;
   await trackWorkers(aggregation, namespace, batches);
   writes.push(['PEXPIRE', kept.keyOf('workers'), attemptRetention.ageMs]);
@@ -72,7 +84,11 @@ async function addEnded(aggregation: Aggregation): Promise<AttemptsByTask> {
     writes.push(['ZREM', kept.keyOf('names'), name]);
     writes.push(['HDEL', kept.keyOf('profiles'), name], ['HDEL', kept.keyOf('failures'), name]);
   }
-  await Promise.all([addToProfiles(aggregation, byName), addToFailures(aggregation, byName), addToTimeBuckets(aggregation, byName)]);
+  await Promise.all([
+    addToProfiles(aggregation, byName),
+    addToFailures(aggregation, byName),
+    addToTimeBuckets(aggregation, byName),
+  ]);
   addToRings(aggregation);
   for (const part of ['names', 'profiles', 'failures', 'sizes', ...rings] as const)
     writes.push(['PEXPIRE', kept.keyOf(part), Math.min(aggregation.maxAgeMs, attemptRetention.ageMs)]);
@@ -110,7 +126,9 @@ async function storeWorkers(
   known: ReadonlyMap<string, TrackedWorker>,
 ): Promise<void> {
   // An unknown worker may have been removed when its attempts were declared lost.
-  const mayHaveLostAttempts = [...verdicts.keys()].filter((pod) => !known.has(pod) || known.get(pod)?.hasGivenUp === true);
+  const mayHaveLostAttempts = [...verdicts.keys()].filter(
+    (pod) => !known.has(pod) || known.get(pod)?.hasGivenUp === true,
+  );
   const reading = mayHaveLostAttempts.map(async (pod) => [pod, await aggregation.kept.lostAttemptsIn(pod)] as const);
   const givenUp = new Map(await Promise.all(reading));
   for (const [pod, verdict] of verdicts) {
@@ -120,7 +138,12 @@ async function storeWorkers(
 }
 
 /** `before`: the attempts of the pod that earlier passes declared lost. */
-function storeWorker(aggregation: Aggregation, pod: string, { worker, ended }: LivenessVerdict, before: readonly string[]): void {
+function storeWorker(
+  aggregation: Aggregation,
+  pod: string,
+  { worker, ended }: LivenessVerdict,
+  before: readonly string[],
+): void {
   const { kept, writes } = aggregation;
   const { first, late, givenUp } = classifyEnds(ended, before);
   for (const attempt of first) aggregation.ended.push(attempt);

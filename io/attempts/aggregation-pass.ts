@@ -32,7 +32,10 @@ export interface AggregationPassResult {
 }
 
 /** Aggregates the oldest event batches into the statistics of their namespaces, all or nothing. */
-export async function runAggregationPass(reader: AttemptEventReader, context: AggregationPassContext): Promise<AggregationPassResult> {
+export async function runAggregationPass(
+  reader: AttemptEventReader,
+  context: AggregationPassContext,
+): Promise<AggregationPassResult> {
   const { namespaceOf, nowMs, maxAgeMs } = context;
   const chunk = await reader.take();
   const { hasMore } = chunk;

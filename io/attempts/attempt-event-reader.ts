@@ -153,7 +153,8 @@ export class AttemptEventReader {
     const [progress, oldest] = await withBrokerErrors(
       Promise.all([this.#client.hget(reader, 'progress'), this.#client.lrange(record, -2, -1)]),
     );
-    const [, atMs] = /"(?:atMs|beganAtMs)":(\d{1,13})\b/.exec(oldest.findLast((batch) => batch !== sentinel) ?? '') ?? [];
+    const [, atMs] =
+      /"(?:atMs|beganAtMs)":(\d{1,13})\b/.exec(oldest.findLast((batch) => batch !== sentinel) ?? '') ?? [];
     return { progress: parseProgress(progress), unreadSinceMs: atMs === undefined ? undefined : Number(atMs) };
   }
 }

@@ -71,7 +71,11 @@ export class AttemptEventWriter {
       this.#prefix + attemptEventListBytesKey,
       ...[...latest.keys()].map((id) => keyPrefix + id),
     ];
-    const eventArgs = [...latest.values()].flatMap((event) => [JSON.stringify(event), event.beganAtMs, eventTtlMs[event.attempt]]);
+    const eventArgs = [...latest.values()].flatMap((event) => [
+      JSON.stringify(event),
+      event.beganAtMs,
+      eventTtlMs[event.attempt],
+    ]);
     await writeAttemptEvents.run(this.#client, keys, [batch === undefined ? '' : JSON.stringify(batch), ...eventArgs]);
   }
 }

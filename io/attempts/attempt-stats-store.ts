@@ -89,7 +89,9 @@ export class AttemptStatsStore {
     // already read.
     for (let [maxScore, offset] = [Math.min(untilMs, Number.MAX_SAFE_INTEGER), 0]; ;) {
       const page = pairsOf(
-        await withBrokerErrors(this.#client.zrevrangebyscore(key, maxScore, minScore, 'WITHSCORES', 'LIMIT', offset, entryPageSize)),
+        await withBrokerErrors(
+          this.#client.zrevrangebyscore(key, maxScore, minScore, 'WITHSCORES', 'LIMIT', offset, entryPageSize),
+        ),
       );
       yield* page;
       const lastMs = page[entryPageSize - 1]?.atMs;

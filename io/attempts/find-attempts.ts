@@ -1,7 +1,12 @@
 // Searches the stored history of ended task attempts in Redis: by time and predicate, by task id, or for a traceback.
 // Attempts are stored in size-limited ring buffers, so old ones may be missing.
 import { failureGroupOf, isFailure } from '#core/attempts/aggregate/failure-groups.ts';
-import { attemptName, latestAttemptsOf, unpackAttempts, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import {
+  attemptName,
+  latestAttemptsOf,
+  unpackAttempts,
+  type EndedAttempt,
+} from '#core/attempts/aggregate/recorded-attempt.ts';
 import { entrySpanMs } from '#core/attempts/aggregate/time-buckets.ts';
 import { otherTasks } from '#core/attempts/aggregate/retention-limits.ts';
 import type { AttemptStatsStore } from './attempt-stats-store.ts';
@@ -90,6 +95,9 @@ export async function findTraceback(
   return failureGroupOf([...groups.values()].flat(), attempt)?.traceback;
 }
 
-function filterMatches(attempts: readonly EndedAttempt[], { sinceMs, untilMs, isWanted }: AttemptSearch): EndedAttempt[] {
+function filterMatches(
+  attempts: readonly EndedAttempt[],
+  { sinceMs, untilMs, isWanted }: AttemptSearch,
+): EndedAttempt[] {
   return attempts.filter((each) => each.endedAtMs >= sinceMs && each.endedAtMs <= untilMs && isWanted(each));
 }

@@ -1,7 +1,11 @@
 // Collects the options that Celery apps declare for their tasks, such as routes, by querying workers through remote
 // control. The operator needs them to send the tasks of a canvas as a Celery client would.
 import type { Redis } from 'ioredis';
-import { declaredAttributeNames, readDeclaredOptions, type DeclaredOptions } from '#core/from-celery/declared-options.ts';
+import {
+  declaredAttributeNames,
+  readDeclaredOptions,
+  type DeclaredOptions,
+} from '#core/from-celery/declared-options.ts';
 import { writeBounded } from '../redis/full-redis.ts';
 import type { BrokerKeys } from './broker-keys.ts';
 import { withBrokerErrors } from './redis/broker-errors.ts';
@@ -86,7 +90,8 @@ export class DeclaredTasks {
     // workers.
     const options = merged([JSON.parse(before ?? '{}') as DeclaredOptions, live, ofApps]);
     const text = JSON.stringify(options);
-    if (text !== (before ?? '{}')) await withBrokerErrors(writeBounded(this.#client, [['SET', this.#keys.declared, text]]));
+    if (text !== (before ?? '{}'))
+      await withBrokerErrors(writeBounded(this.#client, [['SET', this.#keys.declared, text]]));
     const answer = { options, silent: Math.max(0, heard - complete.length) };
     const missing = apps.wanted.filter((app) => !byApp.has(app));
     if (missing.length === 0) return answer;

@@ -72,7 +72,7 @@ export type ReadQueueFacts = (queues: readonly string[]) => Promise<ReadonlyMap<
  */
 export interface OperatorBroker extends Pick<
   Broker,
-  'find' | 'withdraw' | 'revoke' | 'ask' | 'retire' | 'takeBack' | 'rest' | 'resume' | 'setRules'
+  'find' | 'withdraw' | 'revoke' | 'ask' | 'retire' | 'requeueFromUnresponsive' | 'rest' | 'resume' | 'setRules'
 > {
   readonly traits: BrokerTraits;
   readonly schedule: OperatorSchedule;

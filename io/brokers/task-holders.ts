@@ -55,7 +55,9 @@ function validReplies({ heard, replies }: InspectReplies): InspectReplies {
 
 function holdersAmong(ids: ReadonlySet<string>, { replies }: InspectReplies): ReadonlyMap<string, string> {
   const held = [...replies].flatMap(([method, methodReplies]) =>
-    methodReplies.flatMap(({ nodename, answer }) => (taskIdsInReply(method, answer) ?? []).map((id) => [id, nodename] as const)),
+    methodReplies.flatMap(({ nodename, answer }) =>
+      (taskIdsInReply(method, answer) ?? []).map((id) => [id, nodename] as const),
+    ),
   );
   return new Map(held.filter(([id]) => ids.has(id)));
 }

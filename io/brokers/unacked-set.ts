@@ -34,7 +34,11 @@ const ABANDONED_SECONDS = 600;
  *
  * `secondsSinceReport` is undefined if the worker has never reported.
  */
-export function ownsUnackedSet(name: string, localCluster: string | undefined, secondsSinceReport: number | undefined): boolean {
+export function ownsUnackedSet(
+  name: string,
+  localCluster: string | undefined,
+  secondsSinceReport: number | undefined,
+): boolean {
   const cluster = parseUnackedSet(name)?.cluster;
   if (cluster === undefined) return false;
   return cluster === '' || cluster === localCluster || (secondsSinceReport ?? 0) > ABANDONED_SECONDS;

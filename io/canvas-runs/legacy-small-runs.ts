@@ -62,7 +62,10 @@ export interface LegacyRunState extends RunDetails {
 }
 
 /** Returns undefined for corrupt text, and for a run with another plan version. */
-export function parseLegacyRunState({ uid, state }: Pick<LegacyRunRecord, 'uid' | 'state'>): LegacyRunState | undefined {
+export function parseLegacyRunState({
+  uid,
+  state,
+}: Pick<LegacyRunRecord, 'uid' | 'state'>): LegacyRunState | undefined {
   try {
     const { rev, plan, at, slots, kept, outbox = [], waits, ...more } = JSON.parse(state) as StoredState;
     if (plan !== planVersion || !Number.isFinite(rev + at)) return undefined;

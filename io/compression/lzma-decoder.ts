@@ -25,7 +25,8 @@ class LengthDecoder {
 
   read(range: RangeDecoder, positionState: number): number {
     if (range.bit(this.#choices, 0) === 0) return minMatchLength + range.number(this.#low, 3, positionState << 3);
-    if (range.bit(this.#choices, 1) === 0) return minMatchLength + 8 + range.number(this.#middle, 3, positionState << 3);
+    if (range.bit(this.#choices, 1) === 0)
+      return minMatchLength + 8 + range.number(this.#middle, 3, positionState << 3);
     return minMatchLength + 16 + range.number(this.#high, 8);
   }
 }
@@ -38,7 +39,12 @@ class Model {
   readonly isLong = initialProbabilities(12 << 4);
   readonly isThird = initialProbabilities(12);
   readonly isFourth = initialProbabilities(12);
-  readonly slots = [initialProbabilities(64), initialProbabilities(64), initialProbabilities(64), initialProbabilities(64)] as const;
+  readonly slots = [
+    initialProbabilities(64),
+    initialProbabilities(64),
+    initialProbabilities(64),
+    initialProbabilities(64),
+  ] as const;
   readonly middleDistances = initialProbabilities(115);
   readonly lowBits = initialProbabilities(16);
   readonly lengths = new LengthDecoder();
@@ -166,7 +172,8 @@ export class LzmaDecoder {
 
   #copyMatch({ distances }: Model, length: number, end: number): void {
     const from = this.#position - distances[0] - 1;
-    if (from < this.#dictionaryStart || this.#position + length > end) throw new RangeError('the compressed data is broken');
+    if (from < this.#dictionaryStart || this.#position + length > end)
+      throw new RangeError('the compressed data is broken');
     // Byte by byte, because a match may overlap its own output.
     for (let index = 0; index < length; index += 1)
       this.#output[this.#position + index] = this.#output[from + index] as number;

@@ -50,7 +50,11 @@ export async function aggregateCost(
     if (account === undefined) dropped.push(pod);
     else updated.push(pod, JSON.stringify(account));
   }
-  writes.push(...splitCommand('HSET', key, updated), ...splitCommand('HDEL', key, dropped), ['PEXPIRE', key, attemptRetention.ageMs]);
+  writes.push(...splitCommand('HSET', key, updated), ...splitCommand('HDEL', key, dropped), [
+    'PEXPIRE',
+    key,
+    attemptRetention.ageMs,
+  ]);
   const pass = { charges, nowMs, maxAgeMs, writes };
   const [runs] = await Promise.all([addToRuns(context, pass), addToPools(context, pass)]);
   return { charges, runs, accounts, idle: context.idle };
@@ -67,7 +71,8 @@ async function chargePods(
     const pod = context.podNamed(name);
     return changed.get(name) ?? stored.get(name) ?? openAccount(pod ?? unknownPod, pod?.sinceMs ?? 0);
   };
-  for (const [name, work] of works) changed.set(name, withLastSeen(name, chargeWork(accountOf(name), work, context), context));
+  for (const [name, work] of works)
+    changed.set(name, withLastSeen(name, chargeWork(accountOf(name), work, context), context));
   const idleCandidates = isAll ? [...stored.keys(), ...pods] : pods;
   for (const [name, account] of chargeIdleTime(new Map(idleCandidates.map((name) => [name, accountOf(name)])), context))
     changed.set(name, account);
@@ -90,7 +95,10 @@ async function addToRuns(context: CostContext, pass: PassState): Promise<Map<str
   const maxRetained = Math.max(minRetainedRuns, 2 * history.maxRuns);
   // The age of a past run counts from its end, which may come well after its last charge.
   const oldestMs = nowMs - 2 * maxAgeMs;
-  const [before, surplus] = await Promise.all([kept.runs([...charges.runs.keys()]), kept.surplusRuns(maxRetained, oldestMs)]);
+  const [before, surplus] = await Promise.all([
+    kept.runs([...charges.runs.keys()]),
+    kept.surplusRuns(maxRetained, oldestMs),
+  ]);
   const [texts, times, dropped] = [[] as string[], [] as string[], [] as string[]];
   const score = String(nowMs);
   for (const [run, steps] of charges.runs) {

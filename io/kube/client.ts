@@ -51,7 +51,9 @@ export class KubeClient {
   /** Makes one call and resolves to the body of the response. After a 401 it tries once more with new credentials. */
   async call(request: KubeRequest): Promise<string> {
     const once = (): Promise<string> =>
-      request.lane === 'lease' ? this.#callOnce(request) : this.#limiter.run(request.path, () => this.#callOnce(request));
+      request.lane === 'lease'
+        ? this.#callOnce(request)
+        : this.#limiter.run(request.path, () => this.#callOnce(request));
     try {
       return await once();
     } catch (error) {

@@ -142,7 +142,9 @@ export class EventRecorder {
   }
 
   #isBusy(namespace: string): boolean {
-    return this.#writes.size >= maxWrites && (this.#writesByNamespace.get(namespace) ?? 0) >= guaranteedWritesPerNamespace;
+    return (
+      this.#writes.size >= maxWrites && (this.#writesByNamespace.get(namespace) ?? 0) >= guaranteedWritesPerNamespace
+    );
   }
 
   #count(namespace: string, by: number): void {

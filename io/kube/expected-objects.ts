@@ -48,7 +48,8 @@ export class ExpectedObjects<T extends KubeObject> {
 
   #settle(object: T): void {
     const { namespace, resourceVersion } = object.metadata;
-    if (isLaterVersion(resourceVersion, this.#observedVersions.get(namespace) ?? this.#observedVersions.get(undefined))) return;
+    if (isLaterVersion(resourceVersion, this.#observedVersions.get(namespace) ?? this.#observedVersions.get(undefined)))
+      return;
     this.#objects.delete(object);
     if (!this.#isStored(object)) for (const listener of this.#listeners) listener(object);
   }

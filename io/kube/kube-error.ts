@@ -88,7 +88,9 @@ export function errorOfResponse(call: string, status: number, body: string, retr
   const statusBody: StatusBody = fieldsOf(jsonIn(body));
   const message = `${call}: ${String(status)} ${statusBody.message ?? body.slice(0, 200)}`.trim();
   const seconds = statusBody.details?.retryAfterSeconds ?? Number(retryAfter);
-  const causes = (statusBody.details?.causes ?? []).flatMap((cause) => (cause.reason === undefined ? [] : [cause.reason]));
+  const causes = (statusBody.details?.causes ?? []).flatMap((cause) =>
+    cause.reason === undefined ? [] : [cause.reason],
+  );
   return new KubeError(codeOf(status, statusBody), message, {
     status,
     causes,

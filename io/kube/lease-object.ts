@@ -44,7 +44,10 @@ export async function readLease({ client, name }: LeaseLocation): Promise<LeaseO
  * Replaces the version of the Lease that `metadata` names, or creates the Lease if it names none. Undefined on a
  * conflict, which means that somebody else wrote first. Throws `KubeError`.
  */
-export async function writeLease({ client, name }: LeaseLocation, lease: LeaseObject): Promise<LeaseObject | undefined> {
+export async function writeLease(
+  { client, name }: LeaseLocation,
+  lease: LeaseObject,
+): Promise<LeaseObject | undefined> {
   const body = stringifyJson({ apiVersion: apiVersionOf(resources.leases), kind: resources.leases.kind, ...lease });
   const request =
     lease.metadata.resourceVersion === undefined

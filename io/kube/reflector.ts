@@ -227,7 +227,8 @@ export class Reflector<T extends KubeObject> {
       watchdog.stop();
     }
     // Avoids a busy loop when the server closes every watch immediately.
-    if (this.#timers.nowMs() - openedAtMs < 1_000) await abortableSleep(this.#timers, 200 + this.#timers.chance() * 300, signal);
+    if (this.#timers.nowMs() - openedAtMs < 1_000)
+      await abortableSleep(this.#timers, 200 + this.#timers.chance() * 300, signal);
   }
 
   #reached(namespace: string | undefined, version: string | undefined): void {

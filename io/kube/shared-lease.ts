@@ -122,7 +122,11 @@ export class SharedLease {
 
   #annotationsFor(next: Partitions): Readonly<Record<string, string>> {
     const renewals = new Set(next.operators.map(renewalKeyOf));
-    const all = { ...this.#latest?.metadata.annotations, ...this.#renewal(), [partitionsAnnotation]: encodePartitions(next) };
+    const all = {
+      ...this.#latest?.metadata.annotations,
+      ...this.#renewal(),
+      [partitionsAnnotation]: encodePartitions(next),
+    };
     const isKept = ([key, text]: [string, string]): boolean =>
       key.startsWith(renewalPrefix) ? renewals.has(key) : key !== partitionsAnnotation || text !== '';
     return Object.fromEntries(Object.entries(all).filter(isKept));

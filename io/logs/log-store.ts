@@ -31,7 +31,9 @@ export class TaskLogStore {
    */
   async write(logs: readonly StoredLog[]): Promise<boolean> {
     const args = logs.flatMap((log) => [log.id, log.task, log.beganAtMs, log.state, log.text && JSON.stringify(log)]);
-    return (await withBrokerErrors(writeLogs.run(this.#client, this.#keys, [...(await this.#readMemory()), ...args]))) === 1;
+    return (
+      (await withBrokerErrors(writeLogs.run(this.#client, this.#keys, [...(await this.#readMemory()), ...args]))) === 1
+    );
   }
 
   async deleteOlderThan(ageMs: number): Promise<void> {
@@ -57,7 +59,9 @@ export class TaskLogStore {
       ? this.#entriesIn(ranges, limit)
       : withBrokerErrors(this.#client.zrevrange(ages, 0, limit - 1)));
     if (entries.length === 0) return [];
-    return (await withBrokerErrors(this.#client.hmget(texts, ...entries))).flatMap((text) => decodeStoredLog(text) ?? []);
+    return (await withBrokerErrors(this.#client.hmget(texts, ...entries))).flatMap(
+      (text) => decodeStoredLog(text) ?? [],
+    );
   }
 
   async #entriesIn(ranges: readonly IdRange[], limit: number): Promise<readonly string[]> {
@@ -65,7 +69,9 @@ export class TaskLogStore {
     const plain = (id: string): string => id.replaceAll('\n', ' ');
     const found = await Promise.all(
       ranges.map(([first, last]) =>
-        withBrokerErrors(this.#client.zrevrangebylex(index, `(i${plain(last)}\v`, `[i${plain(first)}\n`, 'LIMIT', 0, limit)),
+        withBrokerErrors(
+          this.#client.zrevrangebylex(index, `(i${plain(last)}\v`, `[i${plain(first)}\n`, 'LIMIT', 0, limit),
+        ),
       ),
     );
     return [...new Set(found.flat())]

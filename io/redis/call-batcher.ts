@@ -27,7 +27,8 @@ export class CallBatcher<Answer, Item extends string | readonly string[] = strin
   /** Adds an item. Returns the reply for the whole batch, and the item's index in it. */
   add(item: Item): { readonly answer: Promise<Answer>; readonly at: number } {
     const length = typeof item === 'string' ? item.length : item.reduce((sum, text) => sum + text.length, 0);
-    if (this.#pending?.items.length === maxBatchItems || (this.#pending?.characters ?? 0) + length > maxCharacters) this.flush();
+    if (this.#pending?.items.length === maxBatchItems || (this.#pending?.characters ?? 0) + length > maxCharacters)
+      this.flush();
     if (this.#pending === undefined) process.nextTick(this.flush);
     const batch = (this.#pending ??= { items: [], characters: 0, answer: Promise.withResolvers() });
     batch.characters += length;

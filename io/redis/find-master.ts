@@ -52,7 +52,11 @@ export async function findMaster(sentinels: Sentinels, options: SentinelQueryOpt
   return chooseMaster(sentinels.master, monitored, failures);
 }
 
-function chooseMaster(name: string, monitored: readonly MonitoredMaster[], failures: readonly RedisFailure[]): MasterAddress {
+function chooseMaster(
+  name: string,
+  monitored: readonly MonitoredMaster[],
+  failures: readonly RedisFailure[],
+): MasterAddress {
   const epochOf = (each: MonitoredMaster): number => Number(each.get('config-epoch') ?? 0);
   const found = monitored.filter((each) => each.get('name') === name);
   const latest = Math.max(...found.map(epochOf));
@@ -65,7 +69,11 @@ function chooseMaster(name: string, monitored: readonly MonitoredMaster[], failu
   throw new NoMaster('Unreachable', message);
 }
 
-function unknownMaster(name: string, monitored: readonly MonitoredMaster[], failures: readonly RedisFailure[]): NoMaster {
+function unknownMaster(
+  name: string,
+  monitored: readonly MonitoredMaster[],
+  failures: readonly RedisFailure[],
+): NoMaster {
   const [failure] = failures;
   if (monitored.length === 0 && failure !== undefined) {
     return new NoMaster(failure.reason, `no Sentinel names the master ${name}: ${failure.message}`);
@@ -76,7 +84,11 @@ function unknownMaster(name: string, monitored: readonly MonitoredMaster[], fail
 }
 
 /** Uses the same command as Celery's client, so an account needs no additional permission. */
-async function querySentinel(host: SentinelHost, sentinels: Sentinels, { ca, guard }: SentinelQueryOptions): Promise<MonitoredMaster[]> {
+async function querySentinel(
+  host: SentinelHost,
+  sentinels: Sentinels,
+  { ca, guard }: SentinelQueryOptions,
+): Promise<MonitoredMaster[]> {
   const { username, password, tls } = sentinels;
   const account = { ...(username === undefined ? {} : { username }), ...(password === undefined ? {} : { password }) };
   const client = new Redis({

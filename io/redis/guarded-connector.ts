@@ -27,7 +27,10 @@ export interface AddressGuard {
  * Returns a DNS lookup for sockets that filters out refused addresses. The socket connects to exactly the addresses
  * that were checked, which defeats DNS rebinding.
  */
-export function guardedLookup({ resolve: find = resolve, isRefused = isSpecialAddress }: AddressGuard = {}): LookupFunction {
+export function guardedLookup({
+  resolve: find = resolve,
+  isRefused = isSpecialAddress,
+}: AddressGuard = {}): LookupFunction {
   return (name, options, done) => {
     find(name, { ...options, all: true }, (error, addresses) => {
       const allowed = error === null ? addresses.filter(({ address }) => !isRefused(address)) : [];

@@ -50,7 +50,11 @@ export async function probeServer(
   await trivialScript.run(redis, [], []);
   await probeKeys(redis, prefix);
   const runId = info.get('run_id') ?? '';
-  return { runId: runId === '' ? createHash('sha1').update(formatRedisServer(address)).digest('hex') : runId, version, info };
+  return {
+    runId: runId === '' ? createHash('sha1').update(formatRedisServer(address)).digest('hex') : runId,
+    version,
+    info,
+  };
 }
 
 /** A proxy in front of shards may call itself standalone, so the only way to know is to try. */

@@ -48,13 +48,15 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
   {
     pattern: notPermitted,
     reason: 'NotPermitted',
-    formatMessage: (address, serverMessage) => `${describeServer(address)} does not let this account do what is needed: ${serverMessage}`,
+    formatMessage: (address, serverMessage) =>
+      `${describeServer(address)} does not let this account do what is needed: ${serverMessage}`,
   },
   ...connectionFailureRules(describeServer),
   {
     pattern: /EPROTO|wrong version number|ERR_SSL/,
     reason: 'Unreachable',
-    formatMessage: (address) => `${describeServer(address)} does not speak TLS: ${disableTlsAdvice(address)}, or correct the port`,
+    formatMessage: (address) =>
+      `${describeServer(address)} does not speak TLS: ${disableTlsAdvice(address)}, or correct the port`,
   },
   {
     pattern: /ETIMEDOUT|timed out|EHOSTUNREACH|ENETUNREACH/,
@@ -100,7 +102,8 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
   {
     pattern: /Unknown RESP type|Protocol error/,
     reason: 'UnsupportedServer',
-    formatMessage: (address) => `${describeServer(address)} does not speak the Redis protocol: is another program listening there?`,
+    formatMessage: (address) =>
+      `${describeServer(address)} does not speak the Redis protocol: is another program listening there?`,
   },
   {
     pattern: /READONLY/,
@@ -125,14 +128,19 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
     formatMessage: (address, serverMessage) =>
       `${describeServer(address)} takes no writes while too few replicas follow it, as its min-replicas-to-write asks for (it says: ${serverMessage})`,
   },
-  { pattern: /LOADING/, reason: 'Unreachable', formatMessage: (address) => `${describeServer(address)} is still loading its data` },
+  {
+    pattern: /LOADING/,
+    reason: 'Unreachable',
+    formatMessage: (address) => `${describeServer(address)} is still loading its data`,
+  },
 ];
 
 /** Classifies the error of a failed connection or command. */
 export function describeRedisFailure(address: DescribedAddress, error: unknown): RedisFailure {
   const serverMessage = firstErrorText(error);
   if (error instanceof NoMaster) return { reason: error.reason, message: serverMessage };
-  if (error instanceof UnsupportedServerError) return { reason: error.reason, message: `${describeServer(address)} ${serverMessage}` };
+  if (error instanceof UnsupportedServerError)
+    return { reason: error.reason, message: `${describeServer(address)} ${serverMessage}` };
   const code = (error as { code?: unknown } | undefined)?.code;
   const text = `${typeof code === 'string' ? code : ''} ${serverMessage}`;
   const rule = rules.find(({ pattern: fits }) => fits.test(text));

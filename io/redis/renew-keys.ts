@@ -54,7 +54,12 @@ export async function renewKeys(owner: KeyOwner): Promise<readonly OrphanedLette
   const byQueue = [keys.seenQueues, `${keys.schedule}off`, keys.taken, keys.queueDeclarations];
   const [brokerEvicts, resultsEvict] = await Promise.all([mayEvict(broker), mayEvict(results)]);
   const [orphans] = await Promise.all([
-    expireQueues.run(broker.client, byQueue, [keys.deadLetters(''), keys.wakeList(''), brokerEvicts ? '1' : '0', ...queues]),
+    expireQueues.run(broker.client, byQueue, [
+      keys.deadLetters(''),
+      keys.wakeList(''),
+      brokerEvicts ? '1' : '0',
+      ...queues,
+    ]),
     (brokerEvicts ? persist : renew).run(
       broker.client,
       [],

@@ -49,7 +49,9 @@ type Emit = (event: string, error: Error) => void;
  * Replaces the Sentinel support of ioredis, which checks no addresses, waits for each unresponsive Sentinel in turn,
  * and gives up permanently when none replies.
  */
-export function sentinelConnector(currentOptions: () => SentinelConnectorOptions): NonNullable<RedisOptions['Connector']> {
+export function sentinelConnector(
+  currentOptions: () => SentinelConnectorOptions,
+): NonNullable<RedisOptions['Connector']> {
   return class SentinelConnector extends AbstractConnector {
     #emit: Emit | undefined;
 
@@ -92,7 +94,10 @@ export function sentinelConnector(currentOptions: () => SentinelConnectorOptions
   };
 }
 
-function connectToMaster({ host, port }: MasterAddress, { tls, sentinels, ca, guard }: SentinelConnectorOptions): Socket {
+function connectToMaster(
+  { host, port }: MasterAddress,
+  { tls, sentinels, ca, guard }: SentinelConnectorOptions,
+): Socket {
   const { allowedHosts } = sentinels;
   const master = { host, port };
   if (allowedHosts !== undefined && !isAllowedHost(master, allowedHosts)) {

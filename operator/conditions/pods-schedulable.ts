@@ -14,7 +14,11 @@ export function judgePodsSchedulable(pods: readonly PodFacts[]): Verdict {
     const advice = /persistentvolumeclaim/i.test(schedulerMessage)
       ? 'See to that claim, or name another one in spec.volumes, or in the key values of the connection'
       : 'Add a node that fits, or change spec.accelerator, resources, nodeSelector or tolerations';
-    return verdict('False', 'Unschedulable', `${count} find no node: ${schedulerMessage.replace(/[.\s]+$/, '')}. ${advice}`);
+    return verdict(
+      'False',
+      'Unschedulable',
+      `${count} find no node: ${schedulerMessage.replace(/[.\s]+$/, '')}. ${advice}`,
+    );
   }
   const gates = pods.flatMap(({ gate }) => gate ?? []);
   if (gates[0] !== undefined)

@@ -60,7 +60,10 @@ function describePause(replicas: number): string {
 
 function podsAreRefused({ podsRefused }: PoolReadyFacts): PoolProblem | undefined {
   if (podsRefused === undefined) return undefined;
-  return { reason: 'PodsRefused', message: `pods cannot be made: ${podsRefused}. ${adviceForRefusedPods(podsRefused)}` };
+  return {
+    reason: 'PodsRefused',
+    message: `pods cannot be made: ${podsRefused}. ${adviceForRefusedPods(podsRefused)}`,
+  };
 }
 
 /** Chooses advice from the API server's error, which names only those parts of a quota that the pod would exceed. */
@@ -120,12 +123,19 @@ function containerCrashes(facts: PoolReadyFacts): PoolProblem | undefined {
   }
   const ended = lastEnd === undefined ? 'ends again and again' : `ended with exit code ${String(lastEnd.exitCode)}`;
   const last =
-    lastEnd === undefined || lastEnd.message === '' ? '' : `, saying: ${truncateText(crashMessageOf(lastEnd.message), 300)}`;
+    lastEnd === undefined || lastEnd.message === ''
+      ? ''
+      : `, saying: ${truncateText(crashMessageOf(lastEnd.message), 300)}`;
   const message = `the worker in pod ${name} ${ended}${last} (${times})${likelyCause(pod, facts)}; see kubectl logs -n ${namespace} ${name} --previous`;
   return { reason: 'ContainerCrashing', message };
 }
 
-function workersAreTooOld({ unsupportedQueue, keyRulesVersion, runtime, image }: PoolReadyFacts): PoolProblem | undefined {
+function workersAreTooOld({
+  unsupportedQueue,
+  keyRulesVersion,
+  runtime,
+  image,
+}: PoolReadyFacts): PoolProblem | undefined {
   if (unsupportedQueue === undefined) return undefined;
   const advice =
     runtime === 'Celery'

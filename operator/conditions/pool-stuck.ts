@@ -80,7 +80,9 @@ export function withStuck(ready: Verdict, { stuck }: StuckVerdict): Verdict {
 function findStuckCause(facts: PoolReadyFacts, nowMs: number): Omit<StuckPool, 'running'> | undefined {
   const problem = findPoolProblem(facts);
   if (problem !== undefined) return { condition: 'Ready', ...problem };
-  const unschedulable = facts.pods.filter(({ unscheduledSinceMs = nowMs }) => nowMs - unscheduledSinceMs >= schedulingTimeoutMs);
+  const unschedulable = facts.pods.filter(
+    ({ unscheduledSinceMs = nowMs }) => nowMs - unscheduledSinceMs >= schedulingTimeoutMs,
+  );
   if (unschedulable.length > 0) {
     const { reason, message } = judgePodsSchedulable(facts.pods);
     return { condition: 'PodsSchedulable', reason, message };

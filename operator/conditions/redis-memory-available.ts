@@ -47,7 +47,11 @@ export function isReportOutdated(reported: ReportedMemory, servers: readonly Ser
     if (before?.reason !== state.reason || before.limitBytes !== state.limitBytes) return true;
     if (!isMemoryLow(state.reason)) return false;
     const hasFirstEstimate = before.secondsUntilFull === undefined && state.secondsUntilFull !== undefined;
-    return hasFirstEstimate || ageMs >= MAX_REFRESH_INTERVAL_MS || (ageMs >= MIN_REFRESH_INTERVAL_MS && hasChangedSignificantly(before, state));
+    return (
+      hasFirstEstimate ||
+      ageMs >= MAX_REFRESH_INTERVAL_MS ||
+      (ageMs >= MIN_REFRESH_INTERVAL_MS && hasChangedSignificantly(before, state))
+    );
   });
 }
 

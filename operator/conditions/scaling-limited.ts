@@ -12,8 +12,10 @@ export interface ScalingFacts {
 
 const messages: Readonly<Record<ScalingLimit, (facts: ScalingFacts) => string>> = {
   WithinBounds: describeWithinLimits,
-  TooManyReplicas: ({ spec }) => `the work asks for more than maxReplicas, which is ${formatReplicaLimit(spec, 'maxReplicas')}`,
-  TooFewReplicas: ({ spec }) => `the work asks for fewer than minReplicas, which is ${formatReplicaLimit(spec, 'minReplicas')}`,
+  TooManyReplicas: ({ spec }) =>
+    `the work asks for more than maxReplicas, which is ${formatReplicaLimit(spec, 'maxReplicas')}`,
+  TooFewReplicas: ({ spec }) =>
+    `the work asks for fewer than minReplicas, which is ${formatReplicaLimit(spec, 'minReplicas')}`,
   NotAutoscaled: ({ verdict }) => `the number of pods is fixed at ${String(verdict.replicas)}`,
   UnknownDepth: ({ verdict }) =>
     `the depth of a queue is not known; the number of pods is held at ${String(verdict.replicas)}`,

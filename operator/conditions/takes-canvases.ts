@@ -41,7 +41,11 @@ export function judgeTakesCanvases(
   // Runs that wait for the operator's memory have already left the queue.
   if (bound === undefined || (waiting === 0 && bound !== 'OperatorFull'))
     return verdict('True', 'NoneHeld', 'no bound holds a canvas back');
-  return verdict('False', bound, messages[bound](canvases.maxRunning) + (isSearchIncomplete ? incompleteSearchWarning : ''));
+  return verdict(
+    'False',
+    bound,
+    messages[bound](canvases.maxRunning) + (isSearchIncomplete ? incompleteSearchWarning : ''),
+  );
 }
 
 function verdict(status: Verdict['status'], reason: TakesCanvasesReason, message: string): Verdict {

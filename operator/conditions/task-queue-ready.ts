@@ -123,7 +123,12 @@ function judgeProcessing(message: string, facts: TaskQueueFacts): Verdict {
   }
   if (!facts.isUnserved) return { type: 'Ready', status: 'True', reason: 'Ready', message };
   const wait = 'messages wait that nobody has taken for 10 s, and no WorkerPool serves the queue (a Celery worker may)';
-  return { type: 'Ready', status: 'True', reason: 'NoWorkerPool', message: `${message}; ${wait}${idleWorkerHint(facts)}` };
+  return {
+    type: 'Ready',
+    status: 'True',
+    reason: 'NoWorkerPool',
+    message: `${message}; ${wait}${idleWorkerHint(facts)}`,
+  };
 }
 
 /** The likely reason if messages wait although a Celery worker is idle: it reads other lists or another Redis. */

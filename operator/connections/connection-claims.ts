@@ -3,7 +3,14 @@
 // abandoned by a deleted namespace.
 import type { Redis } from 'ioredis';
 import { formatRedisServer, type RedisAddress } from '#core/connection/redis-address.ts';
-import { abandonedBy, claimDatabase, claimKey, releaseClaim, renewClaim, type Claimant } from '#io/redis/database-claim.ts';
+import {
+  abandonedBy,
+  claimDatabase,
+  claimKey,
+  releaseClaim,
+  renewClaim,
+  type Claimant,
+} from '#io/redis/database-claim.ts';
 import type { ConnectionFailure } from './connection-state.ts';
 
 /** Whether two namespaces may use one database and prefix together. */

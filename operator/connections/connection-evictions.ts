@@ -26,7 +26,9 @@ export class ConnectionEvictions {
 
   get warning(): ConnectionFailure | undefined {
     const found = this.#watches.flatMap(({ address, watch: { found: each } }) =>
-      each === undefined ? [] : [{ reason: each.reason, message: `the Redis at ${formatRedisServer(address)} ${each.says}` }],
+      each === undefined
+        ? []
+        : [{ reason: each.reason, message: `the Redis at ${formatRedisServer(address)} ${each.says}` }],
     );
     const first = found.find(({ reason }) => reason === 'KeysEvicted') ?? found[0];
     return first && { reason: first.reason, message: found.map(({ message }) => message).join('; ') };

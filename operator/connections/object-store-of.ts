@@ -15,7 +15,11 @@ export function objectStoreOf(
 ): S3ValueStore | undefined {
   if (address === undefined || 'claim' in address) return undefined;
   const isAllowed = isAllowedIdentityLocation(address, ref.namespace, identityPlaces);
-  return new S3ValueStore({ address, ca, identity: isAllowed ? new TemporaryCredentials(identity) : deniedIdentity(address) });
+  return new S3ValueStore({
+    address,
+    ca,
+    identity: isAllowed ? new TemporaryCredentials(identity) : deniedIdentity(address),
+  });
 }
 
 function deniedIdentity({ url, region }: ObjectStoreAddress): { now(): Promise<S3Credentials> } {

@@ -42,7 +42,12 @@ export function buildTolerations(spec: WorkerPoolSpec): readonly Desired<V1Toler
     ({ key = unreachableTaint, effect = 'NoExecute' }) => key === unreachableTaint && effect === 'NoExecute',
   );
   if (isTolerated) return all;
-  const unreachableToleration = { key: unreachableTaint, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: unreachableSeconds };
+  const unreachableToleration = {
+    key: unreachableTaint,
+    operator: 'Exists',
+    effect: 'NoExecute',
+    tolerationSeconds: unreachableSeconds,
+  };
   return [...all, unreachableToleration];
 }
 

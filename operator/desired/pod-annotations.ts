@@ -14,7 +14,9 @@ export function findForbiddenAnnotation(
   annotations: Readonly<Record<string, string>> | undefined,
   allowed: readonly string[],
 ): PoolProblem | undefined {
-  const name = Object.keys(annotations ?? {}).find((each) => reservedAnnotation.test(each) || !isAllowed(each, allowed));
+  const name = Object.keys(annotations ?? {}).find(
+    (each) => reservedAnnotation.test(each) || !isAllowed(each, allowed),
+  );
   if (name === undefined) return undefined;
   const advice = reservedAnnotation.test(name)
     ? 'the operator writes it itself: take it from spec.podAnnotations'

@@ -7,7 +7,10 @@ import type { DrivenRun } from './run/driven-run.ts';
  * Finds the runs that are missing from the store, or whose stored revision is lower than the acknowledged one, and
  * makes them reload. Throws `RunStoreUnavailable`.
  */
-export async function markLostRunsStale(drivers: readonly DrivenRun[], store: Pick<RunStore, 'revisions'>): Promise<void> {
+export async function markLostRunsStale(
+  drivers: readonly DrivenRun[],
+  store: Pick<RunStore, 'revisions'>,
+): Promise<void> {
   const known = drivers.map(({ run }) => run.rev);
   const found = await store.revisions(drivers.map(({ run }) => run.key));
   for (const [at, driver] of drivers.entries()) {

@@ -193,7 +193,11 @@ export class RunEngine {
     if (this.#isClosed) throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run began`);
     if (!isNew) this.#dispatcher.sweepSoon();
     const { plan, router, settings, recordsRoundsInStatus } = order;
-    const shared = { window: this.#backpressure, room: this.#dispatcher.room, narrowRunActivity: this.#narrowRunActivity };
+    const shared = {
+      window: this.#backpressure,
+      room: this.#dispatcher.room,
+      narrowRunActivity: this.#narrowRunActivity,
+    };
     const ports = {
       ...this.ports,
       ...shared,
@@ -202,7 +206,10 @@ export class RunEngine {
       sharedCalls: this.#sharedCalls,
     };
     this.#backpressure.assign(key.uid, settings.team ?? '');
-    const run = new LiveRun({ key, plan, router: this.#dispatcher.withShutdownSubscription(router), stored, settings }, ports);
+    const run = new LiveRun(
+      { key, plan, router: this.#dispatcher.withShutdownSubscription(router), stored, settings },
+      ports,
+    );
     run.reported.remember(this.#sentTimes.get(order.uid));
     this.#sentTimes.delete(order.uid);
     const stopped = stopReasonOf(stored.head, order);
@@ -253,7 +260,10 @@ export class RunEngine {
    * Passes a reading of the broker to backpressure: for each queue, the messages that wait for a worker, whoever sent
    * them.
    */
-  recordWaiting(waiting: ReadonlyMap<string, number>, keyedFacts: Parameters<Backpressure['setKeyedQueues']>[0] = new Map()): void {
+  recordWaiting(
+    waiting: ReadonlyMap<string, number>,
+    keyedFacts: Parameters<Backpressure['setKeyedQueues']>[0] = new Map(),
+  ): void {
     this.#backpressure.setKeyedQueues(keyedFacts);
     for (const [queue, count] of waiting) this.#backpressure.recordWaiting(queue, count);
   }

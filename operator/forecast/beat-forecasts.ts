@@ -12,7 +12,8 @@ import type { PoolQueues } from '../observed/pool-queues.ts';
  */
 export function expectedOfBeat({ metadata, status = {} }: WorkerPool, queues: PoolQueues): readonly ExpectedWork[] {
   const { beat, conditions = [] } = status;
-  if (!conditions.some(({ type, status: conditionStatus }) => type === beatConditionType && conditionStatus === 'True')) return [];
+  if (!conditions.some(({ type, status: conditionStatus }) => type === beatConditionType && conditionStatus === 'True'))
+    return [];
   const only = queues.queueNames.length === 1 ? queues.queueNames[0] : undefined;
   return (beat?.entries ?? []).flatMap(({ name, nextRunAt, error, lastQueue: queue = only }): ExpectedWork[] => {
     if (nextRunAt === undefined || queue === undefined || error !== undefined) return [];

@@ -28,7 +28,11 @@ export async function cacheOutlooksOf(
     tasks.filter((task) => hasKnownArguments(view, task)),
   );
   const keys = new Map(calls.map(({ at, key }) => [at, key]));
-  const queries = tasks.map(({ at, step, policy }) => ({ task: step.task, version: policy.version, key: keys.get(at) }));
+  const queries = tasks.map(({ at, step, policy }) => ({
+    task: step.task,
+    version: policy.version,
+    key: keys.get(at),
+  }));
   const entries = queries.length === 0 ? [] : await store.peek(queries);
   return new Map(
     tasks.flatMap((task, index) => {
@@ -53,7 +57,11 @@ function hasKnownArguments({ plan, evaluation }: RunView, { step }: CachedTask):
   return step.map === -1 && argumentSourcesOf(plan, step).every((each) => isDone(evaluation.states[each] ?? 'Waiting'));
 }
 
-function usableUntilMs({ policy }: CachedTask, entry: CacheEntryMetadata | undefined, images: readonly string[]): number {
+function usableUntilMs(
+  { policy }: CachedTask,
+  entry: CacheEntryMetadata | undefined,
+  images: readonly string[],
+): number {
   if (entry === undefined || (policy.sameImage === true && !isProducedByImages(entry.origin, images))) return -Infinity;
   return Math.min(entry.expiresAtMs, entry.storedAtMs + policy.ttlMs);
 }

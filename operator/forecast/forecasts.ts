@@ -91,7 +91,9 @@ class NamespaceForecast {
   readonly #messages: DelayedMessages;
   readonly #beats = new WeakMap<WorkerPool, readonly ExpectedWork[]>();
   /** The forecasters cover only the queues that `names` lists. */
-  #forecasters: { readonly names: string; readonly runs: RunForecasts; readonly schedules: ScheduleForecasts } | undefined;
+  #forecasters:
+    | { readonly names: string; readonly runs: RunForecasts; readonly schedules: ScheduleForecasts }
+    | undefined;
   /** By pool key: the upcoming work of which the pool was last notified. */
   #upcoming: ReadonlyMap<string, readonly ExpectedWork[]> = new Map();
 

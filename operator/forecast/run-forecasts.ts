@@ -118,7 +118,11 @@ export class RunForecasts {
   }
 }
 
-function isFresh(known: CachedForecast, run: LiveRun, now: Pick<CachedForecast, 'pastRuns' | 'outlooks'> & { nowMs: number }): boolean {
+function isFresh(
+  known: CachedForecast,
+  run: LiveRun,
+  now: Pick<CachedForecast, 'pastRuns' | 'outlooks'> & { nowMs: number },
+): boolean {
   const [{ rev, madeAtMs, staleAtMs }, { nowMs }] = [known, now];
   if (known.pastRuns !== now.pastRuns || known.outlooks !== now.outlooks) return false;
   const ageMs = nowMs - madeAtMs;

@@ -28,7 +28,12 @@ export const aggregateAttempts: Job = (deps) => {
       const run = async (): Promise<void> => {
         const [oldest] = users;
         if (oldest !== connection) return;
-        aggregator ??= new AttemptAggregator(connection, { ...deps, ...deps.config, observed, newToken: deps.ports.newToken });
+        aggregator ??= new AttemptAggregator(connection, {
+          ...deps,
+          ...deps.config,
+          observed,
+          newToken: deps.ports.newToken,
+        });
         while ((await aggregator.poll([...users])) && !hasEnded());
       };
       const close = (): void => {

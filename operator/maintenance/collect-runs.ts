@@ -114,7 +114,9 @@ class RunCollector {
     // CanvasRuns are dropped all the time. Their state is about to expire, so they need no request to the API server.
     const remainingMs = await this.#retention.stateTtlsMs(uids);
     const mayHaveLostData = remainingMs.some((ms) => ms > droppedRunSeconds * 1_000);
-    const workflows = mayHaveLostData ? await reflectors.workflows.listUncached([this.#scope.connection.ref.namespace]) : [];
+    const workflows = mayHaveLostData
+      ? await reflectors.workflows.listUncached([this.#scope.connection.ref.namespace])
+      : [];
     const existing = new Set(workflows.map(runUidOf));
     const deleted = uids.filter((uid) => !existing.has(uid));
     for (const uid of deleted) this.#deletedSinceMs.set(uid, timers.nowMs());

@@ -41,7 +41,9 @@ export const maintainKeyedQueues: Job = (deps) => ({
       see: ({ reading }) => {
         if (reading === undefined) return;
         maintainer.onReading(reading);
-        const orphaned = [...(reading.linedQueues ?? [])].filter((queue) => hasOrphanedRules(queue, reading, scope, deps));
+        const orphaned = [...(reading.linedQueues ?? [])].filter((queue) =>
+          hasOrphanedRules(queue, reading, scope, deps),
+        );
         const none = new Map(orphaned.map((queue) => [queue, undefined]));
         if (none.size > 0) void scope.attempt(failures.dropRules, () => scope.connection.broker.setRules(none));
       },

@@ -29,7 +29,11 @@ export const releaseDueMessages: Job = (deps) => ({
 });
 
 /** Turns the schedule of each queue on or off, as its TaskQueue specifies. */
-async function syncScheduleSwitches(off: ReadonlySet<string>, scope: JobScope, { remembered, depths }: JobDeps): Promise<void> {
+async function syncScheduleSwitches(
+  off: ReadonlySet<string>,
+  scope: JobScope,
+  { remembered, depths }: JobDeps,
+): Promise<void> {
   const { broker, ref } = scope.connection;
   const [{ queues: known, retired }, queues] = [remembered.of(ref), scope.queues()];
   const present = new Set(queues.map(wireNameOf));

@@ -21,5 +21,10 @@ export const rememberQueues: Job = (deps) => {
       return RETRY_DELAY_MS;
     }
   };
-  return { everyMs: 1_000, runsImmediately: true, run, close: share.onGain((namespaces) => remembered.gain(namespaces)) };
+  return {
+    everyMs: 1_000,
+    runsImmediately: true,
+    run,
+    close: share.onGain((namespaces) => remembered.gain(namespaces)),
+  };
 };

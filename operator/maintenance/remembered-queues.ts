@@ -62,7 +62,8 @@ export class RememberedQueues {
    * and each changes only the keys of its own namespaces.
    */
   async sync(deps: RememberedQueuesDeps, signal: AbortSignal): Promise<void> {
-    if (this.#gained.size > 0 || textOf(this.#collectRows(deps)) !== this.#stored) await this.#syncConfigMap(deps, signal);
+    if (this.#gained.size > 0 || textOf(this.#collectRows(deps)) !== this.#stored)
+      await this.#syncConfigMap(deps, signal);
   }
 
   /**

@@ -2,7 +2,13 @@
 // lost. The cause is shown for the tasks that died with the worker.
 import { truncateText } from '#core/base/truncate.ts';
 import type { ContainerEnd } from '#core/deaths/container-end.ts';
-import { exitCodeCause, signalCause, outOfMemoryCause, unexplainedKillCause, type DeathCause } from '#core/deaths/death-cause.ts';
+import {
+  exitCodeCause,
+  signalCause,
+  outOfMemoryCause,
+  unexplainedKillCause,
+  type DeathCause,
+} from '#core/deaths/death-cause.ts';
 import { isNodeLost } from './lost-node.ts';
 import type { ContainerStatus, ObservedCondition, Pod, TerminatedState } from './observed-objects.ts';
 import { isEndedPod, workerContainerOf } from './pod-facts.ts';
@@ -74,7 +80,10 @@ const podDeletedCause: DeathCause = 'its pod was deleted';
 
 /** The cause for each reason in the pod's status or, failing that, in its `DisruptionTarget` condition. */
 const disruptions: ReadonlyMap<string | undefined, (node: string, detail: string) => DeathCause> = new Map([
-  ['Evicted', (node: string, detail: string) => `its pod was evicted from ${node}${detail === '' ? '' : ` (${detail})`}`],
+  [
+    'Evicted',
+    (node: string, detail: string) => `its pod was evicted from ${node}${detail === '' ? '' : ` (${detail})`}`,
+  ],
   ['Terminated', (node) => `${node} shut down`],
   ['NodeShutdown', (node) => `${node} shut down`],
   ['Preempting', (node) => `its pod was preempted on ${node}`],
@@ -82,7 +91,10 @@ const disruptions: ReadonlyMap<string | undefined, (node: string, detail: string
   ['EvictionByEvictionAPI', (node) => `its pod was evicted from ${node} (by a drain or an autoscaler)`],
   ['DeletionByTaintManager', (node) => `its pod was evicted from ${node} (by a taint)`],
   ['DeletionByPodGC', (node) => `${node} was lost`],
-  ['TerminationByKubelet', (node, detail) => `the kubelet of ${node} ended its pod${detail === '' ? '' : ` (${detail})`}`],
+  [
+    'TerminationByKubelet',
+    (node, detail) => `the kubelet of ${node} ended its pod${detail === '' ? '' : ` (${detail})`}`,
+  ],
 ]);
 
 function disruptionOf(pod: Pod): DeathCause | undefined {

@@ -11,7 +11,6 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { conflictKeyOf } from '#core/routing/route-conflicts.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 
-
 export function workflowGroups(workflow: Workflow): readonly string[] {
   const { metadata, status } = workflow;
   // A canvas that is too large for its object is stored on the connection through which it was sent.

@@ -41,7 +41,11 @@ function schedulingOf({ metadata, spec }: Pod, conditions: readonly ObservedCond
 }
 
 /** The waiting reasons of a container that is starting normally. */
-const normalWaitingReasons: ReadonlySet<string | undefined> = new Set([undefined, 'PodInitializing', 'ContainerCreating']);
+const normalWaitingReasons: ReadonlySet<string | undefined> = new Set([
+  undefined,
+  'PodInitializing',
+  'ContainerCreating',
+]);
 
 function failingContainerOf(pod: Pod): PodFacts['failingContainer'] {
   const isWorkerWaiting = workerContainerOf(pod)?.state?.running === undefined;

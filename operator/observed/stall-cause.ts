@@ -28,12 +28,17 @@ export function causeOfStall({ reflectors, stuckPools }: Sources, stalledQueue: 
   const names = queues.map(({ metadata }) => metadata.name);
   const pools = poolsNaming(reflectors, stalledQueue.ref.namespace, names);
   const firstHand = { isStalled: true, faultOf: (pool: ObservedPool) => faultOf(pool, stuckPools) };
-  const cause = combineWhys(queueBlockersOf({ metadata: queue.metadata, spec: queue.spec }, { queues, pools, firstHand }));
+  const cause = combineWhys(
+    queueBlockersOf({ metadata: queue.metadata, spec: queue.spec }, { queues, pools, firstHand }),
+  );
   return cause && { ...cause, queue: queue.metadata.name };
 }
 
 /** With these problems a pool gets no Deployment, so no pod can show that it is stuck. */
-const specProblemReasons: ReadonlySet<string | undefined> = new Set(['QueueNotFound', 'QueuesWithDifferentConnections']);
+const specProblemReasons: ReadonlySet<string | undefined> = new Set([
+  'QueueNotFound',
+  'QueuesWithDifferentConnections',
+]);
 
 /** A pod that waits for a node or pulls a large image gets a grace period before it counts as a fault. */
 function faultOf(pool: ObservedPool, stuckPools: Sources['stuckPools']): PoolFault | undefined {

@@ -32,7 +32,10 @@ interface PodGroup extends Omit<WorkerGroup, 'hasRefused'> {
  * Returns a function that lists the worker groups of a queue, including those that its pools are about to start. It is
  * a snapshot: it examines each queue once, and can be called any number of times.
  */
-export function workerGroupsOn(ref: ConnectionRef, deps: WorkerGroupDeps): (asked: WorkerGroupQuery) => readonly WorkerGroup[] {
+export function workerGroupsOn(
+  ref: ConnectionRef,
+  deps: WorkerGroupDeps,
+): (asked: WorkerGroupQuery) => readonly WorkerGroup[] {
   const known = new Map<string, readonly PodGroup[]>();
   return ({ queue, refusedBy }) => {
     const podGroups = known.get(queue) ?? podGroupsOf(ref, queue, deps);
@@ -43,7 +46,11 @@ export function workerGroupsOn(ref: ConnectionRef, deps: WorkerGroupDeps): (aske
   };
 }
 
-function podGroupsOf(ref: ConnectionRef, queue: string, { reflectors, defaultImage }: WorkerGroupDeps): readonly PodGroup[] {
+function podGroupsOf(
+  ref: ConnectionRef,
+  queue: string,
+  { reflectors, defaultImage }: WorkerGroupDeps,
+): readonly PodGroup[] {
   const { workerPools, deployments, pods } = reflectors;
   return workerPools.group(ref.namespace).flatMap((pool) => {
     const isServing = queuesServed(pool, ref, reflectors).includes(queue);

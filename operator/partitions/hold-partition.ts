@@ -1,7 +1,12 @@
 // The membership loop of one operator replica. It works in the namespaces that the shared Lease assigns to it, and
 // updates the assignment when namespaces or replicas come and go.
 import type { Timers } from '#core/base/timers.ts';
-import { assignNamespaces, rebalancePartitions, withoutOperators, type NamespaceDemand } from '#core/partitions/assign-namespaces.ts';
+import {
+  assignNamespaces,
+  rebalancePartitions,
+  withoutOperators,
+  type NamespaceDemand,
+} from '#core/partitions/assign-namespaces.ts';
 import { completeMoves, noOperator, ownedBy, withMoves, type Partitions } from '#core/partitions/partitions.ts';
 import type { SharedLease } from '#io/kube/shared-lease.ts';
 import { leaseTimes } from '../control/leader-election.ts';
@@ -81,7 +86,9 @@ class PartitionHolder {
   async step(): Promise<void> {
     const { lease, log, isCertain } = this.#options;
     const demand = this.#options.demand();
-    const owned = ownedBy(lease.partitions, lease.identity).filter((namespace) => !lease.partitions.moves.has(namespace));
+    const owned = ownedBy(lease.partitions, lease.identity).filter(
+      (namespace) => !lease.partitions.moves.has(namespace),
+    );
     this.#trackIdle(owned, demand);
     const leaving = this.#leaving(new Set(owned), demand);
     if (leaving.length > 0) {
@@ -121,7 +128,9 @@ class PartitionHolder {
     const { lease, share, timers } = this.#options;
     const { partitions: shares, identity, deadHolders: gone } = lease;
     const stopped = ownedBy(shares, identity).filter((each) => shares.moves.has(each) && !share.has(each));
-    const idle = [...this.#idleSinceMs].filter(([, sinceMs]) => timers.nowMs() - sinceMs > partitionTimes.forgetAfterMs);
+    const idle = [...this.#idleSinceMs].filter(
+      ([, sinceMs]) => timers.nowMs() - sinceMs > partitionTimes.forgetAfterMs,
+    );
     const forgotten = idle.map(([namespace]) => namespace);
     const alive = withoutOperators(withMoves(completeMoves(shares, stopped), forgotten, noOperator), gone, demand);
     const complete = assignNamespaces(alive, demand.inUse, demand);
@@ -157,7 +166,9 @@ class PartitionHolder {
   async #pollLater(): Promise<void> {
     const { lease, timers } = this.#options;
     const isAlone = lease.partitions.operators.length === 1;
-    await this.#sleep(isAlone ? leaseTimes.renewIntervalMs : leaseTimes.retryIntervalMs * (0.8 + timers.chance() * 0.4));
+    await this.#sleep(
+      isAlone ? leaseTimes.renewIntervalMs : leaseTimes.retryIntervalMs * (0.8 + timers.chance() * 0.4),
+    );
     if (lease.partitions.operators.length > 1 && this.isMember) await lease.refresh();
   }
 

@@ -65,7 +65,11 @@ export class LegacyRunAdopter {
 
   async #adopt(record: LegacyRunRecord, change: RunChange = (run) => run): Promise<boolean> {
     const { shelf, reflectors, engine } = this.#scope;
-    const [{ name, uid }, workflow, state] = [record, parseCanvasRun(record.head, record.spec), parseLegacyRunState(record)];
+    const [{ name, uid }, workflow, state] = [
+      record,
+      parseCanvasRun(record.head, record.spec),
+      parseLegacyRunState(record),
+    ];
     if (workflow === undefined || state === undefined) return false;
     // A restored backup may have the records of runs that have been promoted to Workflows since.
     if (reflectors.workflows.get(`${workflow.metadata.namespace}/${name}`)?.status?.runUid === uid)

@@ -116,7 +116,12 @@ export class DirectRules {
     if (open.length === 0) return undefined;
     const taskQueues = reflectors.taskQueues.group(ref.namespace).map(routedQueueOf);
     return {
-      rule: { version: 1, taskQueue: queue.metadata.name, uidTag: connectionTagOf(ref), queues: Object.fromEntries(open) },
+      rule: {
+        version: 1,
+        taskQueue: queue.metadata.name,
+        uidTag: connectionTagOf(ref),
+        queues: Object.fromEntries(open),
+      },
       routes: { connection: ref.name, taskQueues, declared: await this.#declared(queues, ports) },
     };
   }
@@ -128,9 +133,7 @@ export class DirectRules {
     const apps = poolAppsOn(connection.ref, this.#deps.reflectors);
     const reply = await canvases.declaredTasks(RULE_REFRESH_MS, apps).catch(() => undefined);
     const celeryQueues = new CeleryQueues(queues);
-    const known = Object.entries(reply?.options ?? {}).filter(
-      ([task]) => reply?.unanswered?.certain.has(task) ?? true,
-    );
+    const known = Object.entries(reply?.options ?? {}).filter(([task]) => reply?.unanswered?.certain.has(task) ?? true);
     return Object.fromEntries(known.map(([task, options]) => [task, celeryQueues.optionsOf(task, options)]));
   }
 }

@@ -96,7 +96,9 @@ export class RunFinisher {
 
   async #conclude(records: readonly RunRecord[]): Promise<ReadonlyMap<string, Conclusion | undefined>> {
     const names = records.map(({ name }) => name);
-    const withMessages = (await this.#scope.store.records.read(names, 'WithMessage')).filter((each) => each !== undefined);
+    const withMessages = (await this.#scope.store.records.read(names, 'WithMessage')).filter(
+      (each) => each !== undefined,
+    );
     const seen = await observeRuns(withMessages, { results: this.#scope.engine.ports.results, maxBytes: SHOWN_BYTES });
     return new Map(withMessages.map((record, at) => [record.name, this.#conclusionOf(record, seen[at] ?? [])]));
   }

@@ -7,7 +7,13 @@ import { statusOf } from '#core/celery/result-meta.ts';
 import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { failedChordsOf, type FailedChord } from '#core/sent-canvases/recorded-state.ts';
-import { encodedIdOf, isRecordComplete, isSent, lastClaimAtMs, RESULT_DEADLINE_MS } from '#core/sent-canvases/run-record.ts';
+import {
+  encodedIdOf,
+  isRecordComplete,
+  isSent,
+  lastClaimAtMs,
+  RESULT_DEADLINE_MS,
+} from '#core/sent-canvases/run-record.ts';
 import type { RecordedStep, RunRecord } from '#core/sent-canvases/run-record.ts';
 import { statusOfStored, type StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
@@ -160,7 +166,11 @@ async function storeFinished(workflow: StoredCanvasRun, record: RunRecord, state
   return lacksResult ? run : { ...run, objectless: { ...run.objectless, toldRev: status.rev } };
 }
 
-export function withStatus(workflow: StoredCanvasRun, status: WorkflowStatus, { connection }: AuditScope): StoredCanvasRun {
+export function withStatus(
+  workflow: StoredCanvasRun,
+  status: WorkflowStatus,
+  { connection }: AuditScope,
+): StoredCanvasRun {
   const home = { connection: connection.ref.name, runId: connection.resultsRunId };
   const metadata = { ...workflow.metadata, resourceVersion: String((status.rev ?? 0) + 2) };
   return { ...workflow, metadata, status: { ...status, home } };

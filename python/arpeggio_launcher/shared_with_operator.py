@@ -76,8 +76,8 @@ local function openLines(prefix, queue, rule, time)
     if #marks < mostMarks and call('HEXISTS', texts, id) == 1 then marks[#marks + 1] = id end
     return marks
   end
-local MOST_BODY_BYTES = 1024 * 1024
-local MOST_KEY_BYTES = 200
+local MAX_BODY_BYTES = 1024 * 1024
+local MAX_KEY_BYTES = 200
 local LONG_NUMBER = string.rep('%d', 16)
 local sixBits
 local threeBytes = setmetatable({}, {__index = function(known, four)
@@ -128,7 +128,7 @@ local function argumentsOf(message, decode)
   if message[decode] then return message[decode] end
   local envelope = message.envelope
   assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
-  assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
+  assert(#envelope.body <= MAX_BODY_BYTES * 4 / 3)
   message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
   local body = decode(message.body)
   message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
@@ -168,8 +168,8 @@ local function keyOf(message, rule)
   if not isRead or not message.envelope.body then return UNREADABLE end
   if value == nil then return NO_KEY end
   local text = textOf(value)
-  if #text <= MOST_KEY_BYTES then return '=' .. text end
-  return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
+  if #text <= MAX_KEY_BYTES then return '=' .. text end
+  return '=' .. string.gsub(string.sub(text, 1, MAX_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
 end
 local function isoTimeMs(text)
   if type(text) ~= 'string' then return end
@@ -322,8 +322,8 @@ local function differingHeader(one, other)
   end
   return first
 end
-local CHECK_MS, CHECKED_WORKERS = 200, 20
-local FORGOTTEN_STARTS = 5000
+local PERMIT_CHECK_MS, CHECKED_WORKERS = 200, 20
+local MAX_PRUNED_STARTS = 5000
 local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
 local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
 local function lineOf(key) return base .. 'line$' .. key end
@@ -357,7 +357,7 @@ local function nextStartOf(key)
 end
 local function isHeldBack(key)
   if freePlacesOf(key) <= 0 then
-    if otherSpellingOf(key) and select(2, runningOf(key)) then return call('ZADD', later, digits(now + CHECK_MS), key) end
+    if otherSpellingOf(key) and select(2, runningOf(key)) then return call('ZADD', later, digits(now + PERMIT_CHECK_MS), key) end
     return call('ZADD', full, '0', key)
   end
   local startUs = nextStartOf(key)
@@ -366,7 +366,7 @@ end
 local function seat(set, key, score)
   if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
 end
-local function seatAgain(key)
+local function rejoinRoundRobin(key)
   local _, score = firstIn(lineOf(key))
   if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
 end
@@ -418,9 +418,9 @@ end
 local function isHeld(book, tag)
   return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
 end
-local returners = {}
+local requeuingWorkers = {}
 local function checkSoon(worker)
-  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
+  if not requeuingWorkers[worker] then requeuingWorkers[worker], requeuingWorkers[#requeuingWorkers + 1] = true, worker end
 end
 local function scoreIfBack(attempt)
   local score, startUs, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
@@ -428,7 +428,7 @@ local function scoreIfBack(attempt)
   checkSoon(worker)
   return tonumber(score), tag, tonumber(startUs)
 end
-local function checkPlaces(worker, left)
+local function checkPermits(worker, left)
   local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
   local all, count = call('HGETALL', places), 0
   local hasEarly = all[1] and call('EXISTS', prefix .. 'arp:early:' .. book) == 1
@@ -441,7 +441,7 @@ local function checkPlaces(worker, left)
       callLater('HDEL', places, tag)
       callLater('HDEL', taken, attempt)
       if call('HINCRBY', running, key, '-1') <= 0 then callLater('HDEL', running, key) end
-      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
+      if most > 0 and call('ZREM', full, key) == 1 then rejoinRoundRobin(key) end
       if name then left(name, book, tag) end
     end
   end
@@ -450,9 +450,9 @@ local function checkPlaces(worker, left)
 end
 local function freePlaces(left)
   if lines.worker then checkSoon(lines.worker) end
-  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
-  for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
-    checkPlaces(worker, left)
+  for _, worker in ipairs(requeuingWorkers) do checkPermits(worker, left) end
+  for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - PERMIT_CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
+    checkPermits(worker, left)
   end
 end
 local function seatDue(mostKeys)
@@ -466,17 +466,17 @@ local function seatDue(mostKeys)
   end
   for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
     call('ZREM', later, key)
-    seatAgain(key)
+    rejoinRoundRobin(key)
   end
   local outdated = every > 0 and call('ZCOUNT', started, '-inf', digits(nowUs - every - burstUs)) or 0
-  if outdated > 0 then call('ZREMRANGEBYRANK', started, 0, math.min(outdated, FORGOTTEN_STARTS) - 1) end
+  if outdated > 0 then call('ZREMRANGEBYRANK', started, 0, math.min(outdated, MAX_PRUNED_STARTS) - 1) end
 end
 local OWNER = -1
 local families = base .. 'families'
-local hasFamilies
+local hasExclusionGroups
 local function hasFamily(name)
-  if hasFamilies == nil then hasFamilies = call('EXISTS', families) == 1 end
-  return hasFamilies and call('EXISTS', base .. 'family$' .. name) == 1
+  if hasExclusionGroups == nil then hasExclusionGroups = call('EXISTS', families) == 1 end
+  return hasExclusionGroups and call('EXISTS', base .. 'family$' .. name) == 1
 end
 local function headOf(family) return firstIn(base .. 'family$' .. family) end
 local function updateFamily(family, name, score)
@@ -488,7 +488,7 @@ local function updateFamily(family, name, score)
     return
   end
   call('ZADD', families, 'NX', digits(now), family)
-  hasFamilies = true
+  hasExclusionGroups = true
   if headScore ~= OWNER and headScore < math.huge then return head end
 end
 local function removeFamilies()
@@ -497,7 +497,7 @@ local function removeFamilies()
 end
 local AWAY_MS = 5000
 local SCHEDULED_MS = 15000
-local clearsLeft = 1000
+local cleanupBudget = 1000
 local BEHIND_HEADER = 'arpeggio_behind'
 local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
 local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
@@ -506,7 +506,7 @@ local function groupOf(name)
   return text and cjson.decode(text) or nil
 end
 local function familyOf(name, group) return group.family or hasFamily(name) and name end
-local function scoreInFamily(group)
+local function scoreInExclusionGroup(group)
   local waiting, survivor = group.waiting, group.running
   if survivor then return group.isOrdered and survivor.isReplaced and '+inf' or OWNER end
   return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and not waiting.isAside and waiting.score or '+inf')
@@ -514,7 +514,7 @@ end
 local function settleGroup(name, group)
   local waiting, at = group.waiting, group.running and group.running.awayUntil
   local family = familyOf(name, group)
-  local nextOwner = family and updateFamily(family, name, scoreInFamily(group))
+  local nextOwner = family and updateFamily(family, name, scoreInExclusionGroup(group))
   if waiting and not waiting.isLined and not group.running then
     if waiting.dueAt > now then
       at = waiting.dueAt
@@ -528,17 +528,17 @@ local function settleGroup(name, group)
   if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
   if nextOwner then return settleGroup(nextOwner, groupOf(nextOwner) or {family = family}) end
 end
-local FAMILY_CHECK_MS, FAMILY_BATCH_SIZE = 250, 50
+local EXCLUSION_CHECK_MS, EXCLUSION_BATCH_SIZE = 250, 50
 local function checkFamilies()
-  if now - state.checkedAt < FAMILY_CHECK_MS then return end
-  for _, family in ipairs(call('ZRANGE', families, 0, FAMILY_BATCH_SIZE - 1)) do
+  if now - state.checkedAt < EXCLUSION_CHECK_MS then return end
+  for _, family in ipairs(call('ZRANGE', families, 0, EXCLUSION_BATCH_SIZE - 1)) do
     local head = headOf(family) or family
     state.checkedAt = now
     call('ZADD', families, digits(now), family)
     if call('HEXISTS', calls, head) == 0 then settleGroup(head, {family = family}) end
   end
 end
-local function replaceSurvivor(group, gone)
+local function replacePrimary(group, gone)
   if group.waiting then
     local from, to = setOf(gone), setOf(group.waiting)
     if call('ZCARD', from) > call('ZCARD', to) then from, to, group.waiting.merged = to, from, gone.merged end
@@ -546,19 +546,19 @@ local function replaceSurvivor(group, gone)
     for at = 1, #moved, 2 do call('ZADD', to, moved[at + 1], moved[at]) end
     return call('UNLINK', from)
   end
-  local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
-  if not heir[1] then return end
-  local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
-  local eta = group.includesScheduled and etaOf(readMessage(entryOf(heir[1]).text).headers) or 0
+  local successor = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
+  if not successor[1] then return end
+  local score = rankOf(tonumber(call('ZSCORE', order, successor[1]))) * RANK + tonumber(successor[2])
+  local eta = group.includesScheduled and etaOf(readMessage(entryOf(successor[1]).text).headers) or 0
   local dueAt = not gone.eta and gone.dueAt or now
   group.waiting = {
-    mark = heir[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = gone.merged,
+    mark = successor[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = gone.merged,
   }
 end
 local function loseRunning(group)
   local gone = group.running
   group.running = nil
-  replaceSurvivor(group, gone)
+  replacePrimary(group, gone)
 end
 local function merge(survivor, mark)
   call('ZADD', setOf(survivor), digits(tonumber(call('ZSCORE', order, mark)) % RANK), mark)
@@ -621,7 +621,7 @@ local function leaveGroup(entry)
   local waiting, survivor = group.waiting, group.running
   if waiting and waiting.mark == entry.mark then
     group.waiting = nil
-    replaceSurvivor(group, waiting)
+    replacePrimary(group, waiting)
   elseif survivor and survivor.mark == entry.mark then
     loseRunning(group)
   else
@@ -659,7 +659,7 @@ local function withoutField(text, name)
   return changed and withoutField(changed, name) or text
 end
 local function nextMerged()
-  while clearsLeft > 0 do
+  while cleanupBudget > 0 do
     local number = call('LINDEX', ended, '0')
     if not number then return end
     local set = setOf({merged = number})
@@ -671,7 +671,7 @@ local function nextMerged()
       call('LPOP', ended)
       call('HDEL', outcomes, number)
     end
-    clearsLeft = clearsLeft - 1
+    cleanupBudget = cleanupBudget - 1
   end
   lines.hasWorkLeft = true
 end
@@ -707,7 +707,7 @@ function lines.endSurvivor(name, id, outcome, isUnshared)
 end
 local separated = base .. 'separated'
 local SEPARATED_SECONDS = 86400
-local function noteSeparated(task, header)
+local function recordSeparated(task, header)
   if not header then return end
   local count = tonumber(string.match(call('HGET', separated, task) or '0', '^%d+')) + 1
   call('HSET', separated, task, digits(count) .. ' ' .. string.sub(header, 1, 200))
@@ -763,7 +763,7 @@ local function newGroup(key, fields, task)
     if first.waiting then lines.putBack(first.waiting.mark) end
     settleGroup(fields.family, first)
   end
-  noteSeparated(task, fields.separatedBy)
+  recordSeparated(task, fields.separatedBy)
   return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered, sharedName = fields.sharedName}
 end
 function lines.addRuleCounts(reading)
@@ -803,7 +803,7 @@ function lines.isPartOfReplacement(group, message)
   end
   return false
 end
-local function nextMergedIds(survivor)
+local function nextDuplicateIds(survivor)
   local PAGE_SIZE, NEWEST, MAX_BYTES = 200, 50, 1024 * 1024
   local set, ids = setOf(survivor), {}
   local function collect(marks)
@@ -828,7 +828,7 @@ function lines.pollSurvivor(name, group, isActive)
   local survivor = group.running
   if isActive and survivor.isReplaced and survivor.awayUntil then survivor.awayUntil = leaseEndOf(survivor) end
   local ids = {}
-  if now - (survivor.polledAt or 0) >= 1000 * 0.9 then ids, survivor.polledAt = nextMergedIds(survivor), now end
+  if now - (survivor.polledAt or 0) >= 1000 * 0.9 then ids, survivor.polledAt = nextDuplicateIds(survivor), now end
   settleGroup(name, group)
   return ids[1] and ids or nil
 end
@@ -841,17 +841,17 @@ local function groupNameOf(id)
       if survivor.mark == mark or call('ZSCORE', setOf(survivor), mark) then return name end
     end
   end
-  local function isSurvivorOf(text) return text and (cjson.decode(text).running or {}).id == id end
+  local function isPrimaryOf(text) return text and (cjson.decode(text).running or {}).id == id end
   for retries = 0, MAX_RETRIES do
     local worker, tag = string.match(call('HGET', taken, id .. '.' .. retries) or '', '^%d+\n%d+\n([^\n]*\n[^\n]*)\n(.*)')
     local name = worker and cjson.decode(call('HGET', base .. 'places$' .. worker, tag) or '[]')[3]
-    if name and isSurvivorOf(call('HGET', calls, name)) then return name end
+    if name and isPrimaryOf(call('HGET', calls, name)) then return name end
   end
   local cursor, quoted = '0', cjson.encode(id)
   for _ = 1, MAX_PAGES do
     local page = call('HSCAN', calls, cursor, 'COUNT', 1000)
     for at = 2, #page[2], 2 do
-      if string.find(page[2][at], quoted, 1, true) and isSurvivorOf(page[2][at]) then return page[2][at - 1] end
+      if string.find(page[2][at], quoted, 1, true) and isPrimaryOf(page[2][at]) then return page[2][at - 1] end
     end
     cursor = page[1]
     if cursor == '0' then return end
@@ -885,7 +885,7 @@ function lines.revokeGroup(id)
   return true, survivor and survivor.id
 end
 local aside = base .. 'aside'
-local function placeOf(entry)
+local function positionOf(entry)
   if not entry.call then return tonumber(call('ZSCORE', order, entry.mark)) end
   local group = groupOf(entry.call) or {}
   local waiting = group.waiting
@@ -894,7 +894,7 @@ end
 local function isAwaited(name, group)
   return call('EXISTS', setOf(group.waiting)) == 1 or not group.isOrdered and familyOf(name, group)
 end
-local function setAsideInFamily(entry, isAside)
+local function setAsideInExclusionGroup(entry, isAside)
   local group = groupOf(entry.call)
   local waiting = group and group.isOrdered and group.waiting
   if not (waiting and waiting.mark == entry.mark) or isAside and isAwaited(entry.call, group) then return false end
@@ -905,9 +905,9 @@ local function setAsideInFamily(entry, isAside)
   return true
 end
 function lines.setAside(mark, forMs)
-  if not call('ZSCORE', aside, mark) and not setAsideInFamily(entryOf(mark), true) then
+  if not call('ZSCORE', aside, mark) and not setAsideInExclusionGroup(entryOf(mark), true) then
     local entry = entryOf(mark)
-    local score, group = placeOf(entry)
+    local score, group = positionOf(entry)
     if not (score and call('ZSCORE', lineOf(entry.key), mark)) or group and isAwaited(entry.call, group) then return end
     leaveLine(entry.key, mark)
     unseatIfEmpty(entry.key)
@@ -916,7 +916,7 @@ function lines.setAside(mark, forMs)
 end
 function lines.putBack(mark)
   local entry = call('ZREM', aside, mark) == 1 and entryOf(mark)
-  local score = entry and not setAsideInFamily(entry, false) and placeOf(entry)
+  local score = entry and not setAsideInExclusionGroup(entry, false) and positionOf(entry)
   if score then lineUp(entry.key, mark, score) end
 end
 function lines.putBackDue(mostMarks)
@@ -1027,14 +1027,14 @@ function lines.admit(text, from)
   local hasYielded, isRequeued = false, false
   if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
   if before and (hasYielded and not isRequeued or message.headers['arpeggio_unbegun'] == tag) then giveStartBack(key, startUs) end
-  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
+  local keepsPosition = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
   entry.eta = waitsHere and etaOf(message.headers)
   if (sorting.key or unique and unique.key) and not (before or message.isRetry) then
     state.keyed = state.keyed + 1
     if lacksKey or sorting.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
   end
-  entry.score = keepsPlace and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
+  entry.score = keepsPosition and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
   keep(entry, message.id or '?')
   if type(message.headers['arpeggio_merged']) == 'string' then
     local set = {merged = digits(nextNumber())}
@@ -1076,7 +1076,7 @@ function lines.remove(mark)
   if entry then remove(entry) end
   return entry and entry.text
 end
-local function returnSome()
+local function unparkBatch()
   local bytes = PORTION_BYTES
   for _ = 1, PORTION do
     local entry, text, removeMerged = readMerged()
@@ -1104,7 +1104,7 @@ function lines.follow()
   if state.sorting ~= wanted then
     allowBoundedWrites(texts)
     state.sorting = ''
-    if call('EXISTS', texts, ended) > 0 then returnSome() end
+    if call('EXISTS', texts, ended) > 0 then unparkBatch() end
     if call('EXISTS', texts, ended) > 0 then return false end
     if not wanted then return removeAll() end
     call('SADD', prefix .. 'arp:lined', queue)
@@ -1140,21 +1140,21 @@ function lines.tend(endings, worker)
     return schedule.named(cjson.encode(id))[1] ~= nil
   end)
 end
-local MERGED_FIRST_MS = 1000
+local DUPLICATES_FIRST_MS = 1000
 local WAITING_MS, EMPTY_MS = 250, 1000
-local MOST_PASSED = 100
-local COUNTED_KEYS = 100
-local passed, passedCount, refusesMerged = {}, 0, false
-local passedWithoutKey = 0
-local function takeMerged(mayRun)
+local MAX_SKIPPED_KEYS = 100
+local SAMPLED_KEYS = 100
+local passed, skippedCount, refusesDuplicates = {}, 0, false
+local skippedWithoutKey = 0
+local function takeDuplicate(mayRun)
   local entry, text, removeMerged
-  if not refusesMerged then entry, text, removeMerged = readMerged() end
-  refusesMerged = not (entry and mayRun(text))
-  if refusesMerged then
+  if not refusesDuplicates then entry, text, removeMerged = readMerged() end
+  refusesDuplicates = not (entry and mayRun(text))
+  if refusesDuplicates then
     state.mergedSince = 0
     return
   end
-  if now - state.mergedSince > 2 * MERGED_FIRST_MS then state.mergedSince = now end
+  if now - state.mergedSince > 2 * DUPLICATES_FIRST_MS then state.mergedSince = now end
   removeMerged()
   return text
 end
@@ -1169,12 +1169,12 @@ function lines.expedite(mark, id)
   end
   call('ZADD', setOf(lines.expedited), digits(entry.score), entry.mark)
 end
-local function takeTurn(book, tag, mayRun)
-  while passedCount < MOST_PASSED do
+local function takeFromNextKey(book, tag, mayRun)
+  while skippedCount < MAX_SKIPPED_KEYS do
     local set, key, seatScore = nextSeat()
     if not set then return end
     call('ZREM', set, key)
-    local at = key == NO_KEY and passedWithoutKey or 0
+    local at = key == NO_KEY and skippedWithoutKey or 0
     local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
@@ -1194,21 +1194,21 @@ local function takeTurn(book, tag, mayRun)
     end
     if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
     if entry and key == NO_KEY and firstTwo[3] then
-      passedWithoutKey = at + 1
+      skippedWithoutKey = at + 1
       seat(turns, key, tonumber(firstTwo[4]))
     end
-    passedCount = passedCount + 1
+    skippedCount = skippedCount + 1
   end
 end
 function lines.take(book, tag, mayStart, mayRun)
   if not lines.isOpen or lines.isPaused then return end
   local mergedMs = now - state.mergedSince
-  local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
+  local keysGoFirst = mergedMs > DUPLICATES_FIRST_MS and mergedMs <= 2 * DUPLICATES_FIRST_MS
   local text, key
-  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
-  text = text or takeMerged(mayRun)
+  if mayStart and keysGoFirst then text, key = takeFromNextKey(book, tag, mayRun) end
+  text = text or takeDuplicate(mayRun)
   if text or not mayStart then return text, key end
-  return takeTurn(book, tag, mayRun)
+  return takeFromNextKey(book, tag, mayRun)
 end
 lines.hasRate = every > 0
 function lines.finish()
@@ -1218,7 +1218,7 @@ function lines.finish()
 end
 function lines.nextRank()
   if not lines.isOpen then return end
-  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
+  if not refusesDuplicates and call('EXISTS', ended) == 1 then return 0 end
   local _, _, score = nextSeat()
   return score and rankOf(score)
 end
@@ -1248,7 +1248,7 @@ function lines.startsWithin(withinMs)
   if most == 0 and every == 0 then return starts + state.lined end
   local ofKeys = startsOfKey(NO_KEY, withinMs)
   for set, upTo in pairs({[newcomers] = '+inf', [turns] = '+inf', [later] = digits(now + withinMs)}) do
-    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, COUNTED_KEYS), 0
+    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, SAMPLED_KEYS), 0
     for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
     if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
   end
@@ -1508,7 +1508,7 @@ VOLUME_TROUBLES = {
     },
 }
 
-# The record of attempts (core/attempts/attempt-note.ts). Its keys stand below the prefix of the results.
+# The record of attempts (core/attempts/attempt-event.ts). Its keys stand below the prefix of the results.
 RECORD_KEY = "arp:record"
 RECORD_BYTES_KEY = "arp:record:bytes"
 RESULT_KEY = "celery-task-meta-"
@@ -1585,7 +1585,7 @@ redis.call('EXPIRE', record, 86400)
 redis.call('EXPIRE', bytesKey, 86400)
 """
 
-# The logs of attempts (core/logs/kept-log.ts). Their keys stand below the prefix of the results.
+# The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.
 LOG_KEYS = ["arp:logs:{namespace}:texts","arp:logs:{namespace}:index","arp:logs:{namespace}:sizes","arp:logs:{namespace}:ages"]
 MOST_LOG_BYTES = 16384
 SAVE_RUNNING_LOGS_MS = 2000
@@ -1596,13 +1596,13 @@ MOST_LOGS_IN_WRITE = 50
 # The scripts in .lua files (scripts/generated/lua-scripts.ts)
 TAKE_FROM_RABBIT_LUA = r"""
 local PAUSED_MS, FULL_MS = 1000, 250
-local CHECKED_PLACES = 200
-local RULES_KEPT_SECONDS = 7 * 86400
-local function countPlaces(places, most, time)
+local PERMIT_CHECK_BATCH_SIZE = 200
+local RULES_TTL_SECONDS = 7 * 86400
+local function countPermits(places, most, time)
   local count = redis.call('ZCARD', places)
   if count < most then return count end
   local checked = {}
-  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
     local book, tag = string.match(place, '^([^\n]*)\n(.*)')
     if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
       redis.call('ZREM', places, place)
@@ -1628,7 +1628,7 @@ local function startsOf(key, queue, time)
   if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
-    starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
+    starts = math.max(0, most - countPermits(key .. ':places:' .. queue, most, time))
     if starts == 0 then return 0, FULL_MS end
   end
   if every > 0 then
@@ -1650,11 +1650,11 @@ local function noteStarts(key, queue, time, book, tags)
   if most > 0 then
     local places = key .. ':places:' .. queue
     for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
-    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
+    redis.call('EXPIRE', places, RULES_TTL_SECONDS)
   end
   if every > 0 then
     local first = nextStart(key, queue, every, time) + #tags * every
-    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_TTL_SECONDS)
   end
 end
 local function isoTimeMs(text)
@@ -1769,8 +1769,8 @@ local function keyOf(message)
 end
 local function stateIn(text)
   if not text then return {} end
-  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+  local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
 end
 local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
 local function isOwn(state, message) return state.tag == message.tag and state.book == book end
@@ -1928,7 +1928,7 @@ local function enter(message, entry)
   redis.call('ZADD', index, now(), message.tag)
   taken[message.queue] = (taken[message.queue] or 0) + 1
 end
-local function takePlain(message, entry)
+local function claimFastPath(message, entry)
   local ofOlder = older.verdictOf(message)
   if ofOlder then return {verdict = ofOlder} end
   enter(message, entry)
@@ -1936,18 +1936,18 @@ local function takePlain(message, entry)
   noteHeld(message)
   return mayRun
 end
-local function takeWithCare(message, entry)
+local function claimWithChecks(message, entry)
   local state = stateIn(redis.call('GET', keyOf(message)))
-  local isInBook = redis.call('HEXISTS', book, message.tag) == 1
-  if isInBook then allowBoundedWrites(book) else admit(book) end
-  local isRepeated = isInBook and state.isHeld and isOwn(state, message)
-  if not isInBook and isParked(message.queue) then return {verdict = 'Park'} end
+  local isRecorded = redis.call('HEXISTS', book, message.tag) == 1
+  if isRecorded then allowBoundedWrites(book) else admit(book) end
+  local isRepeated = isRecorded and state.isHeld and isOwn(state, message)
+  if not isRecorded and isParked(message.queue) then return {verdict = 'Park'} end
   if not isRepeated then
     if isSecondSending(message) then return {verdict = 'Ended'} end
     local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
-      or (not isInBook and refusalOfQueue(message.queue))
+      or (not isRecorded and refusalOfQueue(message.queue))
     if refusal then return refusal end
-    if not isInBook then enter(message, entry) end
+    if not isRecorded then enter(message, entry) end
     noteHeld(message)
     if message.isAgain then noteCopyBegun(message) end
   end
@@ -1955,10 +1955,10 @@ local function takeWithCare(message, entry)
     recordDiscard(revokesOf(true), entry, message.queue)
     return {verdict = 'Withdrawn'}
   end
-  if not (isInBook or hasExpired(entry, request.nowMs)) then noteStarts(rules, message.queue, serverTime(), book, {message.tag}) end
+  if not (isRecorded or hasExpired(entry, request.nowMs)) then noteStarts(rules, message.queue, serverTime(), book, {message.tag}) end
   return mayRun
 end
-local function noteLined(message)
+local function recordFromKeyQueue(message)
   allowBoundedWrites(book)
   if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end
   return mayRun
@@ -1968,9 +1968,9 @@ for at, message in ipairs(request.messages) do
   if not message.tag then
     answers[at] = isParked(message.queue) and {verdict = 'Park'} or refusalOfQueue(message.queue) or mayRun
   elseif message.isLined then
-    answers[at] = noteLined(message)
+    answers[at] = recordFromKeyQueue(message)
   else
-    answers[at] = (isPlain(message, ARGV[at + 2]) and takePlain or takeWithCare)(message, ARGV[at + 2])
+    answers[at] = (isPlain(message, ARGV[at + 2]) and claimFastPath or claimWithChecks)(message, ARGV[at + 2])
   end
 end
 for queue, count in pairs(taken) do countTaken(rules, queue, count) end
@@ -2015,8 +2015,8 @@ local function keyOf(message)
 end
 local function stateIn(text)
   if not text then return {} end
-  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+  local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
 end
 local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
 local function isOwn(state, message) return state.tag == message.tag and state.book == book end
@@ -2127,13 +2127,13 @@ return #request.messages
 """
 KEEP_ON_RABBIT_LUA = r"""
 local PAUSED_MS, FULL_MS = 1000, 250
-local CHECKED_PLACES = 200
-local RULES_KEPT_SECONDS = 7 * 86400
-local function countPlaces(places, most, time)
+local PERMIT_CHECK_BATCH_SIZE = 200
+local RULES_TTL_SECONDS = 7 * 86400
+local function countPermits(places, most, time)
   local count = redis.call('ZCARD', places)
   if count < most then return count end
   local checked = {}
-  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
     local book, tag = string.match(place, '^([^\n]*)\n(.*)')
     if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
       redis.call('ZREM', places, place)
@@ -2159,7 +2159,7 @@ local function startsOf(key, queue, time)
   if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
-    starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
+    starts = math.max(0, most - countPermits(key .. ':places:' .. queue, most, time))
     if starts == 0 then return 0, FULL_MS end
   end
   if every > 0 then
@@ -2181,11 +2181,11 @@ local function noteStarts(key, queue, time, book, tags)
   if most > 0 then
     local places = key .. ':places:' .. queue
     for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
-    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
+    redis.call('EXPIRE', places, RULES_TTL_SECONDS)
   end
   if every > 0 then
     local first = nextStart(key, queue, every, time) + #tags * every
-    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_TTL_SECONDS)
   end
 end
 local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
@@ -2226,8 +2226,8 @@ local function keyOf(message)
 end
 local function stateIn(text)
   if not text then return {} end
-  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+  local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
 end
 local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
 local function isOwn(state, message) return state.tag == message.tag and state.book == book end
@@ -2366,8 +2366,8 @@ local function keyOf(message)
 end
 local function stateIn(text)
   if not text then return {} end
-  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+  local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
 end
 local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
 local function isOwn(state, message) return state.tag == message.tag and state.book == book end
@@ -2487,16 +2487,16 @@ local function noteCopyBegun(message)
   redis.call('SET', prefix .. 'arp:last-copy', table.concat(serverTime(), '.'), 'EX', COPIES_SECONDS)
 end
 local DOUBTED_SECONDS, ACKNOWLEDGED_SECONDS = '86400', '10'
-local COMPARED_NAMESAKES = 8
+local MAX_COMPARED_ENTRIES = 8
 local MAX_BYTES_WHEN_FULL = 256 * 1024
 local SHUT = {verdict = 'Shut', againMs = 250}
 local queue = request.queue
 local rule = redis.call('HGET', prefix .. 'arp:traffic', queue)
-local function noteOf(name) return prefix .. 'arp:parked:' .. name end
-local isRefused = type(redis.pcall('SET', noteOf(''), '', 'XX')) == 'table'
-local isShut = isRefused and not (isRedisFull(noteOf('')) and useReserve(noteOf(''), 0.5))
-for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', noteOf(name), ACKNOWLEDGED_SECONDS) end
-for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', noteOf(name), '', 'EX', DOUBTED_SECONDS) end
+local function parkedMarkerOf(name) return prefix .. 'arp:parked:' .. name end
+local isRefused = type(redis.pcall('SET', parkedMarkerOf(''), '', 'XX')) == 'table'
+local isShut = isRefused and not (isRedisFull(parkedMarkerOf('')) and useReserve(parkedMarkerOf(''), 0.5))
+for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', parkedMarkerOf(name), ACKNOWLEDGED_SECONDS) end
+for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', parkedMarkerOf(name), '', 'EX', DOUBTED_SECONDS) end
 local lines = openLines(prefix, queue, rule, serverTime())
 local parker, caller = redis.call('GET', lines.parkerKey), request.parker or ''
 if request.aloneMs == 0 and parker == caller then redis.call('DEL', lines.parkerKey) end
@@ -2523,8 +2523,8 @@ local function isParkedAs(entry, message, text)
   end)
   return isRead and isSame
 end
-local function isInLine(message, text)
-  for _, mark in ipairs(lines.marksOf(message.id, COMPARED_NAMESAKES)) do
+local function isAlreadyParked(message, text)
+  for _, mark in ipairs(lines.marksOf(message.id, MAX_COMPARED_ENTRIES)) do
     if isParkedAs(lines.entryOf(mark), message, text) then return true end
   end
 end
@@ -2534,7 +2534,7 @@ local function refusalOf(message, text)
     local copies = copiesOf(message)
     return copies > (message.knownCopies or 0) and {verdict = 'Unsure', copies = copies} or nil
   end
-  if redis.call('EXISTS', noteOf(message.call)) == 1 or isInLine(message, text) then return {verdict = 'Copy'} end
+  if redis.call('EXISTS', parkedMarkerOf(message.call)) == 1 or isAlreadyParked(message, text) then return {verdict = 'Copy'} end
   local state = stateIn(redis.call('GET', keyOf(message)))
   return refusalOfCopy(message, state, keeperOf(state))
 end
@@ -2546,7 +2546,7 @@ local function park(message, text)
     lines.admit(text, {ending = endingOf(rank), rank = rank, isRabbit = true})
     if lines.state.bytes == bytes then return end
   end
-  redis.call('SET', noteOf(message.call), '', 'EX', DOUBTED_SECONDS)
+  redis.call('SET', parkedMarkerOf(message.call), '', 'EX', DOUBTED_SECONDS)
   if message.isAgain then noteCopyBegun(message) end
 end
 local answers, hasParked = {}, false
@@ -2566,13 +2566,13 @@ lines.close()
 return cjson.encode(reading)
 """
 TAKE_FROM_REDIS_LUA = r"""""" + _OPEN_LINES_LUA + r"""local PAUSED_MS, FULL_MS = 1000, 250
-local CHECKED_PLACES = 200
-local RULES_KEPT_SECONDS = 7 * 86400
-local function countPlaces(places, most, time)
+local PERMIT_CHECK_BATCH_SIZE = 200
+local RULES_TTL_SECONDS = 7 * 86400
+local function countPermits(places, most, time)
   local count = redis.call('ZCARD', places)
   if count < most then return count end
   local checked = {}
-  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
     local book, tag = string.match(place, '^([^\n]*)\n(.*)')
     if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
       redis.call('ZREM', places, place)
@@ -2598,7 +2598,7 @@ local function startsOf(key, queue, time)
   if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
-    starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
+    starts = math.max(0, most - countPermits(key .. ':places:' .. queue, most, time))
     if starts == 0 then return 0, FULL_MS end
   end
   if every > 0 then
@@ -2620,11 +2620,11 @@ local function noteStarts(key, queue, time, book, tags)
   if most > 0 then
     local places = key .. ':places:' .. queue
     for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
-    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
+    redis.call('EXPIRE', places, RULES_TTL_SECONDS)
   end
   if every > 0 then
     local first = nextStart(key, queue, every, time) + #tags * every
-    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_TTL_SECONDS)
   end
 end
 local function isoTimeMs(text)
@@ -2743,7 +2743,7 @@ local function areListsEmpty()
   return #keys <= 1000 and redis.pcall('EXISTS', unpack(keys)) == 0
 end
 local isIdle = #request.queues > 1 and atWork == 0 and #(request.ended or {}) == 0 and areListsEmpty()
-local function lookIntoLists(queue)
+local function scanLists(queue)
   local name, keys = queue.name, {}
   look(queue, 1, worker.lists .. name .. request.steps[1])
   if #request.steps > 1 and (queue.waiting <= most or hasDeaths) then
@@ -2755,7 +2755,7 @@ local function lookIntoLists(queue)
   end
 end
 local time = hasRules and redis.call('TIME')
-local function placeLines(queue, step)
+local function addKeyQueuesAsList(queue, step)
   local lines = queue.lines
   local rank, s = lines.nextRank(), 1
   if not rank then return end
@@ -2766,21 +2766,21 @@ local function placeLines(queue, step)
   table.insert(listsByStep[s], {key = lines.base, lines = lines, queue = queue, left = math.huge, number = number, step = s})
   return true
 end
-local function lookIntoLines(queue)
+local function scanKeyQueues(queue)
   queue.lines = openLines(worker.lists, queue.name, queue.rule, time)
   queue.lines.tend(request.steps, book .. '\n' .. worker.tagHead)
-  placeLines(queue, 0)
+  addKeyQueuesAsList(queue, 0)
 end
 for q, name in ipairs(request.queues) do
   local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
   queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
-  if hasKeyRules(queue.rule) then lookIntoLines(queue) elseif not isIdle then lookIntoLists(queue) end
+  if hasKeyRules(queue.rule) then scanKeyQueues(queue) elseif not isIdle then scanLists(queue) end
   queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.lines and queue.lines.hasRate)
 end
 time = time or (isAnyFilled and redis.call('TIME'))
 revokes.nowMs = mayBeRevoked and time and time[1] * 1000 + time[2] / 1000
 if isAnyFilled then redis.call('HLEN', book) end
-local function roomLeft()
+local function freeSlots()
   if worker.mostBytes and bytes >= worker.mostBytes then return 0 end
   return math.min(most - taken, room - atWork - taken)
 end
@@ -2788,9 +2788,9 @@ local function startsLeft(queue)
   queue.starts = queue.starts or (queue.rule and startsOf(worker.rules, queue.name, time) or math.huge)
   return queue.starts - #queue.tags
 end
-local function wanted(list) return math.min(list.left, roomLeft(), startsLeft(list.queue)) end
+local function wanted(list) return math.min(list.left, freeSlots(), startsLeft(list.queue)) end
 local entries = {}
-local function enterInBook()
+local function recordInFlight()
   if #entries == 0 then return end
   redis.call('HSET', book, unpack(entries))
   local scores, count = {}, #entries
@@ -2814,7 +2814,7 @@ local function discardReason(queue, text)
 end
 local function mayDiscardNext(list)
   local queue = list.queue
-  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or roomLeft() <= 0 then return false end
+  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or freeSlots() <= 0 then return false end
   if not queue.rule or string.sub(queue.rule, 1, 1) == '1' then return false end
   return discardReason(queue, redis.call('LINDEX', list.key, -1) or '')
 end
@@ -2833,25 +2833,25 @@ local function take(list, text, tag, isMerged)
   end
   answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
   taken, bytes = taken + 1, bytes + #text
-  if at >= 998 then enterInBook() end
+  if at >= 998 then recordInFlight() end
 end
-local MAKE_ROOM_MS = 10000
-local MOST_SKIPPED = 100
-local SKIPPED_BYTES_A_MS, LONGEST_CLOSED_MS = 16384, 10000
+local FREE_SLOTS_TTL_MS = 10000
+local MAX_SKIPPED = 100
+local SKIPPED_BYTES_PER_MS, MAX_CLOSED_MS = 16384, 10000
 local function suspicionIn(text)
   local at = string.find(text, '"arpeggio_suspect":', 1, true)
   if not at then return end
   local death, atOnce = string.match(text, '^"arpeggio_suspect":%s*%[%d+,%s*"([^"]*)",%s*(%d+)%]', at)
   if death and redis.call('HEXISTS', worker.deaths, death) == 1 then return death, tonumber(atOnce) end
 end
-local function makesRoomFor(death)
+local function mustFreeSlotsFor(death)
   local key = worker.deaths .. ':' .. death
-  local set = redis.pcall('SET', key, worker.tagHead, 'NX', 'PX', MAKE_ROOM_MS)
+  local set = redis.pcall('SET', key, worker.tagHead, 'NX', 'PX', FREE_SLOTS_TTL_MS)
   if set and set.ok then return true end
-  return redis.call('GET', key) == worker.tagHead and redis.call('PEXPIRE', key, MAKE_ROOM_MS) == 1
+  return redis.call('GET', key) == worker.tagHead and redis.call('PEXPIRE', key, FREE_SLOTS_TTL_MS) == 1
 end
 local function closeToBusyWorkers(list, death, copiedBytes)
-  local forMs = math.min(math.floor(copiedBytes / SKIPPED_BYTES_A_MS), LONGEST_CLOSED_MS)
+  local forMs = math.min(math.floor(copiedBytes / SKIPPED_BYTES_PER_MS), MAX_CLOSED_MS)
   if death and forMs > 0 then redis.pcall('SET', worker.deaths .. ':in:' .. list.key, death, 'PX', forMs) end
 end
 local function deathThatCloses(list)
@@ -2863,7 +2863,7 @@ local function mayRun(list, text)
   if atWork + taken >= math.min(room, atOnce or room) then
     list.skipped = list.skipped or {}
     table.insert(list.skipped, text)
-    list.isClosed = #list.skipped >= MOST_SKIPPED
+    list.isClosed = #list.skipped >= MAX_SKIPPED
     return false
   end
   if death then
@@ -2894,29 +2894,29 @@ local function takeSuspectsFirst(list, takeFrom)
   if death and atWork + taken < atOnce then
     room = math.min(room, atOnce)
     takeFrom(list, math.huge)
-  elseif death and taken == 0 and makesRoomFor(death) then
+  elseif death and taken == 0 and mustFreeSlotsFor(death) then
     most, facts.leavesSome, facts.makesRoom = 0, true, true
   end
 end
-local MOST_MERGED_BYTES = 4 * 1024 * 1024
-local function takeFromLines(list, share)
+local MAX_DUPLICATE_BYTES = 4 * 1024 * 1024
+local function takeFromKeyQueues(list, share)
   local before = taken
   local function mayRunHere(text) return not hasDeaths or mayRun(list, text) end
   if mayBeRevoked or list.queue.hasRate then list.lines.isDiscarded = function(text) return discardReason(list.queue, text) end end
-  while not list.isClosed and taken - before < share and roomLeft() > 0 do
+  while not list.isClosed and taken - before < share and freeSlots() > 0 do
     local tag = nextTag(list.queue)
     local text, key = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
     if not text then break end
     note('lined', taken)
     if worker.wantsKeys then note('keys', key or false) end
     take(list, text, tag, not key)
-    if #queues > 1 and roomLeft() > 0 and placeLines(list.queue, list.step) then list.isClosed = true end
-    if not key and bytes > MOST_MERGED_BYTES then list.isClosed = true end
+    if #queues > 1 and freeSlots() > 0 and addKeyQueuesAsList(list.queue, list.step) then list.isClosed = true end
+    if not key and bytes > MAX_DUPLICATE_BYTES then list.isClosed = true end
   end
   return taken - before
 end
 local function takeFrom(list, share)
-  if list.lines then return takeFromLines(list, share) end
+  if list.lines then return takeFromKeyQueues(list, share) end
   local before = taken
   while not list.isClosed do
     local count = math.min(wanted(list), share - (taken - before), worker.mostBytes and 1 or math.huge)
@@ -2947,7 +2947,7 @@ if isAnyFilled then
     end
   end
   if hasDeaths then eachList(putBackSkipped) end
-  enterInBook()
+  recordInFlight()
 end
 if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlisting)) end
 for _, queue in ipairs(queues) do
@@ -3204,13 +3204,13 @@ local function hasExpired(text, workerNowMs)
   local expiresMs = expires and isoTimeMs(expires)
   return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
 end
-local ANSWER_TTL_MS = 10000
+local REPLY_TTL_MS = 10000
 local prefix, id = ARGV[1], ARGV[2]
-local answerKey = prefix .. 'arp:lines:' .. '$revoked$' .. id
-local survivor = redis.call('GET', answerKey)
+local replyKey = prefix .. 'arp:lines:' .. '$revoked$' .. id
+local survivor = redis.call('GET', replyKey)
 if not survivor then
   local time = redis.call('TIME')
-  allowBoundedWrites(answerKey)
+  allowBoundedWrites(replyKey)
   for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'arp:lined')) do
     local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), time)
     local isFound, runningId = lines.revokeGroup(id)
@@ -3225,7 +3225,7 @@ if not survivor then
     redis.call('ZADD', prefix .. 'arp:eta:revoked', time[1] .. string.format('%03d', time[2] / 1000), replacedCallMember(survivor))
     redis.call('PEXPIRE', prefix .. 'arp:eta:revoked', 604800000)
   end
-  redis.call('SET', answerKey, survivor or id, 'PX', ANSWER_TTL_MS)
+  redis.call('SET', replyKey, survivor or id, 'PX', REPLY_TTL_MS)
 end
 return survivor and survivor ~= id and {id, survivor} or {id}
 """
@@ -3391,13 +3391,13 @@ return replies
 """
 RECORD_ON_RABBIT_LUA = r"""
 local PAUSED_MS, FULL_MS = 1000, 250
-local CHECKED_PLACES = 200
-local RULES_KEPT_SECONDS = 7 * 86400
-local function countPlaces(places, most, time)
+local PERMIT_CHECK_BATCH_SIZE = 200
+local RULES_TTL_SECONDS = 7 * 86400
+local function countPermits(places, most, time)
   local count = redis.call('ZCARD', places)
   if count < most then return count end
   local checked = {}
-  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
     local book, tag = string.match(place, '^([^\n]*)\n(.*)')
     if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
       redis.call('ZREM', places, place)
@@ -3423,7 +3423,7 @@ local function startsOf(key, queue, time)
   if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
-    starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
+    starts = math.max(0, most - countPermits(key .. ':places:' .. queue, most, time))
     if starts == 0 then return 0, FULL_MS end
   end
   if every > 0 then
@@ -3445,11 +3445,11 @@ local function noteStarts(key, queue, time, book, tags)
   if most > 0 then
     local places = key .. ':places:' .. queue
     for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
-    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
+    redis.call('EXPIRE', places, RULES_TTL_SECONDS)
   end
   if every > 0 then
     local first = nextStart(key, queue, every, time) + #tags * every
-    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_TTL_SECONDS)
   end
 end
 local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
@@ -3490,8 +3490,8 @@ local function keyOf(message)
 end
 local function stateIn(text)
   if not text then return {} end
-  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+  local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
 end
 local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
 local function isOwn(state, message) return state.tag == message.tag and state.book == book end

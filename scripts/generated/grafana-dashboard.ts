@@ -52,7 +52,12 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
       unit: 'ops',
       queries: [[attemptRate(', outcome=~"failed|lost"'), byTask]],
     },
-    { title: 'Retries', description: topTasksDescription, unit: 'ops', queries: [[attemptRate(', outcome="retried"'), byTask]] },
+    {
+      title: 'Retries',
+      description: topTasksDescription,
+      unit: 'ops',
+      queries: [[attemptRate(', outcome="retried"'), byTask]],
+    },
     {
       title: 'Waiting time, 95 of 100 attempts',
       description: topTasksDescription,
@@ -82,12 +87,19 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
     {
       title: 'How long the oldest task has waited',
       unit: 's',
-      queries: [[`max by (namespace, queue) (arpeggio_queue_oldest_age_seconds{${namespaceMatcher}})`, '{{namespace}}/{{queue}}']],
+      queries: [
+        [
+          `max by (namespace, queue) (arpeggio_queue_oldest_age_seconds{${namespaceMatcher}})`,
+          '{{namespace}}/{{queue}}',
+        ],
+      ],
     },
     {
       title: 'Tasks of Workflows that end, by outcome',
       unit: 'ops',
-      queries: [[`sum by (outcome) (rate(arpeggio_tasks_total{${namespaceMatcher}}[$__rate_interval]))`, '{{outcome}}']],
+      queries: [
+        [`sum by (outcome) (rate(arpeggio_tasks_total{${namespaceMatcher}}[$__rate_interval]))`, '{{outcome}}'],
+      ],
     },
     {
       title: 'From sent to ended, 95 of 100 tasks',
@@ -102,7 +114,12 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
     {
       title: 'Dead letters',
       unit: 'short',
-      queries: [[deduplicated(`arpeggio_queue_messages{${namespaceMatcher}, state="dead"}`, 'queue'), '{{namespace}}/{{queue}}']],
+      queries: [
+        [
+          deduplicated(`arpeggio_queue_messages{${namespaceMatcher}, state="dead"}`, 'queue'),
+          '{{namespace}}/{{queue}}',
+        ],
+      ],
     },
     {
       title: 'Memory of Redis, as a share of its maxmemory',
@@ -127,8 +144,14 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
       title: 'Pods',
       unit: 'short',
       queries: [
-        [deduplicated(`arpeggio_pool_replicas{${namespaceMatcher}, kind="ready"}`, 'pool'), '{{namespace}}/{{pool}} ready'],
-        [deduplicated(`arpeggio_pool_replicas{${namespaceMatcher}, kind="desired"}`, 'pool'), '{{namespace}}/{{pool}} wanted'],
+        [
+          deduplicated(`arpeggio_pool_replicas{${namespaceMatcher}, kind="ready"}`, 'pool'),
+          '{{namespace}}/{{pool}} ready',
+        ],
+        [
+          deduplicated(`arpeggio_pool_replicas{${namespaceMatcher}, kind="desired"}`, 'pool'),
+          '{{namespace}}/{{pool}} wanted',
+        ],
       ],
     },
     {
@@ -216,7 +239,14 @@ export function buildGrafanaDashboard(): string {
   let y = 0;
   let id = 0;
   const panels = Object.entries(dashboardRows).flatMap(([title, list]) => {
-    const row = { id: ++id, type: 'row', title, collapsed: false, gridPos: { x: 0, y, w: 2 * panelWidth, h: 1 }, panels: [] };
+    const row = {
+      id: ++id,
+      type: 'row',
+      title,
+      collapsed: false,
+      gridPos: { x: 0, y, w: 2 * panelWidth, h: 1 },
+      panels: [],
+    };
     const top = y + 1;
     y = top + Math.ceil(list.length / 2) * height;
     return [

@@ -30,7 +30,11 @@ import { valueVolumePath, volumeErrorAdvice } from '#core/connection/value-volum
 import { routeAttribute } from '#core/from-celery/declared-options.ts';
 import { logLimits } from '#core/logs/stored-log.ts';
 import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
-import { attemptEventListBytesKey, attemptEventListKey, writeAttemptEventsScript } from '#io/attempts/attempt-event-writer.ts';
+import {
+  attemptEventListBytesKey,
+  attemptEventListKey,
+  writeAttemptEventsScript,
+} from '#io/attempts/attempt-event-writer.ts';
 import { BrokerKeys, ORPHANED_SECONDS, MAX_DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { identityHeaders } from '#io/brokers/rabbitmq/in-flight/call-identity.ts';
@@ -229,6 +233,8 @@ export function toPythonLiteral(value: unknown, indent = ''): string {
   if (typeof value === 'string' && value.includes('\n')) return `r"""${value}"""`;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value);
   const inner = `${indent}    `;
-  const lines = Object.entries(value).map(([key, each]) => `${inner}${toPythonLiteral(key)}: ${toPythonLiteral(each, inner)},\n`);
+  const lines = Object.entries(value).map(
+    ([key, each]) => `${inner}${toPythonLiteral(key)}: ${toPythonLiteral(each, inner)},\n`,
+  );
   return `{\n${lines.join('')}${indent}}`;
 }

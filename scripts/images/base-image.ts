@@ -42,7 +42,9 @@ export async function pullBase(name: string, architecture: string, options: Regi
       throw new Error(`the registry of ${name} has sent ${digestOf(content)} in place of ${reference}`);
     return content;
   };
-  const wrongPlatformError = new Error(`the base image ${name} is not for linux/${architecture}; name another with --base-image`);
+  const wrongPlatformError = new Error(
+    `the base image ${name} is not for linux/${architecture}; name another with --base-image`,
+  );
   const { host, repository: path, digest, tag = 'latest' } = repository.name;
   const top = await get('manifests', digest ?? tag);
   let found = JSON.parse(top.toString()) as Index | Manifest;

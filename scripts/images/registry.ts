@@ -114,7 +114,11 @@ function basicOf(login: Login | undefined): { readonly authorization?: string } 
   return { authorization: `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}` };
 }
 
-function requestToken(realm: URL, tokenParams: Readonly<Record<string, string>>, login: Login | undefined): Promise<Response> {
+function requestToken(
+  realm: URL,
+  tokenParams: Readonly<Record<string, string>>,
+  login: Login | undefined,
+): Promise<Response> {
   if (login !== undefined && 'refreshToken' in login) {
     const grant = { grant_type: 'refresh_token', refresh_token: login.refreshToken, client_id: 'arpeggio' };
     return send(realm, { method: 'POST', body: new URLSearchParams({ ...tokenParams, ...grant }) });

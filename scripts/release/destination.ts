@@ -8,7 +8,10 @@ type DestinationOptions = { readonly repository?: string | undefined; readonly r
 /**
  * There is no default owner, because files that name somebody else's registry would install whatever is pushed there.
  */
-export function destinationOf(options: DestinationOptions, env: NodeJS.ProcessEnv): Pick<Release, 'homepage' | 'registry'> {
+export function destinationOf(
+  options: DestinationOptions,
+  env: NodeJS.ProcessEnv,
+): Pick<Release, 'homepage' | 'registry'> {
   const repository = options.repository ?? env['GITHUB_REPOSITORY'];
   if (repository === undefined)
     throw new Error('name the repository on GitHub that will publish the files: --repository OWNER/NAME');

@@ -33,7 +33,12 @@ export async function zipOf(files: readonly ZippedFile[]): Promise<Buffer> {
     offset += header.length + packed.length;
   }
   const centralDirectory = Buffer.concat(directory);
-  const end = [longs(0x06054b50), shorts(0, 0, files.length, files.length), longs(centralDirectory.length, offset), shorts(0)];
+  const end = [
+    longs(0x06054b50),
+    shorts(0, 0, files.length, files.length),
+    longs(centralDirectory.length, offset),
+    shorts(0),
+  ];
   return Buffer.concat([...contents, centralDirectory, ...end]);
 }
 

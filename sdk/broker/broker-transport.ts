@@ -23,7 +23,8 @@ import { ResultSubscriptions } from './result-subscriptions.ts';
 export function openBroker({ canvasQueue = 'workflows', ...keys }: BrokerOptions): Transport {
   const given = Object.entries(keys).filter(([, value]) => value !== undefined);
   const [nonStringKey] = given.find(([, value]) => typeof value !== 'string') ?? [];
-  if (nonStringKey !== undefined) throw new TypeError(`the options of the client: key ${nonStringKey} is no text; give a string`);
+  if (nonStringKey !== undefined)
+    throw new TypeError(`the options of the client: key ${nonStringKey} is no text; give a string`);
   const connection = parseConnection(Object.fromEntries(given));
   if (!connection.ok) throw new TypeError(`the options of the client: ${connection.error.message}`);
   return new BrokerTransport(connection.value, canvasQueue);
@@ -99,7 +100,8 @@ class BrokerTransport implements Transport {
   }
 
   async revokeUnique(id: string): Promise<void> {
-    for (const each of await this.#brokerRedis.withErrorDetail(this.#keyQueues.revokeUnique(id))) await this.revoke(each, true);
+    for (const each of await this.#brokerRedis.withErrorDetail(this.#keyQueues.revokeUnique(id)))
+      await this.revoke(each, true);
   }
 
   forget(id: string): Promise<void> {

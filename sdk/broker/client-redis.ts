@@ -14,7 +14,12 @@ export class ClientRedis {
 
   constructor(address: RedisAddress, ca: string | undefined) {
     this.#address = address;
-    this.client = openRedis({ address, ca, name: 'arpeggio-client', onError: (message) => (this.#connectionError = message) });
+    this.client = openRedis({
+      address,
+      ca,
+      name: 'arpeggio-client',
+      onError: (message) => (this.#connectionError = message),
+    });
     this.client.on('ready', () => (this.#connectionError = undefined));
   }
 

@@ -10,7 +10,7 @@ import { RabbitInspector } from '#io/brokers/rabbitmq/rabbit-inspector.ts';
 const noWorkers = {
   ready: () => Promise.resolve(),
   names: () => [],
-  note: () => undefined,
+  markSeen: () => undefined,
   isConnected: () => Promise.resolve(false),
 };
 

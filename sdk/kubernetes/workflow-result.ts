@@ -51,7 +51,9 @@ async function readStep({ taskId, state }: Step, readStored: ReadTaskResult): Pr
   if (stored === undefined) return { state: state === 'Running' ? 'STARTED' : 'PENDING', children: [] };
   const taskState = readTask(stored);
   // Only the Workflow's status says when it has ended, because it may still retry a task that has failed.
-  return readyStatuses.has(taskState.state) || taskState.unavailable !== undefined ? { state: 'STARTED', children: [] } : taskState;
+  return readyStatuses.has(taskState.state) || taskState.unavailable !== undefined
+    ? { state: 'STARTED', children: [] }
+    : taskState;
 }
 
 export function readTask({ state, result, error, traceback, bytes }: TaskResultFields): ResultSnapshot {

@@ -34,7 +34,9 @@ function keep(broker: string, results = broker) {
   const client = { call: () => Promise.resolve(secret) } as unknown as KubeClient;
   const options = { client, allowedHosts: ['127.0.0.1'], mayShare: () => false, log: silent };
   const states: ConnectionState[] = [];
-  const keeper = new ConnectionSupervisor({ namespace: 'ml', name: 'arpeggio' }, options, () => states.push(keeper.state));
+  const keeper = new ConnectionSupervisor({ namespace: 'ml', name: 'arpeggio' }, options, () =>
+    states.push(keeper.state),
+  );
   void keeper.run();
   closing.push(() => keeper.close());
   const untilWell = () =>

@@ -20,7 +20,11 @@ export function partsOf({ uid, endedAtMs, workflow = 'nightly' }: Ended) {
 }
 
 /** Several runs are added in one call. */
-export async function addToPlace(place: HistoryLocation, ended: Ended | readonly Ended[], maxRuns = 2_000): Promise<void> {
+export async function addToPlace(
+  place: HistoryLocation,
+  ended: Ended | readonly Ended[],
+  maxRuns = 2_000,
+): Promise<void> {
   const runs = [ended].flat().map((run) => {
     const { endedAtMs, seconds, isCopied = false } = run;
     const timed = seconds === undefined ? undefined : { shape: 's', times: { seconds, ends: {} } };

@@ -57,7 +57,15 @@ export class ScriptedQueue {
   async take(incarnation: string, most: number, scripts: WorkerScripts = currentScripts): Promise<readonly Taken[]> {
     const first = (this.firstTag += 10);
     const { marked: marks, deaths, traffic: rules } = keys;
-    const worker = { tagHead: workerTagPrefix(incarnation), lists: '', marks, deaths, rules, rest: 'none', void: 'none' };
+    const worker = {
+      tagHead: workerTagPrefix(incarnation),
+      lists: '',
+      marks,
+      deaths,
+      rules,
+      rest: 'none',
+      void: 'none',
+    };
     const request = { queues: [queue], steps: endings, first, most, atWork: 0 };
     const args = [JSON.stringify(worker), JSON.stringify(request), this.nowMs];
     const take = withClock(scripts.takeFromRedisLua);
@@ -92,13 +100,13 @@ export class ScriptedQueue {
 
   /** Returns how many messages had this id. */
   async withdraw(id: string): Promise<number> {
-    const byId = withClock(currentScripts.linesByIdLua);
+    const byId = withClock(currentScripts.parkedByIdLua);
     return ((await byId.run(this.#client, [], ['', queue, 'Discard', id, this.nowMs])) as string[]).length;
   }
 
   async tend(withinMs = 0): Promise<KeyQueuesReading> {
     const request = JSON.stringify({ prefix: '', queue, endings, withinMs });
-    const answer = await withClock(currentScripts.tendLinesLua).run(this.#client, [], [request, this.nowMs]);
+    const answer = await withClock(currentScripts.maintainKeyQueuesLua).run(this.#client, [], [request, this.nowMs]);
     return JSON.parse(String(answer)) as KeyQueuesReading;
   }
 

@@ -308,7 +308,8 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
 });
 
 describe('a Celery worker', () => {
-  const sentAgain = async () => (await client.lrange(keys.toRepublish, 0, -1)).map((each) => JSON.parse(each) as Envelope);
+  const sentAgain = async () =>
+    (await client.lrange(keys.toRepublish, 0, -1)).map((each) => JSON.parse(each) as Envelope);
   const marked = [{ headers: { id: 'one', [republishedHeader]: true } }];
 
   test.each([

@@ -10,7 +10,11 @@ import { encodeTaskId } from '#core/base/task-id.ts';
 import { runCostFromStatus } from '#core/cost/run-cost.ts';
 import { AttemptEventWriter, attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import { latestAttempts, searchTaskSamples, searchRing } from '#io/attempts/find-attempts.ts';
-import { runAggregationPass, type AggregationPassResult, type AggregationPassContext } from '#io/attempts/aggregation-pass.ts';
+import {
+  runAggregationPass,
+  type AggregationPassResult,
+  type AggregationPassContext,
+} from '#io/attempts/aggregation-pass.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import type { CostContext } from '#io/cost/aggregate-cost.ts';
@@ -29,9 +33,17 @@ function noteOf(task: string, more: Partial<AttemptEvent> = {}): AttemptEvent {
 /** A record of its own. */
 function openPlace() {
   const [client, prefix] = [redis.client(), `${randomUUID()}:`];
-  const [turns, kept] = [new AttemptEventReader(client, prefix), new AttemptStatsStore({ client, prefix, namespaceUid: 'uid' })];
+  const [turns, kept] = [
+    new AttemptEventReader(client, prefix),
+    new AttemptStatsStore({ client, prefix, namespaceUid: 'uid' }),
+  ];
   const fold = (more: Partial<AggregationPassContext> = {}): Promise<AggregationPassResult> =>
-    runAggregationPass(turns, { namespaceOf: () => 'ml', open: () => Promise.resolve({ kept, cluster }), nowMs, ...more });
+    runAggregationPass(turns, {
+      namespaceOf: () => 'ml',
+      open: () => Promise.resolve({ kept, cluster }),
+      nowMs,
+      ...more,
+    });
   let serial = 0;
   return {
     ...{ client, prefix, turns, kept, fold },

@@ -20,7 +20,10 @@ const cluster = { podNamed: () => undefined, taskQueueOf: (name: string) => name
  */
 async function failingAfter(story: string, showsErrors = true): Promise<BeatEntry['failing']> {
   const [client, prefix] = [redis.client(), `${randomUUID()}:`];
-  const [turns, kept] = [new AttemptEventReader(client, prefix), new AttemptStatsStore({ client, prefix, namespaceUid: 'uid' })];
+  const [turns, kept] = [
+    new AttemptEventReader(client, prefix),
+    new AttemptStatsStore({ client, prefix, namespaceUid: 'uid' }),
+  ];
   let [nowMs, serial, outcomes] = [Date.now(), 0, new BeatOutcomes(undefined, showsErrors)];
   let entry: BeatEntry = { name: 'nightly', task: 'sum', schedule: 'every 1m', sent: 0, missed: 0 };
   const end = async (ids: readonly string[], mark: string): Promise<void> => {

@@ -126,7 +126,9 @@ export class EndingLab {
 
   /** How many ends of each task the record of attempts has. */
   async notedEnds(ids: readonly string[]): Promise<Record<string, number>> {
-    const notes = (await this.client.lrange(attemptEventListKey, 0, -1)).flatMap((text) => (JSON.parse(text) as AttemptEventBatch).notes);
+    const notes = (await this.client.lrange(attemptEventListKey, 0, -1)).flatMap(
+      (text) => (JSON.parse(text) as AttemptEventBatch).notes,
+    );
     const ended = notes.filter(({ attempt }) => attempt !== 'Begun');
     return Object.fromEntries(ids.map((id) => [id, ended.filter((note) => note.id === id).length]));
   }
@@ -139,7 +141,9 @@ export class EndingLab {
 
   /** How many messages the books of a pool's worker have. */
   held(): Promise<number> {
-    return this.client.hlen(new BrokerKeys(this.prefix).unackedSet(`here:ml:cpu:${this.#queue}.${this.#starts}`).unacked);
+    return this.client.hlen(
+      new BrokerKeys(this.prefix).unackedSet(`here:ml:cpu:${this.#queue}.${this.#starts}`).unacked,
+    );
   }
 
   async until(check: () => unknown): Promise<void> {

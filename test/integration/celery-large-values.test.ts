@@ -122,7 +122,9 @@ describe.each(kinds)('the pool of an unmodified Celery %s with %s', (release, po
     const { state } = await (await workflows.startPlan(plan)).ended;
     expect(state).toBe('Succeeded');
     await expect.poll(() => workflows.redis.strlen(`celery-task-meta-${queue}-make_text`)).toBeGreaterThan(2 * MIB);
-    expect(await workflows.redis.get(`celery-task-meta-${queue}-make_text`)).toSatisfy((text: string) => isResultCopy(text));
+    expect(await workflows.redis.get(`celery-task-meta-${queue}-make_text`)).toSatisfy((text: string) =>
+      isResultCopy(text),
+    );
   });
 
   test('gets the values again in a retry, whose message has the references only', async () => {

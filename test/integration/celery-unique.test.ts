@@ -143,12 +143,16 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
 
   test('a merged attempt names its survivor, and a merged failure is no dead letter', async () => {
     await until(async () => {
-      const notes = (await client.lrange(attemptEventListKey, 0, -1)).flatMap((text) => (JSON.parse(text) as AttemptEventBatch).notes);
+      const notes = (await client.lrange(attemptEventListKey, 0, -1)).flatMap(
+        (text) => (JSON.parse(text) as AttemptEventBatch).notes,
+      );
       const ends = notes.filter(({ attempt }) => attempt !== 'Begun');
       expect(ends.find(({ id }) => id === 'sent-merged')).toMatchObject({ mergedInto: 'sent-survivor' });
       expect(ends.find(({ id }) => id === 'failure-merged')).toMatchObject({ error: "NoStock('no tea')" });
     });
-    await until(async () => expect((await client.lrange(keys.deadLetters('celery'), 0, -1)).join()).toContain('NoStock'));
+    await until(async () =>
+      expect((await client.lrange(keys.deadLetters('celery'), 0, -1)).join()).toContain('NoStock'),
+    );
     expect((await client.lrange(keys.deadLetters('celery'), 0, -1)).join()).not.toContain('failure-merged');
     expect(JSON.parse((await client.get(keys.lease('pod-a.1'))) ?? '')).toMatchObject({
       knowsKeys: true,

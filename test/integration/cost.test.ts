@@ -52,7 +52,8 @@ async function poolStatus({ name }: TestNamespace): Promise<WorkerPoolStatus> {
 }
 
 /** A cost in which nothing may be missing. */
-type WholeCost = Required<UsageReport> & Pick<StatusCost, 'settled'> & { readonly steps: readonly Required<UsageReport>[] };
+type WholeCost = Required<UsageReport> &
+  Pick<StatusCost, 'settled'> & { readonly steps: readonly Required<UsageReport>[] };
 
 async function settledCost(space: TestNamespace, workflow: string): Promise<WholeCost> {
   await expect.poll(() => space.workflowStatus(workflow), often).toMatchObject({ cost: { settled: true } });

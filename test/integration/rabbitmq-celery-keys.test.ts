@@ -91,7 +91,8 @@ function rowOn(queue: string, title: string, expect: ExpectStatic) {
     haveBegun: (names: string) => until(async () => expect((await begun()).join(' ')).toBe(names)),
     returns: (name: string, result: unknown) => until(async () => expect(await stored(name)).toMatchObject({ result })),
     endsAs: (name: string, status: string) => until(async () => expect(await stored(name)).toMatchObject({ status })),
-    areParked: (count: number) => until(async () => expect(await client.hlen(`${keys.keyQueues(queue)}texts`)).toBe(count)),
+    areParked: (count: number) =>
+      until(async () => expect(await client.hlen(`${keys.keyQueues(queue)}texts`)).toBe(count)),
   };
 }
 

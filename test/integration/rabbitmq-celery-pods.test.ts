@@ -220,7 +220,9 @@ test.each<CeleryRelease>(['5.7.0', '5.2.7'])(
     await broker.rest(['pod-a'], 600_000);
     await until(async () => expect((await read('pod-a')).leases[0]?.isResting).toBe(true));
     await send(['wait', 'long']);
-    await until(async () => expect(await client.hkeys(keys.unackedSet('here:ml:cpu:pod-b.1').unacked)).toEqual(['long.0!']));
+    await until(async () =>
+      expect(await client.hkeys(keys.unackedSet('here:ml:cpu:pod-b.1').unacked)).toEqual(['long.0!']),
+    );
     expect(await begun()).toEqual(['one', 'long']);
     // The worker acknowledges the message just after it has noted that in the books, so before its next report.
     await client.del(keys.lease('pod-b.1'));

@@ -71,7 +71,12 @@ async function threadsOf(limits: ThreadLimits, calls: number): Promise<readonly 
       const kept = [];
       export const load = () => { kept.push(Buffer.alloc(30 * 2 ** 20)); return threadId; };`;
     await writeFile(tasksPath, source);
-    const runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onBackgroundError: () => undefined, limits });
+    const runner = await ThreadRunner.open({
+      url: taskThreadUrl,
+      tasksPath,
+      onBackgroundError: () => undefined,
+      limits,
+    });
     const threads: string[] = [];
     for (let n = 0; n < calls; n += 1) {
       const outcome = await runner.run(call, support);
@@ -139,7 +144,11 @@ test('a thread that ran out of memory says so', async () => {
       parentPort.on('message', () => { throw Object.assign(new Error('no'), { code: 'ERR_WORKER_OUT_OF_MEMORY' }); });
       parentPort.postMessage({ kind: 'Ready', tasks: [] });`;
     await writeFile(path, source);
-    const runner = await ThreadRunner.open({ url: pathToFileURL(path), tasksPath: path, onBackgroundError: () => undefined });
+    const runner = await ThreadRunner.open({
+      url: pathToFileURL(path),
+      tasksPath: path,
+      onBackgroundError: () => undefined,
+    });
     expect(await runner.run(call, support)).toMatchObject({ kind: 'Lost', isOutOfMemory: true });
     await runner.close();
   } finally {

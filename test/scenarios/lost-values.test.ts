@@ -122,9 +122,9 @@ describe('results that vanish alone, while the head stands and the operator live
     const world = new RunWorld();
     const { results } = world;
     const deaf = {
-      glance: (asked: readonly string[]) => results.preview(asked),
+      preview: (asked: readonly string[]) => results.preview(asked),
       read: (asked: readonly string[]) => results.read(asked),
-      hear: (listener: Parameters<typeof results.subscribe>[0]) => results.subscribe(listener),
+      subscribe: (listener: Parameters<typeof results.subscribe>[0]) => results.subscribe(listener),
       store: () => Promise.reject(new Error('away')),
       forget: (asked: readonly string[]) => results.forget(asked),
     };

@@ -255,8 +255,11 @@ describe('a worker on RabbitMQ', () => {
     const { queue, transport, open, left } = await place();
     const [worker, other] = [await open('pod-v'), await open('pod-w')];
     await transport.publish([message(queue, queue)]);
-    const enter = Reflect.get<InFlightRecorder, 'enter'>(InFlightRecorder.prototype, 'enter');
-    const late = vi.spyOn(InFlightRecorder.prototype, 'enter').mockImplementation(async function (this: InFlightRecorder, all) {
+    const enter = Reflect.get<InFlightRecorder, 'record'>(InFlightRecorder.prototype, 'record');
+    const late = vi.spyOn(InFlightRecorder.prototype, 'record').mockImplementation(async function (
+      this: InFlightRecorder,
+      all,
+    ) {
       if (all.length === 0) return [];
       late.mockRestore();
       await worker.transport.close();
@@ -320,8 +323,11 @@ describe('a worker on RabbitMQ', () => {
     const { queue, client, transport, open, left } = await place();
     const worker = await open('pod-rest');
     await transport.publish([message(queue, 'rest1')]);
-    const enter = Reflect.get<InFlightRecorder, 'enter'>(InFlightRecorder.prototype, 'enter');
-    const late = vi.spyOn(InFlightRecorder.prototype, 'enter').mockImplementation(async function (this: InFlightRecorder, all) {
+    const enter = Reflect.get<InFlightRecorder, 'record'>(InFlightRecorder.prototype, 'record');
+    const late = vi.spyOn(InFlightRecorder.prototype, 'record').mockImplementation(async function (
+      this: InFlightRecorder,
+      all,
+    ) {
       if (all.length > 0) await client.set(`${prefix}arp:rest:pod-rest`, '1');
       return enter.call(this, all);
     });

@@ -40,7 +40,11 @@ function connect(address = rabbit.address): AmqpTransport {
 }
 
 /** A queue with rules by key. The first letter of an id is the key of its message. */
-async function lab(rules: Partial<KeyRules> = {}, wish: Omit<QueueDeclaration, 'queue'> = {}, address = rabbit.address) {
+async function lab(
+  rules: Partial<KeyRules> = {},
+  wish: Omit<QueueDeclaration, 'queue'> = {},
+  address = rabbit.address,
+) {
   labs += 1;
   const [queue, prefix, client, transport] = [`q${labs}`, `lab${labs}:`, redis.client(), connect()];
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });

@@ -25,7 +25,9 @@ async function addToPostgres(namespaceUid: string, run: Ended): Promise<void> {
   const { summary, details } = partsOf(run);
   const { uid, endedAtMs } = run;
   await postgres.prepare();
-  await postgres.add([{ namespaceUid, uid, endedAtMs, summary: encodePastRunPart(summary), details: encodePastRunPart(details) }]);
+  await postgres.add([
+    { namespaceUid, uid, endedAtMs, summary: encodePastRunPart(summary), details: encodePastRunPart(details) },
+  ]);
 }
 
 describe('the history in PostgreSQL', () => {

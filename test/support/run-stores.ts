@@ -67,7 +67,8 @@ export function openRedisRunStore(client: Redis, prefix: string, another = clien
     store: new RedisRunStore({ client, prefix }),
     another: new RedisRunStore({ client: another, prefix }),
     pushed: async (list) => (await client.lrange(list, 0, -1)).reverse(),
-    held: async ({ uid, run48 }, queue) => Number((await client.hget(keys.backlogCounts(shardOf(run48), queue), uid)) ?? 0),
+    held: async ({ uid, run48 }, queue) =>
+      Number((await client.hget(keys.backlogCounts(shardOf(run48), queue), uid)) ?? 0),
     lose: async ({ uid }) => {
       await client.del(keys.head(uid), keys.slots(uid), keys.kept(uid), keys.outbox(uid));
     },

@@ -22,7 +22,7 @@ export const cacheBugs: Readonly<Record<string, PlantedBug>> = {
   keepsNothing: {
     what: 'results are not written to the cache',
     within: 20,
-    options: { ...inTurn, spoil: () => spoilt('keep', (keep) => keep([])) },
+    options: { ...inTurn, spoil: () => spoilt('put', (keep) => keep([])) },
   },
   equalCallsRace: {
     what: 'a call is sent although an equal one is in flight',
@@ -48,7 +48,7 @@ export const cacheBugs: Readonly<Record<string, PlantedBug>> = {
   hitsComeFirst: {
     what: 'the results of a map stand in the order of its batches, and not of its items',
     within: 20,
-    options: { ...smallWorld(shiftedBatches), spoil: () => replaced(Grouping.prototype, 'stretches', () => byMember) },
+    options: { ...smallWorld(shiftedBatches), spoil: () => replaced(Grouping.prototype, 'ranges', () => byMember) },
   },
   wrongEntry: {
     what: 'after an answer was lost, the cache gives the entry that it gave before',
@@ -57,7 +57,7 @@ export const cacheBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-function spoilt<Name extends 'find' | 'keep'>(
+function spoilt<Name extends 'find' | 'put'>(
   name: Name,
   instead: (real: CacheStore[Name], ...given: Parameters<CacheStore[Name]>) => unknown,
 ): () => void {
@@ -74,7 +74,7 @@ function* byMember(this: Grouping): ReturnType<Grouping['ranges']> {
 
 function everFresh(): () => void {
   const undo = [
-    spoilt('keep', (keep, entries) => keep(entries.map((entry) => ({ ...entry, ttlMs: Infinity })))),
+    spoilt('put', (keep, entries) => keep(entries.map((entry) => ({ ...entry, ttlMs: Infinity })))),
     spoilt('find', (find, asked, run) =>
       find(
         asked.map((each) => ({ ...each, maxAgeMs: Infinity })),
@@ -87,7 +87,7 @@ function everFresh(): () => void {
 
 /** All calls share one key among those that are in flight or wait. */
 function anyCallHolds(): () => void {
-  const undo = (['senderOf', 'sent', 'landed', 'watch'] as const).map((name) =>
+  const undo = (['senderOf', 'sent', 'ended', 'watch'] as const).map((name) =>
     replaced(SharedCalls.prototype, name, (real) => {
       return function (this: SharedCalls, key: string, ...rest: unknown[]) {
         if (name !== 'senderOf') Reflect.apply(real, this, [key, ...rest]);
@@ -113,7 +113,7 @@ function wrongEntry(ports: RunPorts): RunPorts {
   const spoiltStore = {
     find,
     peek: store.peek.bind(store),
-    keep: store.put.bind(store),
+    put: store.put.bind(store),
     dropValues: store.dropValues.bind(store),
   };
   return { ...ports, cache: { ...ports.cache, store: spoiltStore } };

@@ -55,7 +55,7 @@ function drained(drawn: Swarm): Swarm {
 function neighboursPay(): () => void {
   return replaced(
     MemoryBroker.prototype,
-    'restoreGone',
+    'requeueFromDeadWorkers',
     (restoreGone) =>
       function (this: MemoryBroker, podUid, end = 'Died') {
         if (end === 'Stopped') return restoreGone.call(this, podUid, end);
@@ -74,7 +74,7 @@ function neighboursPay(): () => void {
 function endingAs(end: WorkerEnd): () => void {
   return replaced(
     MemoryBroker.prototype,
-    'restoreGone',
+    'requeueFromDeadWorkers',
     (restoreGone) =>
       function (this: MemoryBroker, podUid) {
         return restoreGone.call(this, podUid, end);

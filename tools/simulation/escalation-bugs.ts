@@ -40,7 +40,7 @@ function paused(drawn: Swarm): Swarm {
 function wrongPlace(): () => void {
   return replaced(
     RunRoutes.prototype,
-    'findLanded',
+    'findForEndedAttempt',
     () =>
       function (this: RunRoutes, ...[plan, { state }, slot, routes]: Parameters<RunRoutes['findForEndedAttempt']>) {
         return this.find({ plan, state }, slot, routes);

@@ -56,7 +56,7 @@ export const listBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       ...withLongLists,
       spoil: () =>
-        replaced(ReferenceList.prototype, 'addKept', (real) => {
+        replaced(ReferenceList.prototype, 'addRetained', (real) => {
           return function (this: ReferenceList, slot: number, length: number) {
             for (let times = slot % 7 === 0 ? 2 : 1; times > 0; times -= 1) real.call(this, slot, length);
           };

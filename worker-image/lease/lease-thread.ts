@@ -17,13 +17,32 @@ const RENEW_INTERVAL_MS = 2_000;
 const port = parentPort;
 if (port === null) throw new Error('lease-thread is started by the worker, not by itself');
 
-const { address, amqp, ca, prefix, incarnation, pool, slots, queues, heart: heartbeatData } = workerData as LeaseThreadData;
+const {
+  address,
+  amqp,
+  ca,
+  prefix,
+  incarnation,
+  pool,
+  slots,
+  queues,
+  heart: heartbeatData,
+} = workerData as LeaseThreadData;
 const { connectionFolder } = workerData as LeaseThreadData;
 const name = `arpeggio-lease:${incarnation}`;
-const client = openRedis({ address, ca, name, readAgain: redisCredentialReloader(connectionFolder, 'broker', address) });
+const client = openRedis({
+  address,
+  ca,
+  name,
+  readAgain: redisCredentialReloader(connectionFolder, 'broker', address),
+});
 const lease = new RedisLease(client, prefix, incarnation);
-const amqpConnection = amqp && openAmqp({ address: amqp, ca, name, readAgain: amqpCredentialReloader(connectionFolder, amqp) });
-const heartbeats = new HeartbeatSender(heartbeatData, amqpConnection ? new RabbitEvents(amqpConnection) : new RedisEvents({ client, db: heartbeatData.db, prefix }));
+const amqpConnection =
+  amqp && openAmqp({ address: amqp, ca, name, readAgain: amqpCredentialReloader(connectionFolder, amqp) });
+const heartbeats = new HeartbeatSender(
+  heartbeatData,
+  amqpConnection ? new RabbitEvents(amqpConnection) : new RedisEvents({ client, db: heartbeatData.db, prefix }),
+);
 const { work } = new TaskCounters(heartbeatData.tally);
 const held = new Set<string>();
 let isOnline = false;

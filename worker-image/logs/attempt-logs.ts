@@ -68,7 +68,8 @@ export class AttemptLogs implements CallLogCapture {
     if (output === undefined) return;
     this.#outputs.delete(run);
     const [attempt, state] = [attemptOf(run), stateOf(outcome, run.message.retries)];
-    if (state === 'Succeeded' && this.#options.nowMs() - run.startedMs < QUICK_TASK_MS) this.#quickTasks.add(attempt.task);
+    if (state === 'Succeeded' && this.#options.nowMs() - run.startedMs < QUICK_TASK_MS)
+      this.#quickTasks.add(attempt.task);
     else this.#quickTasks.delete(attempt.task);
     if (state !== 'Succeeded' || this.#options.keepsSuccesses) {
       this.#send(attempt, state, output.tail.read());
@@ -102,7 +103,11 @@ export class AttemptLogs implements CallLogCapture {
       (level: LogLevel) =>
       ({ task: _task, taskId: _id, key: _key, ...fields }: Readonly<Record<string, unknown>>, text: string) =>
         this.add(run, formatLogLine(level, text, fields));
-    logTaskFailure({ debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') }, run.message, outcome);
+    logTaskFailure(
+      { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') },
+      run.message,
+      outcome,
+    );
   }
 
   #saveLater(): void {

@@ -20,7 +20,10 @@ export function capturePrints(context: ExecutionContext = 'Worker'): void {
     process[name].write = (chunk: unknown, ...rest: readonly unknown[]): boolean => {
       const sink = currentPrintHandler();
       const [callback] = rest;
-      const text = sink === undefined || rest.length > 1 || typeof callback === 'string' ? undefined : textToForward(chunk, context);
+      const text =
+        sink === undefined || rest.length > 1 || typeof callback === 'string'
+          ? undefined
+          : textToForward(chunk, context);
       if (text !== undefined) {
         sink?.(text, name);
         if (typeof callback === 'function') process.nextTick(callback);

@@ -6,7 +6,6 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { jsonIn } from '#core/base/json-fields.ts';
 import type { StoredLog } from '#core/logs/stored-log.ts';
 
-
 export type LoggedAttempt = Pick<StoredLog, 'id' | 'task' | 'retries' | 'beganAtMs'>;
 
 /** An entry with only the first two fields marks the attempt as ended. `order` numbers the lines of a thread. */

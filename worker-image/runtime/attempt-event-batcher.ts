@@ -35,7 +35,8 @@ export class AttemptEventBatcher {
     if (isRollCall) [this.#rollCallAtMs, this.#tracebacks, this.needsRollCall] = [atMs, [], false];
     const batches: AttemptEventBatch[] = [];
     for (let at = 0; at < Math.max(changed.length, Number(isRollCall)); at += eventLimits.inBatch) {
-      const listsRunning = isRollCall && at + eventLimits.inBatch >= changed.length && running.size <= eventLimits.inRollCall;
+      const listsRunning =
+        isRollCall && at + eventLimits.inBatch >= changed.length && running.size <= eventLimits.inRollCall;
       const runningEvents = listsRunning ? [...running.values()].map(({ note }) => note) : undefined;
       batches.push(this.#batchOf(changed.slice(at, at + eventLimits.inBatch), runningEvents, atMs));
     }
@@ -48,7 +49,11 @@ export class AttemptEventBatcher {
     this.needsRollCall = true;
   }
 
-  #batchOf(attempts: readonly ReportedAttempt[], running: readonly AttemptEvent[] | undefined, atMs: number): AttemptEventBatch {
+  #batchOf(
+    attempts: readonly ReportedAttempt[],
+    running: readonly AttemptEvent[] | undefined,
+    atMs: number,
+  ): AttemptEventBatch {
     const tracebacks = Object.fromEntries(
       attempts
         .filter(({ note, traceback }) => traceback !== undefined && this.#takeTracebackQuota(note))
@@ -58,7 +63,14 @@ export class AttemptEventBatcher {
     this.#lostSinceMs = undefined;
     this.#serial += 1;
     const events = attempts.map(({ note }) => note);
-    return { atMs, ...this.#writer, serial: this.#serial, ...defined({ lostSinceMs, running }), tracebacks, notes: events };
+    return {
+      atMs,
+      ...this.#writer,
+      serial: this.#serial,
+      ...defined({ lostSinceMs, running }),
+      tracebacks,
+      notes: events,
+    };
   }
 
   #takeTracebackQuota({ task, error = '' }: AttemptEvent): boolean {

@@ -2,7 +2,13 @@
 // by the cgroup's kill counter.
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
-import { exitCodeCause, signalCause, formatMemoryLimit, outOfMemoryCause, unknownCause } from '#core/deaths/death-cause.ts';
+import {
+  exitCodeCause,
+  signalCause,
+  formatMemoryLimit,
+  outOfMemoryCause,
+  unknownCause,
+} from '#core/deaths/death-cause.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 
 type Lost = Extract<Outcome, { kind: 'Lost' }>;
@@ -34,7 +40,9 @@ export class ChildDeaths {
       const known = Math.max(before, this.#explainedKills);
       const isOutOfMemory = memory !== undefined && memory.kills > known;
       if (isOutOfMemory) this.#explainedKills = known + 1;
-      const cause = isOutOfMemory ? `${outOfMemoryCause(memory.limit)}, ${describeExit(code, signal)}` : describeExit(code, signal);
+      const cause = isOutOfMemory
+        ? `${outOfMemoryCause(memory.limit)}, ${describeExit(code, signal)}`
+        : describeExit(code, signal);
       return { kind: 'Lost', message: `Worker exited prematurely: ${cause}`, isOutOfMemory, cause };
     };
   }

@@ -22,5 +22,8 @@ export function decodeMessage(text: string): ReturnType<typeof decodeTaskMessage
     return decodeTaskMessage(text, inflate);
   }
   const limitText = `more than the ${limits.messageBytes / 1024 ** 2} MiB that a worker reads`;
-  return malformed('TooLarge', `the message has ${text.length} characters, ${limitText}: pass the address of large things`);
+  return malformed(
+    'TooLarge',
+    `the message has ${text.length} characters, ${limitText}: pass the address of large things`,
+  );
 }

@@ -54,7 +54,11 @@ export class DelayBuffer {
     const { most, maxTextLength } = this.#limits;
     const isOver = (): boolean => this.#entries.size > most || this.#textLength > maxTextLength;
     const wouldBe = this.#textLength + due.delivery.text.length;
-    if ((this.#entries.size >= most || wouldBe > maxTextLength) && due.dueMs >= this.#lastDueMs && this.#entries.size > 0)
+    if (
+      (this.#entries.size >= most || wouldBe > maxTextLength) &&
+      due.dueMs >= this.#lastDueMs &&
+      this.#entries.size > 0
+    )
       return [due.delivery];
     const entry = { ...due, stop: due.limitedTask === undefined ? this.#timer(due, call) : () => undefined };
     this.#entries.set(due.delivery.tag, entry);

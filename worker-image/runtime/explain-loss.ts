@@ -18,7 +18,11 @@ export async function explainLoss(message: TaskMessage, outcome: Outcome, ports:
   const readAll = () =>
     Promise.all(workers.map(async (each) => each && readCause(each).catch(() => 'Awaited' as const)));
   let found = await readAll();
-  for (let ms = 0; found.at(-1) === 'Awaited' && ms < deathCauseTimings.waitMs; ms += deathCauseTimings.checkIntervalMs) {
+  for (
+    let ms = 0;
+    found.at(-1) === 'Awaited' && ms < deathCauseTimings.waitMs;
+    ms += deathCauseTimings.checkIntervalMs
+  ) {
     await pause(ports, deathCauseTimings.checkIntervalMs);
     found = await readAll();
   }

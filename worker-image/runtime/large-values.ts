@@ -19,7 +19,12 @@ import {
 import { itemCount } from '#core/celery/list-parts.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import { binaryNeedsStoreMessage, missingResultsMessage, missingValueMessage, unavailableArgumentMessage } from '#core/connection/value-store-errors.ts';
+import {
+  binaryNeedsStoreMessage,
+  missingResultsMessage,
+  missingValueMessage,
+  unavailableArgumentMessage,
+} from '#core/connection/value-store-errors.ts';
 import type { BinaryResult, Outcome } from '#core/execution/outcome.ts';
 import type { JoinCounter } from '#io/values/join-counter.ts';
 import { ValueStoreFailure, type ValueStore } from '#io/values/value-store.ts';
@@ -61,7 +66,8 @@ export class LargeValues {
   /** Serves a call's request for a stored value or for retained results. Never rejects. */
   async fetchFor(message: TaskMessage, request: ValueRequest): Promise<ValueResponse> {
     try {
-      if (request.kind === 'Kept') return { kind: 'Kept', texts: await this.#readRetained(runOf(message), request.fields) };
+      if (request.kind === 'Kept')
+        return { kind: 'Kept', texts: await this.#readRetained(runOf(message), request.fields) };
       return { kind: 'Stored', content: await this.#fetch(runOf(message), request) };
     } catch (error) {
       return { kind: 'Unavailable', message: (error as Error).message };
@@ -88,7 +94,11 @@ export class LargeValues {
     } catch (error) {
       return failed('ValueNotStored', error);
     }
-    const reference = { url: `${values.url}/${location.run}/${location.digest}`, bytes: content.length, items: stored.items };
+    const reference = {
+      url: `${values.url}/${location.run}/${location.digest}`,
+      bytes: content.length,
+      items: stored.items,
+    };
     const fullValue = outcome.binary === undefined ? { valueText: outcome.resultText } : { valueBytes: content };
     return { kind: 'Succeeded', resultText: referenceText(reference), isReference: true, ...fullValue };
   }

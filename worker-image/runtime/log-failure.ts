@@ -28,10 +28,7 @@ export function logTaskFailure(log: WorkerLog, { id, task, retries, headers }: T
   if (entry === undefined) return;
   const key = decodeString(headers.get(keyHeader));
   const step = key === undefined ? {} : { key };
-  log[entry.level](
-    { task, taskId: id, ...step, ...(retries === 0 ? {} : { retries }), ...entry.fields },
-    entry.text,
-  );
+  log[entry.level]({ task, taskId: id, ...step, ...(retries === 0 ? {} : { retries }), ...entry.fields }, entry.text);
 }
 
 /** Logs an uncaught error that fails no task, with the task or module that it comes from. */
@@ -43,7 +40,10 @@ export function logBackgroundError(log: WorkerLog, { request, ...raised }: Backg
   }
   const { task, id: taskId, key } = request;
   const taskFields = { task, taskId, ...(key === undefined ? {} : { key }) };
-  log.error({ ...taskFields, ...errorFields(raised) }, `after its end a task left an error that nobody caught: ${cause}`);
+  log.error(
+    { ...taskFields, ...errorFields(raised) },
+    `after its end a task left an error that nobody caught: ${cause}`,
+  );
 }
 
 const fixedEntries = {

@@ -82,7 +82,8 @@ export class MessageProcessor {
     const terminate = (ids: ReadonlySet<string>): void => void runs.terminate(ids);
     this.#primaryWatcher = survivors && new PrimaryWatcher({ ...ports, survivors, isRevoked, terminate });
     const write = ports.writeAttemptEvents;
-    this.#attemptEvents = write && new AttemptEventReporter({ ...ports, write, worker: settings.hostname, pod: settings.pod });
+    this.#attemptEvents =
+      write && new AttemptEventReporter({ ...ports, write, worker: settings.hostname, pod: settings.pod });
     const arityOf = (task: string): number | undefined => ports.tasks.get(task)?.arity;
     const defaultsOf = (task: string): TaskInfo | undefined => ports.tasks.get(task);
     this.#context = { newId: ports.newId, arityOf, defaultsOf, origin: settings.hostname };
@@ -204,7 +205,9 @@ export class MessageProcessor {
     const { ports, runs } = this.#options;
     const { message, outcome: decidedOutcome, mergedInto } = received;
     this.#attemptEvents?.began(delivery, message, mergedInto);
-    const outcome = await (mergedInto === undefined ? explainLoss(message, decidedOutcome, ports) : runs.adopt(message, decidedOutcome));
+    const outcome = await (mergedInto === undefined
+      ? explainLoss(message, decidedOutcome, ports)
+      : runs.adopt(message, decidedOutcome));
     const isLogged = mergedInto !== undefined && outcome === decidedOutcome;
     await this.#end(delivery, message, { outcome, beganMs, isLogged, mergedInto });
   }

@@ -30,7 +30,10 @@ export class QuickCallBatcher {
   recordStall(task: string): void {
     const estimate = this.#estimates.get(task);
     if (estimate === undefined) return;
-    estimate.ms = Math.min(Math.max(estimate.ms * STALL_PENALTY_FACTOR, BATCH_BUDGET_MS / STALL_PENALTY_FACTOR ** 2), MAX_SAMPLE_MS);
+    estimate.ms = Math.min(
+      Math.max(estimate.ms * STALL_PENALTY_FACTOR, BATCH_BUDGET_MS / STALL_PENALTY_FACTOR ** 2),
+      MAX_SAMPLE_MS,
+    );
   }
 
   /** Divides calls into batches, in order. A call that is not known to be quick is a batch by itself. */

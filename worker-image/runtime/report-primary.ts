@@ -6,7 +6,12 @@ import { decodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
 import { awaitingCallsOf, type AwaitingCall } from '#core/celery/running-primary.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { encodeMergedOutcome, mergedFailureOf, mergedOutcomeOf, type MergedOutcome } from '#core/execution/merged-outcome.ts';
+import {
+  encodeMergedOutcome,
+  mergedFailureOf,
+  mergedOutcomeOf,
+  type MergedOutcome,
+} from '#core/execution/merged-outcome.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
 import { pause } from './worker-clock.ts';
 import type { WorkerPorts } from './worker-ports.ts';
@@ -83,7 +88,11 @@ async function outcomeFor(
   // An equal call would only send the same replacement again.
   const isReplacement = call.header !== decodeString(message.headers.get(uniqueHeader));
   if (isReplacement && outcome.kind === 'NotRegistered' && ended !== undefined) return mergedFailureOf(call.id, ended);
-  return mergedOutcomeOf(call.id, outcome.kind === 'Ignored' ? await withCustomState(message.id, ports) : outcome, ended);
+  return mergedOutcomeOf(
+    call.id,
+    outcome.kind === 'Ignored' ? await withCustomState(message.id, ports) : outcome,
+    ended,
+  );
 }
 
 /** A task that sets a state and then raises `Ignore` wants its callers to see that state. */

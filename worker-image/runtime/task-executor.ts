@@ -89,7 +89,10 @@ export class TaskExecutor {
       const outcome = await this.#call(message, info, { running, support: this.#supportOf(delivery, running, states) });
       if (outcome.kind !== 'Succeeded') return this.#closeLog(running, escalated(message, outcome));
       if (this.#ports.values === undefined) return this.#closeLog(running, outcome);
-      return this.#closeLog(running, await this.#values.store(message, outcome, this.#ports.nowMs() - running.startedMs));
+      return this.#closeLog(
+        running,
+        await this.#values.store(message, outcome, this.#ports.nowMs() - running.startedMs),
+      );
     } finally {
       this.#deferredStarts.ended(delivery.tag);
       running.end();

@@ -192,6 +192,9 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
  * debugger's port.
  */
 function nodeOptions(): readonly string[] {
-  const isParentOnly = (arg = ''): boolean => /^(-e$|-pe?$|--(eval|print|input-type|inspect|debug-port|watch))/.test(arg);
-  return process.execArgv.filter((arg, at, all) => !isParentOnly(arg) && (arg.startsWith('-') || !isParentOnly(all[at - 1])));
+  const isParentOnly = (arg = ''): boolean =>
+    /^(-e$|-pe?$|--(eval|print|input-type|inspect|debug-port|watch))/.test(arg);
+  return process.execArgv.filter(
+    (arg, at, all) => !isParentOnly(arg) && (arg.startsWith('-') || !isParentOnly(all[at - 1])),
+  );
 }

@@ -97,7 +97,8 @@ export class ThreadRunner implements CallRunner {
   run(call: TaskCall, originalSupport: CallSupport): Promise<Outcome> {
     // A child process cannot write to the journal, so its output is journaled here. What it writes after the end of its
     // call does not get here.
-    const support = this.#options.ownProcess === true ? withJournal(originalSupport, call, () => false) : originalSupport;
+    const support =
+      this.#options.ownProcess === true ? withJournal(originalSupport, call, () => false) : originalSupport;
     return new Promise((end) => {
       this.#waiting.push({ call, support, end });
       this.#dispatchSoon();

@@ -52,7 +52,10 @@ export interface TriageContext {
 }
 
 /** The first condition that is true decides. */
-export function triageMessage(delivery: Pick<Delivery, 'text' | 'isWithdrawn'>, context: TriageContext): TriageDecision {
+export function triageMessage(
+  delivery: Pick<Delivery, 'text' | 'isWithdrawn'>,
+  context: TriageContext,
+): TriageDecision {
   const decoded = decodeMessage(delivery.text);
   if (!decoded.ok) return { todo: 'Bury', error: decoded.error };
   const message = withTaskDefaults(decoded.value, context.tasks.get(decoded.value.task));

@@ -23,7 +23,8 @@ export async function tryUntilStored<T>(ports: RetryPorts, call: () => Promise<T
       return result;
     } catch (error) {
       const { message } = error as Error;
-      if (!loggedErrors.has(message)) ports.log.warn({ error: message }, isRedisFull(error) ? redisFullMessage : serverDownMessage);
+      if (!loggedErrors.has(message))
+        ports.log.warn({ error: message }, isRedisFull(error) ? redisFullMessage : serverDownMessage);
       loggedErrors.add(message);
       await pause(ports, RETRY_MS);
     }

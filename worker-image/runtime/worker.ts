@@ -218,7 +218,8 @@ export class TaskWorker implements ControlledWorker {
       if (decision.todo !== 'Wait') {
         isUseful = true;
         if (!this.#start(delivery, decision)) surplus.push(delivery);
-      } else if (this.#etaScheduler?.isEarly(decision.message) === true) early.push({ delivery, message: decision.message });
+      } else if (this.#etaScheduler?.isEarly(decision.message) === true)
+        early.push({ delivery, message: decision.message });
       else if (this.#wait(delivery, decision)) isUseful = true;
     }
     if (await this.#schedule(early)) isUseful = true;

@@ -30,7 +30,9 @@ export function bindArguments(args: readonly unknown[], named: Named, parameters
 
 /** Whether every parameter is given by its position, and none of these names is a parameter. */
 function hasAll(parameters: readonly Parameter[], positionalCount: number, names: readonly string[]): boolean {
-  return positionalCount >= parameters.length && parameters.every(({ name }) => name === undefined || !names.includes(name));
+  return (
+    positionalCount >= parameters.length && parameters.every(({ name }) => name === undefined || !names.includes(name))
+  );
 }
 
 /** The next parameter if it surely takes options, otherwise the last one if that does. */
@@ -42,7 +44,11 @@ function optionsIndexOf(parameters: readonly Parameter[], positionalCount: numbe
 }
 
 /** The next parameter, if it may take options and no other argument is missing. */
-function likelyOptionsIndexOf(parameters: readonly Parameter[], positionalCount: number, names: readonly string[]): number | undefined {
+function likelyOptionsIndexOf(
+  parameters: readonly Parameter[],
+  positionalCount: number,
+  names: readonly string[],
+): number | undefined {
   const isLast = parameters.slice(positionalCount + 1).every(({ isOptional }) => isOptional);
   const isTaken = parameters.some(({ name }) => name !== undefined && names.includes(name));
   return parameters[positionalCount]?.takesOptions === 'Perhaps' && isLast && !isTaken ? positionalCount : undefined;

@@ -48,9 +48,16 @@ function defaultExportFunctionsOf(defaultExport: unknown, module: string): reado
       ...{ ...common, name, value: defaultExport, holder: undefined },
     }));
   if (!isObject(defaultExport)) return [];
-  const members = Object.entries(defaultExport).map(([name, value]) => ({ ...common, name, value, holder: defaultExport }));
+  const members = Object.entries(defaultExport).map(([name, value]) => ({
+    ...common,
+    name,
+    value,
+    holder: defaultExport,
+  }));
   // TypeScript compiles an ES module with a default export to a CommonJS module of this form.
-  return '__esModule' in defaultExport ? [...members, ...defaultExportFunctionsOf(defaultExport['default'], module)] : members;
+  return '__esModule' in defaultExport
+    ? [...members, ...defaultExportFunctionsOf(defaultExport['default'], module)]
+    : members;
 }
 
 function isObject(value: unknown): value is Entries {

@@ -28,13 +28,17 @@ export class TasksNotFound extends Error {
  * `TasksNotFound`, `DuplicateTask` or `ModuleUnusable`. After `routeUncaughtErrors`, `onBackgroundError` receives the uncaught errors of
  * code that a module runs by itself, while it is loaded and later.
  */
-export async function loadTasks(path: string, onBackgroundError: (error: BackgroundError) => void = () => undefined): Promise<Registry> {
+export async function loadTasks(
+  path: string,
+  onBackgroundError: (error: BackgroundError) => void = () => undefined,
+): Promise<Registry> {
   registerApiModule();
   const files = path.split(delimiter).flatMap((each) => filesAt(resolve(each)));
   const loaded = await Promise.allSettled(
     files.map(async (file) => {
       const name = basename(file).replace(/\.\w+$/, '');
-      const takeError = (error: unknown): void => onBackgroundError({ request: undefined, ...toRaisedError(error, name) });
+      const takeError = (error: unknown): void =>
+        onBackgroundError({ request: undefined, ...toRaisedError(error, name) });
       return { name, exports: await runWithOrigin({ takeError }, () => exportsOf(file)) };
     }),
   );

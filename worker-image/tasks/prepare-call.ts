@@ -17,7 +17,8 @@ export interface PreparedCall extends TaskCall {
   readonly tensors?: TensorWriter | undefined;
 }
 
-const noValueStore: RequestValues = () => Promise.resolve({ kind: 'Unavailable', message: 'this call has no value store' });
+const noValueStore: RequestValues = () =>
+  Promise.resolve({ kind: 'Unavailable', message: 'this call has no value store' });
 
 /** Whether the call may have references, iterators or a binary result. The messages of all these have this header. */
 export function needsPreparing({ request }: TaskCall): boolean {

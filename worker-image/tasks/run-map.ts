@@ -44,7 +44,8 @@ export async function runMap(registry: Registry, call: PreparedCall, host: CallH
     if (performance.now() - yieldedAtMs < YIELD_INTERVAL_MS) continue;
     await new Promise((resolve) => setImmediate(resolve));
     const signal = host.signal();
-    if (signal.aborted && isHardStop(signal.reason)) return { kind: 'Failed', ...toRaisedError(signal.reason, 'arpeggio') };
+    if (signal.aborted && isHardStop(signal.reason))
+      return { kind: 'Failed', ...toRaisedError(signal.reason, 'arpeggio') };
     yieldedAtMs = performance.now();
   }
   return { kind: 'Succeeded', resultText: arrayOf(results) };

@@ -99,7 +99,10 @@ function argumentsOf(
   return parameters === undefined ? [...args, named] : bindArguments(args, named, parameters);
 }
 
-function retryOutcomeOf({ options, stack }: RetryRequest, { options: taskOptions, module }: RegisteredTask): CallOutcome {
+function retryOutcomeOf(
+  { options, stack }: RetryRequest,
+  { options: taskOptions, module }: RegisteredTask,
+): CallOutcome {
   const afterSeconds = options.countdown ?? taskOptions.defaultRetryDelay ?? defaultRetryDelaySeconds;
   const maxRetries = maxRetriesOf(options.maxRetries === undefined ? taskOptions : options);
   const bare: CeleryException = {

@@ -49,7 +49,10 @@ function kibibytesInUse(): number {
 }
 
 /** Writes a plain result to shared memory. Returns false if the outcome needs a message. */
-function shareResult(link: ThreadHost, { n, outcome, tookMs }: { n: number; outcome: CallOutcome; tookMs: number }): boolean {
+function shareResult(
+  link: ThreadHost,
+  { n, outcome, tookMs }: { n: number; outcome: CallOutcome; tookMs: number },
+): boolean {
   if (link.hasSentMessage() || outcome.kind !== 'Succeeded' || outcome.binary !== undefined) return false;
   return results?.write(n, outcome.resultText, tookMs) === true;
 }

@@ -50,7 +50,8 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
         }
         return controller.signal;
       },
-      requestValues: (request) => reading.request((question) => post({ kind: 'Question', n, question, asked: request })),
+      requestValues: (request) =>
+        reading.request((question) => post({ kind: 'Question', n, question, asked: request })),
       hasValues: () => post({ kind: 'HasValues', n }),
       abandon: () => (isAbandoned = true),
       leave: (error) => post({ kind: 'Left', error }),

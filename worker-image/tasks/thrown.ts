@@ -5,7 +5,6 @@ import { truncateText } from '#core/base/truncate.ts';
 import { limits } from '#core/base/limits.ts';
 import { isError } from './is-error.ts';
 
-
 /** The class name of a thrown value. An error's own `name` takes precedence. */
 export function thrownTypeOf(thrown: unknown): string {
   const [own = ''] = classesOf(thrown);
@@ -76,7 +75,9 @@ export function tracebackOf(thrown: unknown, seen: ReadonlySet<unknown> = new Se
   if (causes.length === 0 || seen.size >= maxCauses) return own;
   const within = new Set([...seen, thrown]);
   const causeTracebacks = causes.slice(0, maxCauses).map((cause) => tracebackOf(cause, within));
-  return [...causeTracebacks, causes.length === 1 ? becauseOfOne : `${causes.length} ${becauseOfMany}`, own].join('\n\n');
+  return [...causeTracebacks, causes.length === 1 ? becauseOfOne : `${causes.length} ${becauseOfMany}`, own].join(
+    '\n\n',
+  );
 }
 
 const becauseOfOne = 'The above exception was the direct cause of the following exception:';

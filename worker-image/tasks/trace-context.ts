@@ -34,7 +34,13 @@ function contextOf(api: Api, headers: TaskRequest['headers'], parent: SpanContex
   if (parent === undefined) return extracted;
   const { traceId, spanId, isSampled } = parent;
   const traceFlags = isSampled ? TraceFlags.SAMPLED : TraceFlags.NONE;
-  return trace.setSpanContext(extracted, { ...trace.getSpanContext(extracted), traceId, spanId, traceFlags, isRemote: true });
+  return trace.setSpanContext(extracted, {
+    ...trace.getSpanContext(extracted),
+    traceId,
+    spanId,
+    traceFlags,
+    isRemote: true,
+  });
 }
 
 function findApi(tasksPath: string): Api | undefined {

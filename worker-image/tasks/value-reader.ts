@@ -89,7 +89,8 @@ export class ValueReader {
       this.#cachedRanges.get(key) ?? (await this.#partsIn({ fields, isFlat })).flatMap((part) => this.#byItem(part));
     this.#cachedRanges.delete(key);
     this.#cachedRanges.set(key, parts);
-    if (this.#cachedRanges.size > maxCachedRanges) this.#cachedRanges.delete(this.#cachedRanges.keys().next().value ?? '');
+    if (this.#cachedRanges.size > maxCachedRanges)
+      this.#cachedRanges.delete(this.#cachedRanges.keys().next().value ?? '');
     return parts.slice(from, from + count).map((part) => ({ ...part, entry: copyOf(part.entry) }));
   }
 
@@ -126,7 +127,8 @@ export class ValueReader {
         continue;
       }
       // The objects arrive in the order of their first references.
-      if (!ready.has(entry)) distributeItems((await contents.next()).value as Uint8Array, users.get(entry[urlKey]) ?? [], ready);
+      if (!ready.has(entry))
+        distributeItems((await contents.next()).value as Uint8Array, users.get(entry[urlKey]) ?? [], ready);
       const items = ready.get(entry)?.reverse() ?? [];
       ready.delete(entry);
       while (items.length > 0) yield items.pop();
@@ -138,7 +140,8 @@ export class ValueReader {
       const responses = await Promise.all(
         takeFetchBatch(references).map(({ [urlKey]: url, bytes }) => this.#request({ kind: 'Stored', url, bytes })),
       );
-      for (let response = responses.shift(); response !== undefined; response = responses.shift()) yield response.content;
+      for (let response = responses.shift(); response !== undefined; response = responses.shift())
+        yield response.content;
     }
   }
 
@@ -175,7 +178,11 @@ function takeFetchBatch(references: Reference[]): readonly Reference[] {
  * Records the items that each reference to this object resolves to. A task may mutate an item, so one that occurs twice
  * is copied.
  */
-function distributeItems(content: Uint8Array, references: readonly Reference[], ready: Map<Reference, unknown[]>): void {
+function distributeItems(
+  content: Uint8Array,
+  references: readonly Reference[],
+  ready: Map<Reference, unknown[]>,
+): void {
   const value = decodeStoredValue(content);
   const taken = new Set<number>();
   const itemsOf = ({ from, count = 0, field = [], [urlKey]: url }: Reference): unknown[] => {

@@ -27,7 +27,12 @@ export async function runDoctor(call: Invocation): Promise<number> {
         runCheck('your rights', () => checkPermissions(call)),
       ])),
       ...(
-        await Promise.all([objectFindings(call), keyFindings(call), taskFailureFindings(call), strayQueueFindings(call)])
+        await Promise.all([
+          objectFindings(call),
+          keyFindings(call),
+          taskFailureFindings(call),
+          strayQueueFindings(call),
+        ])
       ).flat(),
     );
   }
@@ -50,6 +55,7 @@ function print({ terminal }: Invocation, { about, state, sentence, command, affe
   const word = terminal.style(colours[state], `${marks[state]} ${state.padEnd(7)}`);
   terminal.out(`${word}  ${about}: ${plainLine(sentence)}\n`);
   const more = affects.length > maxAffectedShown ? ` and ${affects.length - maxAffectedShown} more` : '';
-  if (affects.length > 0) terminal.out(`            Affects: ${affects.slice(0, maxAffectedShown).join(', ')}${more}\n`);
+  if (affects.length > 0)
+    terminal.out(`            Affects: ${affects.slice(0, maxAffectedShown).join(', ')}${more}\n`);
   if (command !== undefined) terminal.out(`            Try: ${plainLine(command)}\n`);
 }

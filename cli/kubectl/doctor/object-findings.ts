@@ -57,7 +57,10 @@ export async function objectFindings(call: Invocation): Promise<readonly Finding
     const seen = { ...context, runs, schedules: schedules(namespace), templates: templates(namespace) };
     const all = withFailedRuns(findTroubles(seen), workflows(namespace)?.flatMap(failureOf) ?? [], Date.now());
     const namespaceSuffix = isSet(call, 'allNamespaces') ? ` in ${namespace}` : '';
-    return [...truncateFailures(all).map((each) => findingOf(each, namespaceSuffix)), ...unknownMemoryLimits(context.queues, namespaceSuffix)];
+    return [
+      ...truncateFailures(all).map((each) => findingOf(each, namespaceSuffix)),
+      ...unknownMemoryLimits(context.queues, namespaceSuffix),
+    ];
   });
   return [...listErrors.toSorted((a, b) => a.about.localeCompare(b.about)), ...found];
 }

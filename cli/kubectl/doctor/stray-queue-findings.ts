@@ -12,7 +12,11 @@ import type { Finding } from './finding.ts';
 /** The findings are informational, because workers outside Arpeggio may consume these queues. */
 export async function strayQueueFindings(call: Invocation): Promise<readonly Finding[]> {
   const isAllNamespaces = isSet(call, 'allNamespaces');
-  const scope = { resource, ...(isAllNamespaces ? {} : { namespace: call.cluster.namespace }), labelSelector: strayLabel };
+  const scope = {
+    resource,
+    ...(isAllNamespaces ? {} : { namespace: call.cluster.namespace }),
+    labelSelector: strayLabel,
+  };
   try {
     const { objects } = await listObjects<Backlog & KubeObject>(call.cluster.client, scope, call.signal);
     return objects.flatMap(({ metadata: { namespace }, queueName, stray }): Finding[] => {

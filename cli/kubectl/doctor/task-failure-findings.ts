@@ -36,7 +36,10 @@ export async function taskFailureFindings(call: Invocation): Promise<readonly Fi
 }
 
 /** Returns one finding for each task and cause of death, with the latest error. */
-function findingsOfDeaths(failures: readonly TaskFailure[], { isAllNamespaces, nowMs }: ReportOptions): readonly Finding[] {
+function findingsOfDeaths(
+  failures: readonly TaskFailure[],
+  { isAllNamespaces, nowMs }: ReportOptions,
+): readonly Finding[] {
   const deaths = failures
     .filter(({ errorType }) => deathErrorTypes.has(errorType))
     .toSorted((one, other) => other.lastSeenTime.localeCompare(one.lastSeenTime));
@@ -56,7 +59,10 @@ function findingsOfDeaths(failures: readonly TaskFailure[], { isAllNamespaces, n
  * Returns one finding for each namespace, since a busy one always has some failures. Attempts that were retried do not
  * count.
  */
-function findingsOfErrors(failures: readonly TaskFailure[], { isAllNamespaces, nowMs }: ReportOptions): readonly Finding[] {
+function findingsOfErrors(
+  failures: readonly TaskFailure[],
+  { isAllNamespaces, nowMs }: ReportOptions,
+): readonly Finding[] {
   const isRecent = ({ state, endTime }: TaskFailure['examples'][number]): boolean =>
     state === 'Failed' && nowMs - Date.parse(endTime) < hourMs;
   const errors = failures

@@ -18,7 +18,8 @@ type Row = BeatEntry & { readonly pool: Pool };
  */
 export async function showBeat(call: Invocation): Promise<number> {
   const pools = await poolsOf(call);
-  if (printObjects(call, kinds.pool, { objects: pools, isOne: call.words.length === 1 })) return pluginExitCodes.Succeeded;
+  if (printObjects(call, kinds.pool, { objects: pools, isOne: call.words.length === 1 }))
+    return pluginExitCodes.Succeeded;
   const isAllNamespaces = isSet(call, 'allNamespaces');
   const rows = pools.flatMap((pool) => (pool.status?.beat?.entries ?? []).map((entry) => ({ ...entry, pool })));
   const scopeText = isAllNamespaces ? 'in this cluster' : `in namespace ${call.cluster.namespace}`;

@@ -50,7 +50,10 @@ async function list(call: Invocation): Promise<void> {
   if (printObjects(call, resource, { objects })) return;
   if (objects.length === 0) terminal.err('the cache has no such entries\n');
   else
-    printTable(objects, withNamespaceColumn(columnsOf(Date.now()), isAll), { terminal, isWide: outputFormatOf(call) === 'wide' });
+    printTable(objects, withNamespaceColumn(columnsOf(Date.now()), isAll), {
+      terminal,
+      isWide: outputFormatOf(call) === 'wide',
+    });
 }
 
 function columnsOf(nowMs: number): readonly Column<Entry>[] {

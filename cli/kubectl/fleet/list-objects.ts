@@ -12,7 +12,11 @@ import { printTable, type Column } from '../table.ts';
 type Columns<T> = (contextIn: (namespace: string) => WhyContext, nowMs: number) => readonly Column<T>[];
 
 /** Prints the objects that are named on the command line, or all objects of the kind. */
-export async function showObjectList<T extends KubeObject>(call: Invocation, kind: Kind, columnsOf: Columns<T>): Promise<number> {
+export async function showObjectList<T extends KubeObject>(
+  call: Invocation,
+  kind: Kind,
+  columnsOf: Columns<T>,
+): Promise<number> {
   const objects: T[] = [];
   if (call.words.length === 0) objects.push(...(await listAll<T>(call, kinds[kind])));
   for (const name of call.words) objects.push(await findObject<T>(call, kind, name));
@@ -31,7 +35,9 @@ export async function printObjectList<T extends KubeObject>(
   const scopeText = isAllNamespaces ? 'in this cluster' : `in namespace ${call.cluster.namespace}`;
   if (objects.length === 0) call.terminal.err(`there are no ${resource.kind}s ${scopeText}\n`);
   else {
-    const context = contextByNamespace(await readWhyContext(call, isAllNamespaces ? undefined : call.cluster.namespace));
+    const context = contextByNamespace(
+      await readWhyContext(call, isAllNamespaces ? undefined : call.cluster.namespace),
+    );
     const columns = withNamespaceColumn(columnsOf(context, Date.now()), isAllNamespaces);
     printTable(objects, columns, { terminal: call.terminal, isWide: outputFormatOf(call) === 'wide' });
   }

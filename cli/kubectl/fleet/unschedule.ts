@@ -29,7 +29,8 @@ export async function unschedule(call: Invocation): Promise<number> {
   for (const queue of queues) {
     const remaining = describeRemaining(await waitUntilEmpty(call, queue));
     const [name, also] = [nameOf(queue), rulesOf(queue) === undefined ? '' : '. No message is parked'];
-    if (remaining === '') call.terminal.out(`${name} has no scheduled messages; workers keep them until their eta${also}\n`);
+    if (remaining === '')
+      call.terminal.out(`${name} has no scheduled messages; workers keep them until their eta${also}\n`);
     else call.terminal.err(`${name} still has ${remaining}; kubectl arpeggio doctor may say why\n`);
     isComplete &&= remaining === '';
   }
@@ -67,7 +68,10 @@ function describeRemaining({ scheduled, parked }: BacklogFields): string {
 }
 
 /** Polls the backlog, and resolves to it when nothing remains or the counts stop falling. */
-async function waitUntilEmpty({ cluster, signal }: Invocation, { metadata: { name, namespace } }: Queue): Promise<BacklogFields> {
+async function waitUntilEmpty(
+  { cluster, signal }: Invocation,
+  { metadata: { name, namespace } }: Queue,
+): Promise<BacklogFields> {
   for (let [fewest, polls] = [Infinity, 0]; ;) {
     const backlog = await readObject<BacklogFields & KubeObject>(cluster.client, backlogs, { name, namespace });
     if (backlog === undefined)

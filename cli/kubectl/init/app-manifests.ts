@@ -61,7 +61,9 @@ function canvasQueueYaml(connection: string | undefined, taken: readonly string[
     `After ${install}, the app sends its chains, groups and chords here.`,
     'A run gets a Workflow when its tasks have run for workflowAfter, when it fails, or when it is asked for.',
   ];
-  return formatObjectYaml('TaskQueue', name, [{ comments, fields: { connection, canvases: { workflowAfter: '10s' } } }]);
+  return formatObjectYaml('TaskQueue', name, [
+    { comments, fields: { connection, canvases: { workflowAfter: '10s' } } },
+  ]);
 }
 
 /** Returns the routes of a TaskQueue, which the tasks of YAML Workflows follow. The default queue needs none. */
@@ -123,7 +125,9 @@ function headComments(app: AppDescription, options: Options): readonly string[] 
     `The Celery app ${options.app} of ${options.pod.image}. Tasks: ${Object.keys(app.tasks).length}. Queues: ${app.queues.length}.`,
     'Queues that only calls name, as in apply_async(queue=…), cannot be found. Add a TaskQueue for each.',
     ...connectionComments(app, options),
-    ...[...describeUnsafeSettings(app.settings), ...noticesOf(app.settings)].map(({ sentence }) => `NOTE: ${sentence}.`),
+    ...[...describeUnsafeSettings(app.settings), ...noticesOf(app.settings)].map(
+      ({ sentence }) => `NOTE: ${sentence}.`,
+    ),
     ...lockComments(app),
     ...[...doubts].flatMap(([doubt, tasks]) => {
       const names = `${tasks

@@ -59,7 +59,8 @@ export async function applyApp(call: Invocation, found: InspectedApp, options: I
   }
   // The comments above the first object are about the app as a whole.
   call.terminal.err(text.slice(0, text.search(/^apiVersion:/m)));
-  const kubectl = (args: string): string => withClusterFlags(call, { sentence: '', command: `kubectl ${args}` }).command;
+  const kubectl = (args: string): string =>
+    withClusterFlags(call, { sentence: '', command: `kubectl ${args}` }).command;
   const hasOwnResultStore = keepValuesOf(found).includes('ResultBackend');
   const clients = await readClientSettings(client, { namespace, name: options.connection, hasOwnResultStore }, kubectl);
   for (const line of [...clients, ...nextSteps(call, found)]) call.terminal.err(`${plainLine(line)}\n`);

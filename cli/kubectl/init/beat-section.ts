@@ -19,6 +19,7 @@ const redBeatComment =
 export function beatSection({ hasSchedule, beatScheduler, hasDjangoBeat }: AppDescription): BeatSection {
   if (!hasSchedule) return { comments: [] };
   if (beatScheduler?.startsWith('redbeat') === true) return { comments: [redBeatComment] };
-  if (hasDjangoBeat && beatScheduler === null) return { beat: { scheduler: 'django' }, comments: [singleBeatComment, djangoBeatComment] };
+  if (hasDjangoBeat && beatScheduler === null)
+    return { beat: { scheduler: 'django' }, comments: [singleBeatComment, djangoBeatComment] };
   return { beat: {}, comments: [singleBeatComment] };
 }

@@ -70,7 +70,11 @@ function pythonInvocationsOf({ python, triesEntrypoint }: InitOptions): readonly
   );
 }
 
-async function runOnAnyCluster(call: Invocation, options: InitOptions, way: PythonInvocation): Promise<InspectionOutcome> {
+async function runOnAnyCluster(
+  call: Invocation,
+  options: InitOptions,
+  way: PythonInvocation,
+): Promise<InspectionOutcome> {
   try {
     return await runInspectionPod(call, options, { ...way, namespaceChoosesUser: false });
   } catch (error) {

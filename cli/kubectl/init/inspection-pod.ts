@@ -19,9 +19,19 @@ export interface StartMethod {
 export const inspectionContainer = 'ask';
 
 /** The pod has the same user, environment variables and security restrictions as the pods of a pool. */
-export function buildInspectionPod(options: InitOptions, start: StartMethod, metadata: KubeObject['metadata']): KubeObject {
+export function buildInspectionPod(
+  options: InitOptions,
+  start: StartMethod,
+  metadata: KubeObject['metadata'],
+): KubeObject {
   const { image, envFrom, volumes = [], imagePullSecrets, serviceAccountName, runAsUser } = options.pod;
-  const command = [...start.python, '-c', ...withoutWhiteSpace(launcher.words), describeAppProtocol.option, options.app];
+  const command = [
+    ...start.python,
+    '-c',
+    ...withoutWhiteSpace(launcher.words),
+    describeAppProtocol.option,
+    options.app,
+  ];
   const user = start.namespaceChoosesUser ? {} : { runAsUser: 1_000, runAsGroup: 0, fsGroup: 65_532 };
   const container = {
     name: inspectionContainer,
@@ -59,7 +69,10 @@ export function buildInspectionPod(options: InitOptions, start: StartMethod, met
  * hide the app's own result backend. An ENTRYPOINT may ignore its arguments and start a worker, which would take real
  * tasks and then be killed, so it gets an unreachable broker URL.
  */
-function variablesOf({ connection, pod: { env = [] } }: InitOptions, { usesEntrypoint }: StartMethod): readonly object[] {
+function variablesOf(
+  { connection, pod: { env = [] } }: InitOptions,
+  { usesEntrypoint }: StartMethod,
+): readonly object[] {
   const fromSecret = { valueFrom: { secretKeyRef: { name: connection, key: 'broker', optional: true } } };
   const poolVariables = [
     { name: 'CELERY_BROKER_URL', ...(usesEntrypoint ? { value: 'redis://broker.invalid:6379/0' } : fromSecret) },

@@ -34,9 +34,15 @@ export function hasLauncherStarted(log: readonly string[]): boolean {
 }
 
 /** Returns undefined while the pod may still produce a description. */
-export function inspectionResultOf({ waiting, terminated }: ContainerState, log: readonly string[]): InspectionResult | undefined {
+export function inspectionResultOf(
+  { waiting, terminated }: ContainerState,
+  log: readonly string[],
+): InspectionResult | undefined {
   const descriptionLine = log.findLast((line) => line.startsWith(describeAppProtocol.mark));
-  const app = descriptionLine === undefined ? undefined : parseDescription(descriptionLine.slice(describeAppProtocol.mark.length));
+  const app =
+    descriptionLine === undefined
+      ? undefined
+      : parseDescription(descriptionLine.slice(describeAppProtocol.mark.length));
   if (app !== undefined) return { is: 'Described', app };
   if (waiting !== undefined) return resultOfWaiting(waiting);
   return terminated === undefined ? undefined : resultOfTerminated(terminated, log);
@@ -68,7 +74,8 @@ function resultOfTerminated(
   log: readonly string[],
 ): InspectionResult {
   const [, why, sentence] = /^(\w+): (.*)/.exec(message) ?? [];
-  if (exitCode === unusableImageExitCode && sentence !== undefined) return { is: 'Failed', says: rewordForFlags(why, sentence) };
+  if (exitCode === unusableImageExitCode && sentence !== undefined)
+    return { is: 'Failed', says: rewordForFlags(why, sentence) };
   const likelyCause = exitCode === 137 ? ', probably for lack of memory' : '';
   const end = `exit code ${String(exitCode)}${reason === 'OOMKilled' ? ', out of memory' : likelyCause}`;
   if (hasLauncherStarted(log)) return { is: 'Failed', says: `Python ended before it had described the app (${end})` };

@@ -24,6 +24,8 @@ const pools: Readonly<Record<string, string>> = {
   eventlet: 'eventlet',
   solo: 'solo',
 };
+const separatePoolsComment =
+  'CHOOSE: queues that need other nodes or another size belong in pools of their own: --pool-per-queue.';
 const defaultConcurrency = 2;
 const defaultMaxReplicas = 4;
 // These comments ask the user about what the image does not reveal: how its worker is started, and what the app's
@@ -35,14 +37,17 @@ const customStartComment =
 const workerPingComment = 'If the app looks for a worker before it sends a task (inspect, ping), add minReplicas: 1.';
 
 /** Returns the spec of a pool that serves these TaskQueues. */
-export function poolSections(queues: readonly string[], found: InspectedApp, options: InitOptions): readonly SpecSection[] {
+export function poolSections(
+  queues: readonly string[],
+  found: InspectedApp,
+  options: InitOptions,
+): readonly SpecSection[] {
   const { app } = found;
   const { image, env: _, ...pod } = options.pod;
   const pool = Object.hasOwn(pools, app.pool) ? pools[app.pool] : undefined;
   const command = commandOf(found);
   const kept = keepValuesOf(found);
   const { beat, comments: aboutBeat } = beatSection(app);
-  const separatePoolsComment = 'CHOOSE: queues that need other nodes or another size belong in pools of their own: --pool-per-queue.';
   return [
     { comments: queues.length > 1 ? [separatePoolsComment] : [], fields: { queues, runtime: 'Celery', image } },
     {

@@ -11,7 +11,12 @@ import { Unusable } from '../../exit-code.ts';
 import type { Invocation } from '../invocation.ts';
 import { inspectionContainer, buildInspectionPod, type StartMethod } from './inspection-pod.ts';
 import type { InitOptions } from './init-options.ts';
-import { hasLauncherStarted, inspectionResultOf, type ContainerState, type InspectionResult } from './inspection-result.ts';
+import {
+  hasLauncherStarted,
+  inspectionResultOf,
+  type ContainerState,
+  type InspectionResult,
+} from './inspection-result.ts';
 
 const checkIntervalMs = 500;
 /**
@@ -32,7 +37,11 @@ interface Pod extends KubeObject {
 export type InspectionOutcome = InspectionResult & { readonly log: readonly string[] };
 
 /** Runs the image in one pod, and always deletes that pod afterwards. Throws `KubeError`. */
-export async function runInspectionPod(call: Invocation, options: InitOptions, start: StartMethod): Promise<InspectionOutcome> {
+export async function runInspectionPod(
+  call: Invocation,
+  options: InitOptions,
+  start: StartMethod,
+): Promise<InspectionOutcome> {
   const { client, namespace } = call.cluster;
   const name = { namespace, name: `arpeggio-init-${randomBytes(4).toString('hex')}` };
   const remove = (): Promise<unknown> =>
@@ -51,7 +60,11 @@ export async function runInspectionPod(call: Invocation, options: InitOptions, s
   return waitForResult(call, name, options).finally(remove);
 }
 
-async function waitForResult(call: Invocation, name: ObjectName, { timeoutMs }: InitOptions): Promise<InspectionOutcome> {
+async function waitForResult(
+  call: Invocation,
+  name: ObjectName,
+  { timeoutMs }: InitOptions,
+): Promise<InspectionOutcome> {
   const deadlineMs = Date.now() + timeoutMs;
   let entrypointDeadlineMs = Infinity;
   for (;;) {
@@ -60,8 +73,10 @@ async function waitForResult(call: Invocation, name: ObjectName, { timeoutMs }: 
     const log = (state.running ?? state.terminated) === undefined ? [] : await logOf(call, name);
     const result = inspectionResultOf(state, log) ?? podFailureOf(pod);
     if (result !== undefined) return { ...result, log };
-    if (state.running !== undefined) entrypointDeadlineMs = Math.min(entrypointDeadlineMs, deadlineMs, Date.now() + entrypointTimeoutMs);
-    if (Date.now() >= entrypointDeadlineMs && !hasLauncherStarted(log)) return { is: 'NotBegun', says: 'it did not start Python', log };
+    if (state.running !== undefined)
+      entrypointDeadlineMs = Math.min(entrypointDeadlineMs, deadlineMs, Date.now() + entrypointTimeoutMs);
+    if (Date.now() >= entrypointDeadlineMs && !hasLauncherStarted(log))
+      return { is: 'NotBegun', says: 'it did not start Python', log };
     if (Date.now() >= deadlineMs) {
       const says = `no answer within ${formatDuration(timeoutMs)}: ${explainDelay(pod)}; --timeout gives it more time`;
       return { is: 'Failed', says, log };

@@ -31,7 +31,11 @@ export interface LogSelection {
 }
 
 /** Throws `Unusable` if the run has no such step. */
-export async function selectLogs(call: Invocation, workflow: Workflow, step: string | undefined): Promise<LogSelection> {
+export async function selectLogs(
+  call: Invocation,
+  workflow: Workflow,
+  step: string | undefined,
+): Promise<LogSelection> {
   const onlyFailed = isSet(call, 'failed');
   const { listed, isWhole } = await listedTasks(call, workflow, step);
   const known = withStatus(listed, workflow, step);
@@ -99,7 +103,9 @@ function withStatus(listed: readonly LoggedTask[], { status }: Workflow, step: s
   const { steps = [], failures = [] } = status ?? {};
   const isSelected = (task: LoggedTask): boolean => step === undefined || matchesStep(task, step);
   const failed = failures.map((failure) => ({ ...failure, hasFailed: true })).filter(isSelected);
-  const rows = steps.map(({ id, state, ...row }) => ({ ...row, step: id, hasFailed: failedStates.has(state) })).filter(isSelected);
+  const rows = steps
+    .map(({ id, state, ...row }) => ({ ...row, step: id, hasFailed: failedStates.has(state) }))
+    .filter(isSelected);
   const same = Map.groupBy<string, LoggedTask>([...failed, ...listed, ...rows], ({ taskId, path }) => taskId ?? path);
   return [...same.values()].flatMap((tasks) => tasks.slice(0, 1));
 }

@@ -1,6 +1,12 @@
 // Builds links to task logs in the user's external log store, from a URL template in `ARPEGGIO_LOG_URL` or in an
 // annotation of the WorkerPool.
-import { logLink, logUrlTemplateFor, logUrlAnnotation, poolOfAttempt, type LogLinkContext } from '#core/logs/log-link.ts';
+import {
+  logLink,
+  logUrlTemplateFor,
+  logUrlAnnotation,
+  poolOfAttempt,
+  type LogLinkContext,
+} from '#core/logs/log-link.ts';
 import type { Invocation } from '../invocation.ts';
 import { readWhyContext } from '../find-objects.ts';
 
@@ -10,7 +16,10 @@ const urlVariable = 'ARPEGGIO_LOG_URL';
 export const logUrlHint = `${urlVariable}, or the annotation ${logUrlAnnotation} of a WorkerPool, can say where older logs lie`;
 
 /** Resolves to a function that returns the URL of an attempt's log, or undefined if no template is configured. */
-export async function createLogUrlResolver(call: Invocation, namespace: string): Promise<(location: LogLinkContext) => string | undefined> {
+export async function createLogUrlResolver(
+  call: Invocation,
+  namespace: string,
+): Promise<(location: LogLinkContext) => string | undefined> {
   const { pools = [] } = await readWhyContext(call, namespace);
   return (location) => {
     const template = process.env[urlVariable] ?? logUrlTemplateFor(pools, location);

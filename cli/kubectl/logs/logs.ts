@@ -92,7 +92,11 @@ interface FollowOptions {
 }
 
 /** Follows the pods until the run ends or the user presses Ctrl-C. Resolves to the last state of the run. */
-async function followUntilEnded(call: Invocation, workflow: Workflow, { wanted, onLine: hear, see }: FollowOptions): Promise<Workflow> {
+async function followUntilEnded(
+  call: Invocation,
+  workflow: Workflow,
+  { wanted, onLine: hear, see }: FollowOptions,
+): Promise<Workflow> {
   const stopping = new AbortController();
   const signal = AbortSignal.any([call.signal, stopping.signal]);
   const scope = scopeOf(workflow, wanted, { isFollowing: true, signal });

@@ -9,7 +9,13 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath } from '#io/kube/resource.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { dataResources } from '../runs/read-run.ts';
-import { storedLogsOf, printStoredLog, formatStoredLogsError, type StoredLogs, type PrintedTasks } from './stored-logs.ts';
+import {
+  storedLogsOf,
+  printStoredLog,
+  formatStoredLogsError,
+  type StoredLogs,
+  type PrintedTasks,
+} from './stored-logs.ts';
 import { logUrlHint, createLogUrlResolver } from './log-url.ts';
 import type { LogSelection, LoggedTask } from './log-selection.ts';
 
@@ -27,19 +33,25 @@ export async function printMissingLogs(call: Invocation, seen: PrintedLogs): Pro
   const { terminal } = call;
   const { workflow, choice, heard } = seen;
   const stored = await storedLogsOf(call, workflow.metadata.namespace, choice);
-  for (const log of stored.logs.filter((each) => heard.lacks(each))) printStoredLog(call, log, choice.pathOf(log.taskId));
+  for (const log of stored.logs.filter((each) => heard.lacks(each)))
+    printStoredLog(call, log, choice.pathOf(log.taskId));
   const failed = choice.tasks.filter(({ hasFailed, taskId }) => hasFailed && taskId !== undefined);
   for (const task of failed.slice(0, maxTracebacks)) await printTraceback(call, workflow, task);
   const more = failed.length - maxTracebacks;
   if (more > 0) terminal.err(`${more} more failed; name a step to see its own: logs ${workflow.metadata.name} STEP\n`);
   const hasDeletedPods = await printDeletedPods(call, seen, stored);
-  if (stored.trouble !== undefined && (hasDeletedPods || heard.isEmpty)) terminal.err(`${formatStoredLogsError(stored.trouble)}\n`);
+  if (stored.trouble !== undefined && (hasDeletedPods || heard.isEmpty))
+    terminal.err(`${formatStoredLogsError(stored.trouble)}\n`);
   else if (heard.isEmpty && failed.length + stored.logs.length === 0 && !hasDeletedPods)
     terminal.err(`${explainEmptyLog(call, workflow, choice)}\n`);
 }
 
 /** Lists the pods that no longer exist, each with the URL of its log. Resolves to whether there are any. */
-async function printDeletedPods(call: Invocation, { workflow, choice, pods }: PrintedLogs, stored: StoredLogs): Promise<boolean> {
+async function printDeletedPods(
+  call: Invocation,
+  { workflow, choice, pods }: PrintedLogs,
+  stored: StoredLogs,
+): Promise<boolean> {
   const { terminal } = call;
   const { metadata, status: { startedAt: from, finishedAt: to } = {} } = workflow;
   const { namespace, name } = metadata;
@@ -63,14 +75,22 @@ async function printDeletedPods(call: Invocation, { workflow, choice, pods }: Pr
   return true;
 }
 
-function explainEmptyLog(call: Invocation, { metadata: { name, namespace } }: Workflow, { tasks }: LogSelection): string {
+function explainEmptyLog(
+  call: Invocation,
+  { metadata: { name, namespace } }: Workflow,
+  { tasks }: LogSelection,
+): string {
   const [, whose = name] = call.words;
   if (isSet(call, 'failed') && tasks.length === 0) return `no task of ${whose} has failed`;
   return `no line of ${whose} is in the pods that exist, and none is kept; --all also shows lines that name no task (-n ${namespace})`;
 }
 
 /** The traceback stays in the result store for a day, even if the worker's pod is deleted. */
-async function printTraceback({ cluster, terminal }: Invocation, { metadata }: Workflow, task: LoggedTask): Promise<void> {
+async function printTraceback(
+  { cluster, terminal }: Invocation,
+  { metadata }: Workflow,
+  task: LoggedTask,
+): Promise<void> {
   const path = objectPath(dataResources.taskResults, { namespace: metadata.namespace, name: task.taskId ?? '' });
   try {
     const { traceback } = JSON.parse(await cluster.client.call({ method: 'GET', path })) as TaskResultFields;

@@ -63,7 +63,11 @@ export async function readStoredLogs(
 }
 
 /** Fetches the stored logs of the selected tasks of a run, including those of earlier attempts. */
-export async function storedLogsOf(call: Invocation, namespace: string, { wanted, tasks }: LogSelection): Promise<StoredLogs> {
+export async function storedLogsOf(
+  call: Invocation,
+  namespace: string,
+  { wanted, tasks }: LogSelection,
+): Promise<StoredLogs> {
   const { run, steps, ids: failed, given = new Map<string, number>() } = wanted;
   const isSelected = (id: string): boolean => steps?.has(stepOfTaskId(id, wanted) ?? -1) ?? true;
   // A wide run has more logs than fit into one response, so the most important tasks are also requested by id.
@@ -74,7 +78,9 @@ export async function storedLogsOf(call: Invocation, namespace: string, { wanted
     ...(ids.length === 0 ? [] : [stepSelector(ids.slice(0, maxIdsPerRequest))]),
     ...(failed === undefined ? [`run=${run}`] : []),
   ];
-  const omitted = ids.slice(maxIdsPerRequest).filter((id) => failed !== undefined || decodeTaskId(id) === undefined).length;
+  const omitted = ids
+    .slice(maxIdsPerRequest)
+    .filter((id) => failed !== undefined || decodeTaskId(id) === undefined).length;
   if (omitted > 0)
     call.terminal.err(`warning: the kept logs of ${omitted} more tasks are left out; tasks show ID has each\n`);
   const found = await readStoredLogs(call, namespace, selectors);
@@ -89,6 +95,7 @@ export function printStoredLog({ terminal }: Invocation, log: TaskLogFields, pat
 }
 
 export function formatStoredLogsError(trouble: KubeError): string {
-  const why = trouble.code === 'NotFound' ? 'the data API is not installed, or is too old' : formatCommandError(trouble);
+  const why =
+    trouble.code === 'NotFound' ? 'the data API is not installed, or is too old' : formatCommandError(trouble);
   return `kept logs cannot be read: ${why ?? ''}`;
 }

@@ -64,7 +64,8 @@ export class TaskLogParser {
     const space = line.indexOf(' ');
     const [at, text] = space === -1 ? ['', line] : [line.slice(0, space), line.slice(space + 1)];
     const continues = !startsLogRecord(text);
-    const taskId = this.#clientIdIn(text) ?? this.#runTaskIdPattern.exec(text)?.[0] ?? (continues ? this.#currentTaskId : undefined);
+    const taskId =
+      this.#clientIdIn(text) ?? this.#runTaskIdPattern.exec(text)?.[0] ?? (continues ? this.#currentTaskId : undefined);
     // A JSON line is a complete message. Plain text after it, as from `console.log`, may belong to any task.
     this.#currentTaskId = text.startsWith('{') ? undefined : taskId;
     if (!this.#isSelected(taskId)) return undefined;
@@ -74,7 +75,9 @@ export class TaskLogParser {
   #clientIdIn(text: string): string | undefined {
     const { given } = this.#filter;
     if (given === undefined) return undefined;
-    const candidates = [...text.matchAll(clientIdPattern)].map(([whole, inBrackets, inJson]) => inBrackets ?? inJson ?? whole);
+    const candidates = [...text.matchAll(clientIdPattern)].map(
+      ([whole, inBrackets, inJson]) => inBrackets ?? inJson ?? whole,
+    );
     return candidates.find((id) => given.has(id));
   }
 

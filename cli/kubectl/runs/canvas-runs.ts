@@ -72,7 +72,11 @@ const warned = new WeakSet<Invocation>();
  * Warns once that CanvasRuns cannot be read, but only if some TaskQueue could have any. Rethrows errors other than
  * `KubeError`.
  */
-export async function warnCanvasRunsUnavailable(call: Invocation, error: unknown, namespace: string | undefined): Promise<void> {
+export async function warnCanvasRunsUnavailable(
+  call: Invocation,
+  error: unknown,
+  namespace: string | undefined,
+): Promise<void> {
   if (!isKubeError(error)) throw error;
   if (warned.has(call)) return;
   warned.add(call);

@@ -36,12 +36,18 @@ export async function ensurePromoted(call: Invocation, run: Workflow): Promise<W
 /** Whether the run reflects the change. A run that has already ended needs no cancel. */
 function reflectsChange(run: Workflow, spec: object): boolean {
   const [requested, has] = [fieldsOf(spec), fieldsOf(run.spec)];
-  if (requested['retryFailed'] !== undefined) return Number(has['retryFailed'] ?? 0) >= Number(requested['retryFailed']);
+  if (requested['retryFailed'] !== undefined)
+    return Number(has['retryFailed'] ?? 0) >= Number(requested['retryFailed']);
   return has['cancel'] === true || hasEnded(run);
 }
 
 /** Patches a CanvasRun, and polls until the operator has applied the change or the run has a Workflow. */
-async function requestChange(call: Invocation, run: Workflow, spec: object, isDone: (seen: Workflow) => boolean): Promise<Workflow> {
+async function requestChange(
+  call: Invocation,
+  run: Workflow,
+  spec: object,
+  isDone: (seen: Workflow) => boolean,
+): Promise<Workflow> {
   await patchSpec(call.cluster.client, canvasRuns, run, spec).catch((error: unknown) => {
     // The run was promoted after it was read.
     if (!isKubeError(error, 'NotFound')) throw error;

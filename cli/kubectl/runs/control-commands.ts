@@ -16,7 +16,12 @@ import { changeRun, ensurePromoted } from './change-run.ts';
 import { hasEnded } from './follow-run.ts';
 import { hasWaitFlag, waitAsRequested } from './wait-flags.ts';
 
-const nonRetryableStates: ReadonlySet<string | undefined> = new Set(['Succeeded', 'Invalid', 'SpecChanged', 'DataLost']);
+const nonRetryableStates: ReadonlySet<string | undefined> = new Set([
+  'Succeeded',
+  'Invalid',
+  'SpecChanged',
+  'DataLost',
+]);
 
 /** `retry`: reruns the tasks that failed, were lost or were cancelled. */
 export async function retryRuns(call: Invocation): Promise<number> {
@@ -26,7 +31,11 @@ export async function retryRuns(call: Invocation): Promise<number> {
   return changeRuns(call, (workflow) => {
     const { name } = workflow.metadata;
     assertRetryable(workflow, withItems);
-    const next = retryPatchOf({ ...workflow, spec: { ...fieldsOf(workflow.spec), ...deadlinePatch } }, Date.now(), withItems);
+    const next = retryPatchOf(
+      { ...workflow, spec: { ...fieldsOf(workflow.spec), ...deadlinePatch } },
+      Date.now(),
+      withItems,
+    );
     if (next.deadline === null)
       throw new Unusable(
         `the deadline of ${name} counts from its beginning and has passed, so it would end at once; --deadline none removes it, and a longer one replaces it`,

@@ -63,10 +63,18 @@ function mergeMembers(members: readonly WorkflowTaskFields[], nowMs: number): Ob
 export const handlerRoles: ReadonlySet<string> = new Set(['link', 'linkError', 'finally']);
 
 /** Gives each element that has no status row the combined state of its children. */
-function derive(element: GraphElement, byPath: Map<string, ObservedElement>, defaultState: string | undefined): string | undefined {
+function derive(
+  element: GraphElement,
+  byPath: Map<string, ObservedElement>,
+  defaultState: string | undefined,
+): string | undefined {
   const below = element.children.map((child) => {
     const isHandler = handlerRoles.has(child.role);
-    const state = derive(child, byPath, isHandler ? undefined : defaultStateWithin(byPath.get(element.path), defaultState));
+    const state = derive(
+      child,
+      byPath,
+      isHandler ? undefined : defaultStateWithin(byPath.get(element.path), defaultState),
+    );
     return isHandler ? undefined : countedAs(state, element, child);
   });
   const known = byPath.get(element.path)?.state;

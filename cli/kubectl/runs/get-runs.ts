@@ -22,7 +22,8 @@ export async function getRuns(call: Invocation): Promise<number> {
   const workflows: Workflow[] = [];
   for (const name of call.words) workflows.push(await findWorkflow(call, name));
   const objects = workflows as readonly (Workflow & KubeObject)[];
-  if (printObjects(call, resources.workflows, { objects, isOne: objects.length === 1 })) return pluginExitCodes.Succeeded;
+  if (printObjects(call, resources.workflows, { objects, isOne: objects.length === 1 }))
+    return pluginExitCodes.Succeeded;
   const { style, isLive } = call.terminal;
   const maxLines = isLive && outputFormatOf(call) !== 'wide' ? call.terminal.size().rows - 2 : Number.POSITIVE_INFINITY;
   for (const [at, workflow] of workflows.entries()) {
@@ -55,6 +56,9 @@ export function runColumns(contextIn: (namespace: string) => WhyContext, nowMs: 
     { title: 'FAILED', of: ({ status }) => status?.failed },
     { title: 'TOOK', of: ({ status }) => (status === undefined ? undefined : formatRunDuration(status, nowMs)) },
     { title: 'AGE', of: ({ metadata }) => ageOf(metadata.creationTimestamp, nowMs) },
-    { title: 'WHY', of: (workflow) => formatWhyOnOneLine(whyWorkflow(workflow, contextIn(workflow.metadata.namespace))) },
+    {
+      title: 'WHY',
+      of: (workflow) => formatWhyOnOneLine(whyWorkflow(workflow, contextIn(workflow.metadata.namespace))),
+    },
   ];
 }

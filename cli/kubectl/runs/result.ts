@@ -77,7 +77,14 @@ function byItems(one: WorkflowTask, other: WorkflowTask): number {
   return differences?.find((each) => each !== 0) ?? (one.member ?? 0) - (other.member ?? 0);
 }
 
-const unfinishedStates: ReadonlySet<string> = new Set(['Waiting', 'Scheduled', 'Held', 'Queued', 'Running', 'Retrying']);
+const unfinishedStates: ReadonlySet<string> = new Set([
+  'Waiting',
+  'Scheduled',
+  'Held',
+  'Queued',
+  'Running',
+  'Retrying',
+]);
 
 function resultIdOf(task: WorkflowTask): string {
   if (task.state !== 'Succeeded' || task.taskId === undefined) throw noResultError(task);

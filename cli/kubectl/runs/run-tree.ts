@@ -20,7 +20,11 @@ const maxLabelWidth = 56;
 const urgency: Readonly<Record<string, number>> = { Failed: 4, Lost: 4, Running: 3, Retrying: 3, Queued: 2, Held: 1 };
 
 /** Returns the lines of the tree. */
-export function renderRunTree(graph: GraphElement, seen: ObservedElements, { style, maxLines }: RunTreeOptions): readonly string[] {
+export function renderRunTree(
+  graph: GraphElement,
+  seen: ObservedElements,
+  { style, maxLines }: RunTreeOptions,
+): readonly string[] {
   const rows = fittingRows(graph, maxLines, ({ path }) => urgency[seen.get(path)?.state ?? ''] ?? 0);
   const labels = rows.map(labelOf);
   const width = Math.min(maxLabelWidth, Math.max(...labels.map(({ length }) => length)));
@@ -40,7 +44,9 @@ export function renderRunTree(graph: GraphElement, seen: ObservedElements, { sty
 }
 
 function labelOf({ lead, element, hidden = 0 }: TreeRow): string {
-  return element === undefined ? `${lead}… ${hidden} more` : `${lead}  ${formatElementRow({ ...element, details: [] })}`;
+  return element === undefined
+    ? `${lead}… ${hidden} more`
+    : `${lead}  ${formatElementRow({ ...element, details: [] })}`;
 }
 
 /** Returns the details that are printed after the name of the state. */
@@ -66,7 +72,8 @@ function unsuccessfulCountsOf({ failed, cancelled }: ObservedElement): readonly 
   );
 }
 
-const inPod = ({ worker }: ObservedElement): string | undefined => (worker === undefined ? undefined : `in pod ${worker}`);
+const inPod = ({ worker }: ObservedElement): string | undefined =>
+  worker === undefined ? undefined : `in pod ${worker}`;
 
 /** Explains each state to a user who sees it for the first time. */
 const stateExplanations: Readonly<Record<string, (shown: ObservedElement) => string | undefined>> = {

@@ -76,7 +76,9 @@ async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraf
       ...(manifest.kind === 'Workflow' ? fieldsOf(metadata) : { generateName: `${manifest.name}-` }),
       namespace: targetNamespace,
     },
-    spec: usesTemplateInFile ? chooseWorkflow(checked, choice).spec : await specWithParameters(call, { spec, namespace: targetNamespace, title }),
+    spec: usesTemplateInFile
+      ? chooseWorkflow(checked, choice).spec
+      : await specWithParameters(call, { spec, namespace: targetNamespace, title }),
   };
 }
 

@@ -54,7 +54,10 @@ const explainers: Readonly<Record<Kind, Explainer>> = {
     const { behind, failing, active } = schedule.status ?? {};
     const names = [behind, failing, active?.[0]].flatMap((run) => run?.workflow ?? []);
     const found = await Promise.all(names.map((name) => readIfAllowed<Workflow & KubeObject>(call, 'workflow', name)));
-    return whySchedule(schedule, { ...context, runs: found.flatMap((run) => (run ? [observedRunOf(run, context)] : [])) });
+    return whySchedule(schedule, {
+      ...context,
+      runs: found.flatMap((run) => (run ? [observedRunOf(run, context)] : [])),
+    });
   },
   template: (object) => whyTemplate(object as WorkflowTemplate & KubeObject),
   queue: async (object, context, call) => {

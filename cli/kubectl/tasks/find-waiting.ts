@@ -38,7 +38,11 @@ export async function* waitingTaskPages(
  * Returns the waiting task with this id, or undefined if there is none. If the search fails, returns a message that
  * says why.
  */
-export async function findWaitingTask(call: Invocation, id: string, queue?: string): Promise<WaitingTask | string | undefined> {
+export async function findWaitingTask(
+  call: Invocation,
+  id: string,
+  queue?: string,
+): Promise<WaitingTask | string | undefined> {
   const fieldSelector = `taskId=${escapeSelectorValue(id)}${queue === undefined ? '' : `,queue=${queue}`}`;
   try {
     for await (const [task] of waitingTaskPages(call, { method: 'GET', fieldSelector, limit: 1 }))

@@ -76,7 +76,11 @@ async function readWaiting(call: Invocation): Promise<ItemList | string | undefi
   }
 }
 
-function printWaiting(call: Invocation, waiting: ItemList | string, { isTable, isAlone }: Record<string, boolean>): void {
+function printWaiting(
+  call: Invocation,
+  waiting: ItemList | string,
+  { isTable, isAlone }: Record<string, boolean>,
+): void {
   const { terminal } = call;
   if (typeof waiting === 'string')
     terminal.err(`${isAlone === true ? 'no such tasks are recorded; ' : ''}${waiting}\n`);
@@ -140,7 +144,11 @@ function printItems(call: Invocation, view: TaskView, { items, hasMore }: ItemLi
   if (hasMore) call.terminal.err(`these are the first ${items.length}; --limit shows more\n`);
 }
 
-function printAll(call: Invocation, { resource, columns, itemsNoun: what, none }: TaskView, items: readonly Item[]): void {
+function printAll(
+  call: Invocation,
+  { resource, columns, itemsNoun: what, none }: TaskView,
+  items: readonly Item[],
+): void {
   const { terminal, cluster } = call;
   if (printObjects(call, resource, { objects: items })) return;
   const [isAllNamespaces, nowMs] = [isSet(call, 'allNamespaces'), Date.now()];

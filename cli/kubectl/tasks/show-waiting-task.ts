@@ -2,7 +2,13 @@
 // Prints its position in the queue, or else its stored result.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { aheadText, numberText, parkedText, positionText, waitText } from '#core/queue-contents/waiting/waiting-messages.ts';
+import {
+  aheadText,
+  numberText,
+  parkedText,
+  positionText,
+  waitText,
+} from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import { taskNotFoundText } from '#core/why/why-unqueued-task.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
@@ -32,7 +38,9 @@ export async function showTaskWithoutAttempt(call: Invocation, id: string, unava
   if (unavailable !== undefined) throw waiting === undefined ? unavailable : new Unusable(waiting);
   const result = await readTaskResultObject(call, id);
   if (result === undefined)
-    throw new Unusable(`no task ${id} is recorded in namespace ${call.cluster.namespace}; ${waiting ?? taskNotFoundText}`);
+    throw new Unusable(
+      `no task ${id} is recorded in namespace ${call.cluster.namespace}; ${waiting ?? taskNotFoundText}`,
+    );
   const { state, error, workflow, doneTime } = result;
   if (!printObjects(call, dataResources.taskResults, { objects: [result], isOne: true }))
     print(call, { Id: id, State: state, Error: error, Workflow: workflow, Ended: doneTime });
@@ -56,7 +64,8 @@ export async function printNextAttempt(call: Invocation, { state, taskId }: Task
   if (!['Retried', 'Lost', 'Requeued'].includes(state)) return;
   const waiting = await findWaitingTask(call, taskId);
   if (typeof waiting === 'object') print(call, { Next: positionText(waiting) });
-  else if ((await readTaskResultObject(call, taskId))?.state === 'REVOKED') print(call, { Next: 'none, it is REVOKED' });
+  else if ((await readTaskResultObject(call, taskId))?.state === 'REVOKED')
+    print(call, { Next: 'none, it is REVOKED' });
 }
 
 export async function readTaskResultObject(

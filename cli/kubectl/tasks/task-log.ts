@@ -35,7 +35,8 @@ export async function printTaskLog(call: Invocation, attempt: TaskAttempt): Prom
     terminal.out('\n');
     printStoredLog(call, log);
   }
-  if (lines.length > 0) terminal.out(`\nLog:\n${lines.map(({ entry }) => `${formatLogLine(entry, terminal)}\n`).join('')}`);
+  if (lines.length > 0)
+    terminal.out(`\nLog:\n${lines.map(({ entry }) => `${formatLogLine(entry, terminal)}\n`).join('')}`);
   else if (pod !== undefined && !logs.some((log) => log.pod === pod))
     terminal.err(`${lack}; ${trouble ? formatStoredLogsError(trouble) : describeMissingLog(logs.length)}\n`);
   const address = addressOf({ namespace, workflow, pool, pod, taskId, from, to });
@@ -52,7 +53,10 @@ async function readPodLog({ cluster, signal }: Invocation, attempt: TaskAttempt)
   try {
     const pods = (await listWorkerPods(cluster, namespace)).filter((pod) => pod.name === name);
     const lines = await readLogs(cluster, pods, { namespace, since, wanted, isFollowing: false, signal });
-    return { lines, emptyReason: pods.length === 0 ? `pod ${shown} is gone` : `no line of pod ${shown} names this task` };
+    return {
+      lines,
+      emptyReason: pods.length === 0 ? `pod ${shown} is gone` : `no line of pod ${shown} names this task`,
+    };
   } catch (error) {
     if (!isKubeError(error)) throw error;
     return { lines: [], emptyReason: `the log of pod ${shown} cannot be read: ${formatCommandError(error) ?? ''}` };

@@ -44,7 +44,10 @@ async function lookUpTask(call: Invocation, id: string, context: WhyContext): Pr
   const waiting = await findWaitingTask(call, id);
   const { client, namespace } = call.cluster;
   if (typeof waiting === 'object')
-    return combineWhys([whyWaitingTask(waiting, context, namespace), ...(await deadlocksOf(call, id, waiting.queue, context))]);
+    return combineWhys([
+      whyWaitingTask(waiting, context, namespace),
+      ...(await deadlocksOf(call, id, waiting.queue, context)),
+    ]);
   const read = readObject<TaskAttempt & KubeObject>(client, taskViews.list.resource, { namespace, name: id });
   const attempt = await read.catch((error: unknown) => {
     if (!isKubeError(error)) throw error;
@@ -58,7 +61,12 @@ async function lookUpTask(call: Invocation, id: string, context: WhyContext): Pr
 }
 
 /** Explains the possible deadlocks that involve a task. */
-async function deadlocksOf(call: Invocation, id: string, queueName: string, context: WhyContext): Promise<readonly Why[]> {
+async function deadlocksOf(
+  call: Invocation,
+  id: string,
+  queueName: string,
+  context: WhyContext,
+): Promise<readonly Why[]> {
   const [queue] = queuesByName(context.queues ?? [], [queueName]);
   if (queue === undefined || !isKeyed(queue)) return [];
   const { cycles = [] } = (await readKeys(call, queue.metadata).catch(ignoreKubeError)) ?? {};

@@ -11,7 +11,9 @@ const chainSeparator = /(\n(?:The above exception was|During handling of the abo
  */
 export function userPythonFrames(traceback: string): string {
   // The parts alternate between exceptions and the sentences that chain them.
-  const parts = traceback.replace(framePattern, (text, file: string) => (internalFilePattern.test(file) ? '' : text)).split(chainSeparator);
+  const parts = traceback
+    .replace(framePattern, (text, file: string) => (internalFilePattern.test(file) ? '' : text))
+    .split(chainSeparator);
   const kept = parts.flatMap((part, at) => (at % 2 === 0 && /^[ |]*File "/m.test(part) ? [parts[at - 1], part] : []));
   return kept.slice(1).join('').trimEnd();
 }

@@ -116,7 +116,9 @@ export class ProcessPool implements JobProcesses {
   }
 
   #nextCommand(): unknown {
-    return this.#commands.length > 0 ? this.#commands.shift() : new Promise((resolve) => (this.#resolveCommand = resolve));
+    return this.#commands.length > 0
+      ? this.#commands.shift()
+      : new Promise((resolve) => (this.#resolveCommand = resolve));
   }
 }
 

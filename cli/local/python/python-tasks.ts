@@ -90,7 +90,9 @@ export class PythonTasks {
     const settings = { concurrency, stopsAtExceptions, spawns };
     const answers = this.#createHandlers();
     this.#program = await PythonProgram.start({ choice, env, module: 'arpeggio_local.worker', settings, answers });
-    void this.#program.ended.then((how) => this.#fatalError.resolve(`the main process of Python has ended with ${how}`));
+    void this.#program.ended.then((how) =>
+      this.#fatalError.resolve(`the main process of Python has ended with ${how}`),
+    );
     return this.#program.ready.tasks;
   }
 
@@ -119,7 +121,11 @@ export class PythonTasks {
     const { clock, log } = this.#options;
     const differsFromSystemClock = (): boolean => clock.isBehind;
     return {
-      ...createStoreHandlers({ ...this.#options, differsFromSystemClock, onSent: (id, pid) => this.#onTaskSent(id, pid) }),
+      ...createStoreHandlers({
+        ...this.#options,
+        differsFromSystemClock,
+        onSent: (id, pid) => this.#onTaskSent(id, pid),
+      }),
       ...this.worker.answers,
       ...this.#processes.answers,
       log: ({ pid, level, text }: LogRequest) => {

@@ -76,7 +76,10 @@ export class PythonWorker {
 
   /** The number of jobs in flight, and how many of them have started. */
   get inFlightCounts(): { readonly all: number; readonly begun: number } {
-    return { all: this.#inFlight.size, begun: [...this.#inFlight.values()].filter(({ begin }) => begin !== undefined).length };
+    return {
+      all: this.#inFlight.size,
+      begun: [...this.#inFlight.values()].filter(({ begin }) => begin !== undefined).length,
+    };
   }
 
   get begunIds(): readonly string[] {
@@ -85,7 +88,8 @@ export class PythonWorker {
 
   /** Returns the task that a process is running. */
   taskRunningIn(pid: number): JobBegin | undefined {
-    return [...this.#inFlight.values()].findLast((inFlight) => inFlight.pid === pid && inFlight.begin !== undefined)?.begin;
+    return [...this.#inFlight.values()].findLast((inFlight) => inFlight.pid === pid && inFlight.begin !== undefined)
+      ?.begin;
   }
 
   start(): void {
@@ -166,7 +170,10 @@ export class PythonWorker {
     const result = this.#options.replayed?.(begin.id);
     const isRevoked = this.#isRevoked(begin);
     sameIdJob?.deferred.push(inFlight.job);
-    if (sameIdJob !== undefined || (!isRevoked && result === undefined && this.waiting.holdUntilDue(inFlight.job, begin))) {
+    if (
+      sameIdJob !== undefined ||
+      (!isRevoked && result === undefined && this.waiting.holdUntilDue(inFlight.job, begin))
+    ) {
       this.#inFlight.delete(begin.tag);
       return { does: 'Wait' };
     }
@@ -184,7 +191,9 @@ export class PythonWorker {
     if (softSeconds !== null && softSeconds > 0)
       inFlight.timers.push(clock.after(softSeconds * 1_000, () => processes.warn(inFlight.pid)));
     if (seconds !== null && seconds > 0)
-      inFlight.timers.push(clock.after(seconds * 1_000, () => this.#stopJob(inFlight, { how: 'TimedOut', seconds }, hardTimeLimitGraceMs)));
+      inFlight.timers.push(
+        clock.after(seconds * 1_000, () => this.#stopJob(inFlight, { how: 'TimedOut', seconds }, hardTimeLimitGraceMs)),
+      );
   }
 
   #stopJob(inFlight: InFlightJob, fate: ExitCause, graceMs: number): void {

@@ -42,7 +42,13 @@ interface ChordRequest {
 }
 
 /** Returns the handlers for the requests of `transport.py`, `result_backend.py` and `pool_parts.py`. */
-export function createStoreHandlers({ local, queues, clock, differsFromSystemClock, onSent }: StoreHandlersOptions): RequestHandlers {
+export function createStoreHandlers({
+  local,
+  queues,
+  clock,
+  differsFromSystemClock,
+  onSent,
+}: StoreHandlersOptions): RequestHandlers {
   const { broker, results } = local;
   const latestOrderById = new Map<string, number>();
   return {
@@ -72,7 +78,8 @@ function valueHandlers({ values, joins }: LocalEngine): RequestHandlers {
   return {
     putValue: ({ name, base64 }: { readonly name: string; readonly base64: string }) =>
       values.put(parseValueName(name), Buffer.from(base64, 'base64')),
-    getValue: async ({ name }: { readonly name: string }) => (await values.get(parseValueName(name)))?.toString('base64'),
+    getValue: async ({ name }: { readonly name: string }) =>
+      (await values.get(parseValueName(name)))?.toString('base64'),
     keptTexts: ({ run, fields }: { readonly run: string; readonly fields: readonly string[] }) =>
       joins.kept(run, fields),
     countJoined: ({ run, key, member, bytes }: CountJoinedRequest) => joins.count(run, key, member, bytes),
@@ -81,7 +88,8 @@ function valueHandlers({ values, joins }: LocalEngine): RequestHandlers {
 
 function chordHandlers({ chords }: LocalEngine): RequestHandlers {
   return {
-    expectMembers: ({ groupId, members }: ChordRequest & { readonly members: number }) => chords.expect(groupId, members),
+    expectMembers: ({ groupId, members }: ChordRequest & { readonly members: number }) =>
+      chords.expect(groupId, members),
     nestMembers: ({ groupId, nesting }: ChordRequest & { readonly nesting: string }) => chords.nest(groupId, nesting),
     addMember: ({ groupId }: ChordRequest) => chords.addMember(groupId),
     reportMember: async (report: Parameters<typeof chords.report>[0]) => {

@@ -63,7 +63,8 @@ class Parser {
     const first = this.#scanner.peek();
     const properties = this.#properties();
     this.#depth += 1;
-    if (this.#depth > maxNestingDepth) throw new Refused(first.start, `stands more than ${maxNestingDepth} levels deep`);
+    if (this.#depth > maxNestingDepth)
+      throw new Refused(first.start, `stands more than ${maxNestingDepth} levels deep`);
     const node = this.#content(context, properties);
     this.#depth -= 1;
     if (node !== undefined) return node;

@@ -45,7 +45,8 @@ export function failureGroupOf(groups: readonly FailureGroup[], attempt: EndedAt
   const { type, pattern } = kindOfError(attempt);
   const ofType = groups.filter((group) => group.task === attempt.task && group.type === type);
   return (
-    ofType.find((group) => group.pattern === pattern) ?? ofType.find((group) => group.pattern === catchAllPatternOf(type))
+    ofType.find((group) => group.pattern === pattern) ??
+    ofType.find((group) => group.pattern === catchAllPatternOf(type))
   );
 }
 
@@ -67,7 +68,9 @@ export function withFailures(
   const members = Map.groupBy(failures, (attempt) => failureGroupOf(groups, attempt) ?? createGroup(groups, attempt));
   for (const [group, attempts] of members) {
     for (const attempt of attempts) countFailure(group, attempt, tracebacks.get(attemptName(attempt)));
-    group.examples = packAttempts(latestAttemptsOf([...unpackAttempts(group.examples), ...attempts], attemptRetention.examples));
+    group.examples = packAttempts(
+      latestAttemptsOf([...unpackAttempts(group.examples), ...attempts], attemptRetention.examples),
+    );
     group.byMinute = bucketsFrom(group.byMinute, nowMs - hourMs - minuteMs);
     group.byHour = bucketsFrom(group.byHour, nowMs - attemptRetention.ageMs - hourMs);
   }
@@ -83,9 +86,18 @@ export function countFailuresSince({ byMinute, byHour }: FailureGroup, sinceMs: 
 function createGroup(groups: FailureGroup[], attempt: EndedAttempt): FailureGroup {
   const { task, error = '', endedAtMs, at } = attempt;
   const { type, pattern } = kindOfError(attempt);
-  const isFull = groups.filter((each) => each.task === task && each.type === type).length >= attemptRetention.groupsOfType;
+  const isFull =
+    groups.filter((each) => each.task === task && each.type === type).length >= attemptRetention.groupsOfType;
   const group: FailureGroup = {
-    ...{ task, type, pattern: isFull ? catchAllPatternOf(type) : pattern, error, count: 0, retried: 0, firstImage: at.image },
+    ...{
+      task,
+      type,
+      pattern: isFull ? catchAllPatternOf(type) : pattern,
+      error,
+      count: 0,
+      retried: 0,
+      firstImage: at.image,
+    },
     ...{ firstAtMs: endedAtMs, lastAtMs: endedAtMs, byMinute: {}, byHour: {}, examples: '' },
   };
   groups.push(group);

@@ -37,7 +37,9 @@ export function withAttempts(before: TaskProfile | undefined, attempts: readonly
   }
   return {
     releases: releases.sort((one, other) => other.lastAtMs - one.lastAtMs).slice(0, attemptRetention.releases),
-    latest: packAttempts(latestAttemptsOf([...unpackAttempts(before?.latest), ...attempts], attemptRetention.latestAttempts)),
+    latest: packAttempts(
+      latestAttemptsOf([...unpackAttempts(before?.latest), ...attempts], attemptRetention.latestAttempts),
+    ),
   };
 }
 

@@ -46,7 +46,10 @@ export function judgeLiveness(worker: TrackedWorker, liveness: WorkerLiveness): 
  * Ends lost attempts again, now with their cause and one millisecond later, because the later of two ends is the one
  * shown.
  */
-function addLateCause({ unexplained, ...worker }: TrackedWorker, liveness: WorkerLiveness): LivenessVerdict | undefined {
+function addLateCause(
+  { unexplained, ...worker }: TrackedWorker,
+  liveness: WorkerLiveness,
+): LivenessVerdict | undefined {
   const cause = unexplained && liveness.causeOf?.(unexplained.startedAtMs);
   if (unexplained === undefined || cause === undefined) return undefined;
   const explained = unexplained.attempts.map((each) => ({

@@ -31,7 +31,10 @@ const recordStartGraceMs = 120_000;
 const maxShownGaps = 3;
 
 /** Returns a sentence for each reason why a response about this period may be incomplete. */
-export function recordWarnings({ progress, unreadSinceMs = Infinity }: RecordState, requested: RequestedPeriod): string[] {
+export function recordWarnings(
+  { progress, unreadSinceMs = Infinity }: RecordState,
+  requested: RequestedPeriod,
+): string[] {
   const { namespace, sinceMs, nowMs } = requested;
   const gaps = (progress?.gaps ?? []).filter(
     (gap) => ['', namespace].includes(gap.namespace) && gap.untilMs >= (sinceMs ?? 0),
@@ -52,7 +55,10 @@ export function recordWarnings({ progress, unreadSinceMs = Infinity }: RecordSta
 }
 
 /** Warns if pools may have run tasks in the asked time before the record begins, as after Redis lost its data. */
-function beginningWarnings(progress: RecordProgress, { sinceMs, inUseSinceMs, nowMs }: RequestedPeriod): readonly string[] {
+function beginningWarnings(
+  progress: RecordProgress,
+  { sinceMs, inUseSinceMs, nowMs }: RequestedPeriod,
+): readonly string[] {
   const knownMs = knownSinceMs(progress, nowMs);
   if (sinceMs === undefined || Math.max(sinceMs, inUseSinceMs + recordStartGraceMs) >= knownMs) return [];
   return knownMs === progress.sinceMs

@@ -12,7 +12,12 @@ import { secondsOf, secondsText, shownRelease, taskObject, timeOf } from './task
 
 export type TaskAttempt = ApiObject<'TaskAttempt'> & TaskAttemptFields;
 
-export function showRunningAttempt(attempt: BegunAttempt, at: AttemptPod, namespace: string, nowMs: number): TaskAttempt {
+export function showRunningAttempt(
+  attempt: BegunAttempt,
+  at: AttemptPod,
+  namespace: string,
+  nowMs: number,
+): TaskAttempt {
   return { ...showBegun(attempt, at, namespace), state: 'Running', runSeconds: secondsOf(nowMs - attempt.beganAtMs) };
 }
 
@@ -38,7 +43,9 @@ export function showScheduledAttempt(entry: ListEntry, queue: string, namespace:
   const { task, id, eta } = messageFactsOf({ ...message, isCut: true }, { maxCharacters: 0 });
   const dueAtMs = Math.floor(msOf(eta ?? ''));
   if (Number.isNaN(dueAtMs)) return undefined;
-  const { retries: retriesHeader } = (parseObjectOrUndefined(message.text)?.['headers'] ?? {}) as { readonly retries?: unknown };
+  const { retries: retriesHeader } = (parseObjectOrUndefined(message.text)?.['headers'] ?? {}) as {
+    readonly retries?: unknown;
+  };
   const retries = typeof retriesHeader === 'number' ? retriesHeader : 0;
   return {
     ...taskObject('TaskAttempt', namespace, attemptName({ id, retries, beganAtMs: dueAtMs })),

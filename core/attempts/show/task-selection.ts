@@ -52,7 +52,8 @@ export function taskSelectionOf(
     keys: all.map(({ key }) => key),
     valuesOf: (field) => requirementsOn(field).find(({ operator }) => operator === 'In')?.values,
     allows: (field, value) => isSelected({ [field]: value }, requirementsOn(field)),
-    isWanted: (fields, searched = '') => isSelected(fields, plain) && words.every((each) => matchesText(searched, each)),
+    isWanted: (fields, searched = '') =>
+      isSelected(fields, plain) && words.every((each) => matchesText(searched, each)),
   });
 }
 

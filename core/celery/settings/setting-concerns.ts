@@ -44,7 +44,9 @@ const messages: Readonly<Record<Concern, (what: string) => string>> = {
 };
 
 /** Describes the settings that would lose, duplicate or hide work (`python/arpeggio_launcher/unsafe_settings.py`). */
-export function describeUnsafeSettings(concerns: Concerns): readonly { readonly reason: Concern; readonly sentence: string }[] {
+export function describeUnsafeSettings(
+  concerns: Concerns,
+): readonly { readonly reason: Concern; readonly sentence: string }[] {
   return (Object.keys(messages) as Concern[]).flatMap((reason) => {
     const names = (concerns[reason] ?? []).slice(0, reason === 'QueueMissing' ? undefined : maxListed);
     return names.length === 0 ? [] : [{ reason, sentence: messages[reason](names.join(', ')) }];

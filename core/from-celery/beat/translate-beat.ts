@@ -110,7 +110,11 @@ function cronSettings({ settings, notes }: BeatContext): Pick<CronWorkflowSpec, 
   });
 }
 
-function workflowOf(key: string, { task, args, kwargs, options }: Fields, context: BeatContext): Result<Fields, string> {
+function workflowOf(
+  key: string,
+  { task, args, kwargs, options }: Fields,
+  context: BeatContext,
+): Result<Fields, string> {
   const { settings, notes, servesHighestFirst } = context;
   const call = stringifyJson({ task, args: args ?? [], kwargs: kwargs ?? {}, options: options ?? {} });
   if (call.includes(`"${hiddenValue}"`)) return fail('celery inspect conf has hidden one of its values');
@@ -120,7 +124,8 @@ function workflowOf(key: string, { task, args, kwargs, options }: Fields, contex
   const taskQueueOf = (queue: string) => taskQueueName(queue, defaultQueue);
   const translated = translateCanvas(call, { isForYaml: true, servesHighestFirst, taskQueueOf });
   if (!translated.ok) return fail(translated.error);
-  for (const warning of translated.value.notes) notes.add(`${key} ${warning}`, `in the entry ${excerpt(key)}, ${warning}`);
+  for (const warning of translated.value.notes)
+    notes.add(`${key} ${warning}`, `in the entry ${excerpt(key)}, ${warning}`);
   return ok({ ...translated.value.spec });
 }
 

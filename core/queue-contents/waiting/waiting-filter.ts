@@ -35,7 +35,11 @@ export function waitingFilterOf(
   fields: readonly Requirement[],
 ): Result<WaitingFilter, string> {
   const isSupportedLabel = ({ key }: Requirement): boolean => key === 'queue' || key === 'task';
-  const selection = taskSelectionOf([...labels.filter(isSupportedLabel), ...fields], ['queue', 'task', 'taskId', 'text'], 0);
+  const selection = taskSelectionOf(
+    [...labels.filter(isSupportedLabel), ...fields],
+    ['queue', 'task', 'taskId', 'text'],
+    0,
+  );
   if (!selection.ok) return selection;
   const { keys, allows, isWanted } = selection.value;
   // Kubernetes tools list every resource with their own labels. No waiting task has such labels, so these requests scan

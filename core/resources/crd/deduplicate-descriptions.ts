@@ -36,7 +36,10 @@ function shortened(schema: OpenApiSchema, path: string, described: SeenDescripti
     const [same] = [...objects].find(([, known]) => keys.length > 0 && keys.every((key) => known.has(key))) ?? [];
     // People look up the members of groups as often as those of chains.
     if (same === undefined || name === 'group') return shortened(field, here, described);
-    return { ...withoutDescriptions(field), description: `${field.description} For its fields see kubectl explain ${same}.` };
+    return {
+      ...withoutDescriptions(field),
+      description: `${field.description} For its fields see kubectl explain ${same}.`,
+    };
   });
 }
 
@@ -52,7 +55,9 @@ function pointingTo(path: string, field: OpenApiSchema): OpenApiSchema {
   const { description = '', properties } = field;
   const sentence = firstSentence(field);
   const isAlreadyShort = sentence === description && (field.items?.properties ?? properties) === undefined;
-  return isAlreadyShort ? field : { ...withoutDescriptions(field), description: `${sentence} See kubectl explain ${path}.` };
+  return isAlreadyShort
+    ? field
+    : { ...withoutDescriptions(field), description: `${sentence} See kubectl explain ${path}.` };
 }
 
 export function firstSentence({ description = '' }: OpenApiSchema): string {

@@ -19,7 +19,11 @@ export function withNullableKeys(schema: OpenApiSchema, nonNullableKeys: readonl
     ...schema,
     ...(properties === undefined
       ? {}
-      : { properties: Object.fromEntries(Object.entries(properties).map(([key, field]) => [key, makeNullable(key, field)])) }),
+      : {
+          properties: Object.fromEntries(
+            Object.entries(properties).map(([key, field]) => [key, makeNullable(key, field)]),
+          ),
+        }),
     ...(items === undefined ? {} : { items: withNullableKeys(items) }),
   };
 }

@@ -10,7 +10,10 @@ export function withPatternMessage(schema: OpenApiSchema): OpenApiSchema {
   if (message === undefined) return schema;
   const rule = `self.matches(r"${String(pattern)}")`;
   // The schema's other rules expect text that matches the pattern, so they apply only to such text.
-  const otherRules = (schema['x-kubernetes-validations'] ?? []).map((each) => ({ ...each, rule: `!${rule} || ${each.rule}` }));
+  const otherRules = (schema['x-kubernetes-validations'] ?? []).map((each) => ({
+    ...each,
+    rule: `!${rule} || ${each.rule}`,
+  }));
   return { ...rest, 'x-kubernetes-validations': [{ rule, message }, ...otherRules] };
 }
 
@@ -24,7 +27,11 @@ export function withPatternMessages(schema: OpenApiSchema): OpenApiSchema {
     ...schema,
     ...(properties === undefined
       ? {}
-      : { properties: Object.fromEntries(Object.entries(properties).map(([key, each]) => [key, withPatternMessages(each)])) }),
+      : {
+          properties: Object.fromEntries(
+            Object.entries(properties).map(([key, each]) => [key, withPatternMessages(each)]),
+          ),
+        }),
     ...(items === undefined ? {} : { items: withPatternMessages(items) }),
   });
 }

@@ -18,7 +18,8 @@ const age: PrinterColumn = {
   description: 'Time since it was created.',
 };
 
-const conditionPath = (type: string, field: 'reason' | 'message') => `.status.conditions[?(@.type=="${type}")].${field}`;
+const conditionPath = (type: string, field: 'reason' | 'message') =>
+  `.status.conditions[?(@.type=="${type}")].${field}`;
 
 const text = (name: string, jsonPath: string, description: string) =>
   ({ name, type: 'string', jsonPath, description }) as const;

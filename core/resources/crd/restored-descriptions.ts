@@ -22,7 +22,11 @@ const fullDescriptionPaths: Readonly<Record<string, string>> = {
 export function withRestoredDescriptions(spec: OpenApiSchema, path: string): OpenApiSchema {
   return Object.entries(fullDescriptionPaths).reduce((schema, [nestedPath, fullPath]) => {
     const field = fullPath.split('.').reduce((each, name) => (each.items ?? each).properties?.[name] ?? {}, spec);
-    return describedAt(schema, nestedPath.split('.'), `${firstSentence(field)} See kubectl explain ${path}.${fullPath}.`);
+    return describedAt(
+      schema,
+      nestedPath.split('.'),
+      `${firstSentence(field)} See kubectl explain ${path}.${fullPath}.`,
+    );
   }, spec);
 }
 

@@ -83,7 +83,8 @@ function contextFor(key: string, context: UnrollContext): UnrollContext {
  */
 function finishMap(map: OpenApiSchema, { rules }: UnrollContext): OpenApiSchema {
   if (map.properties === undefined) return map;
-  const uncheckMap = (field: OpenApiSchema, key: string) => (key === 'map' ? uncheckedObject(field.description ?? '') : field);
+  const uncheckMap = (field: OpenApiSchema, key: string) =>
+    key === 'map' ? uncheckedObject(field.description ?? '') : field;
   const fields = mapProperties(map, (field, key) => (key === 'each' ? mapProperties(field, uncheckMap) : field));
   return rules ? { ...fields, 'x-kubernetes-validations': mapRules } : fields;
 }
@@ -94,12 +95,17 @@ function finishMap(map: OpenApiSchema, { rules }: UnrollContext): OpenApiSchema 
  */
 function finishHandlers(list: OpenApiSchema, { levels }: UnrollContext): OpenApiSchema {
   if (list.items?.properties === undefined) return list;
-  const uncheckRetry = (field: OpenApiSchema, key: string) => (key === 'retry' ? uncheckedObject(field.description ?? '') : field);
+  const uncheckRetry = (field: OpenApiSchema, key: string) =>
+    key === 'retry' ? uncheckedObject(field.description ?? '') : field;
   const items = levels === unrolledLevels ? list.items : mapProperties(list.items, uncheckRetry);
   return { ...list, items: { ...items, ...oneOf(elementKinds) } };
 }
 
-function unrollReference({ description }: OpenApiSchema, element: OpenApiSchema, context: UnrollContext): OpenApiSchema {
+function unrollReference(
+  { description }: OpenApiSchema,
+  element: OpenApiSchema,
+  context: UnrollContext,
+): OpenApiSchema {
   const { levels } = context;
   if (levels === 0) return uncheckedObject(description ?? elementDescription);
   const fields = levels === 1 ? withUncheckedContents(element) : element;

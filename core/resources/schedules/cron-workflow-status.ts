@@ -56,7 +56,9 @@ export const cronWorkflowStatusSchema = z
     lastOutcome: z
       .strictObject({
         ...runFields,
-        state: shortText().describe('The state of its Workflow, or Deleted if that was deleted before its end was seen.'),
+        state: shortText().describe(
+          'The state of its Workflow, or Deleted if that was deleted before its end was seen.',
+        ),
       })
       .exactOptional()
       .describe('The latest run that has ended. Runs of a backfill do not count.'),

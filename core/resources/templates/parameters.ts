@@ -44,7 +44,8 @@ export function problemOfValue(parameter: Pick<Parameter, 'type' | 'enum'>, valu
   if (value === null) return `must be ${typeDescriptions[type]}, but is null`;
   const found = typeOfValue(value);
   if (found !== type && !(type === 'number' && found === 'integer')) return wrongType(type, found);
-  if (choices?.some((choice) => isSameValue(choice, value)) === false) return `must be one of ${formatChoices(choices)}`;
+  if (choices?.some((choice) => isSameValue(choice, value)) === false)
+    return `must be one of ${formatChoices(choices)}`;
   return findNamedResults(value).length === 0
     ? undefined
     : 'holds {"$result": …}; a value cannot refer to a step, so rename that key';

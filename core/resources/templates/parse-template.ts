@@ -35,14 +35,20 @@ export function parseTemplate(spec: unknown): Parsed {
       addProblem(walk, `spec.${key}`, 'concerns one run and cannot be in a template; give it to the Workflow');
     // Nothing would substitute `$schedule` in a template, so the task would receive the placeholder itself.
     if (stringifyJson(body).includes('"$schedule":'))
-      addProblem(walk, 'spec', 'holds {"$schedule": …}; use a parameter here, and give it that value in the CronWorkflow');
+      addProblem(
+        walk,
+        'spec',
+        'holds {"$schedule": …}; use a parameter here, and give it that value in the CronWorkflow',
+      );
     const parameters = readParameters(listed ?? [], walk);
     return walk.problems.length > 0 ? fail(walk.problems) : checkBody(body, parameters);
   });
 }
 
 /** Turns a stack overflow into a problem. Arguments and values may be nested without a limit. */
-export function catchStackOverflow<T>(read: () => Result<T, readonly SpecProblem[]>): Result<T, readonly SpecProblem[]> {
+export function catchStackOverflow<T>(
+  read: () => Result<T, readonly SpecProblem[]>,
+): Result<T, readonly SpecProblem[]> {
   try {
     return read();
   } catch (error) {

@@ -31,7 +31,11 @@ export type ExpectedMiss = 'Certain' | 'Likely' | undefined;
 const minRuns = 2;
 
 /** Predicts whether a task that is due at `atMs` will miss the cache and be sent to a worker. */
-export function expectedMissOf(run: CachedRun, step: TaskStep, { slot, atMs }: { slot: number; atMs: number }): ExpectedMiss {
+export function expectedMissOf(
+  run: CachedRun,
+  step: TaskStep,
+  { slot, atMs }: { slot: number; atMs: number },
+): ExpectedMiss {
   // A failure creates no cache entry, so a retry is always sent.
   if (step.cache === undefined || run.noCache === true || readSlot(run.state.slots, slot).attempt > 0) return 'Certain';
   const { untilMs, isExact } = run.outlooks?.get(step.index) ?? { untilMs: Infinity, isExact: false };

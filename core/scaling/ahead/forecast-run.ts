@@ -7,7 +7,14 @@ import { forEachSlot } from '../../workflow/state/layout.ts';
 import { readSlot } from '../../workflow/state/slots.ts';
 import { expectedMissOf, type CachedRun } from './expected-cache-miss.ts';
 import { noForecast, type EndingWork, type ExpectedWork, type Forecast } from './expected-work.ts';
-import { beginsWithMap, begunMembersOf, mapsAround, maxConcurrentMembers, withinMap, type BegunMembers } from './map-members.ts';
+import {
+  beginsWithMap,
+  begunMembersOf,
+  mapsAround,
+  maxConcurrentMembers,
+  withinMap,
+  type BegunMembers,
+} from './map-members.ts';
 import { RunTimeline, type TimelineRun, type Moment } from './run-timeline.ts';
 
 export interface ForecastRun extends CachedRun {

@@ -5,7 +5,15 @@ import { defined } from '../../base/defined.ts';
 import { maxPredictions } from '../../resources/start-ahead.ts';
 import { ExpectedLoad, type CurrentLoad } from './expected-load.ts';
 import type { ExpectedWork } from './expected-work.ts';
-import { aheadTimesOf, podRequestOf, remainingBudgetMsOf, predictionOutcomeOf, type AheadTimes, type Prediction, type PredictionOutcome } from './prediction.ts';
+import {
+  aheadTimesOf,
+  podRequestOf,
+  remainingBudgetMsOf,
+  predictionOutcomeOf,
+  type AheadTimes,
+  type Prediction,
+  type PredictionOutcome,
+} from './prediction.ts';
 
 export interface AheadSpec {
   /** `startAhead`. With 0, all predictions end. */
@@ -55,7 +63,12 @@ interface PlanningContext {
 }
 
 /** Computes the next predictions from the `known` ones and the current forecast. */
-export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readonly Prediction[], nowMs: number): AheadPlan {
+export function planAhead(
+  spec: AheadSpec,
+  seen: AheadObservation,
+  known: readonly Prediction[],
+  nowMs: number,
+): AheadPlan {
   const mayCome = ({ source, atMs, queue }: ExpectedWork): boolean =>
     (source === 'History' || atMs > nowMs) && seen.present.rooms.get(queue)?.most !== 0;
   const coming = new Map(seen.expected.filter(mayCome).map((work) => [work.id, work]));
@@ -85,7 +98,10 @@ function withGoneSince(prediction: Prediction, { coming, seen, nowMs }: Planning
 }
 
 function isUsed(prediction: Prediction, { seen, times, nowMs }: PlanningContext): boolean {
-  return seen.workCameAtMs >= (prediction.goneSinceMs ?? nowMs) - forecastLagMs && remainingBudgetMsOf(prediction, times, nowMs) > 0;
+  return (
+    seen.workCameAtMs >= (prediction.goneSinceMs ?? nowMs) - forecastLagMs &&
+    remainingBudgetMsOf(prediction, times, nowMs) > 0
+  );
 }
 
 /**
@@ -114,7 +130,8 @@ function grantPods(known: ReadonlyMap<string, Prediction>, planning: PlanningCon
     granted.set(prediction.id, { ...prediction, pods });
     taken += pods;
   };
-  for (const prediction of known.values()) if (awaitsArrival(prediction, planning)) grant(prediction, Math.min(prediction.pods, spare()));
+  for (const prediction of known.values())
+    if (awaitsArrival(prediction, planning)) grant(prediction, Math.min(prediction.pods, spare()));
   const requests = podRequestsOf(known, planning);
   const load = new ExpectedLoad(
     requests.map(({ work }) => work),
@@ -139,7 +156,11 @@ function podsOf(prediction: Prediction | undefined): number {
 
 function awaitsArrival(prediction: Prediction, planning: PlanningContext): boolean {
   const { coming, times, nowMs } = planning;
-  return !coming.has(prediction.id) && remainingBudgetMsOf(prediction, times, nowMs) > 0 && isRemembered(prediction, planning);
+  return (
+    !coming.has(prediction.id) &&
+    remainingBudgetMsOf(prediction, times, nowMs) > 0 &&
+    isRemembered(prediction, planning)
+  );
 }
 
 /**
@@ -153,7 +174,9 @@ function podRequestsOf(known: ReadonlyMap<string, Prediction>, { coming, times, 
     const rank = podsOf(prediction) > 0 ? 0 : 1 + Number(work.source === 'History');
     return claim === undefined ? [] : [{ work, guess: prediction, claim, rank }];
   });
-  return requests.sort((one, other) => one.rank - other.rank || one.work.atMs - other.work.atMs).slice(0, maxPodRequests);
+  return requests
+    .sort((one, other) => one.rank - other.rank || one.work.atMs - other.work.atMs)
+    .slice(0, maxPodRequests);
 }
 
 function withPods(

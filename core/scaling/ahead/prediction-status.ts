@@ -13,7 +13,13 @@ import type { Prediction } from './prediction.ts';
 export function predictionToStatus(prediction: Prediction): PredictionStatus {
   const { id, work, workflow, source, expectedAtMs, pods, sinceMs, isKept, spentMs } = prediction;
   return {
-    ...{ id, work: truncateText(plainLine(work), maxPredictionTextLength), source, expectedAt: utcText(expectedAtMs), pods },
+    ...{
+      id,
+      work: truncateText(plainLine(work), maxPredictionTextLength),
+      source,
+      expectedAt: utcText(expectedAtMs),
+      pods,
+    },
     ...defined({ workflow, since: sinceMs === undefined ? undefined : utcText(sinceMs) }),
     ...(isKept ? { kept: true } : {}),
     ...(spentMs > 0 ? { spent: `${Math.ceil(spentMs / 1_000)}s` } : {}),

@@ -46,7 +46,11 @@ export function aheadTimesOf(limitMs: number, startMs: number | undefined): Ahea
 }
 
 /** Returns how much longer a prediction may have pods. */
-export function remainingBudgetMsOf(prediction: Prediction | undefined, { budgetMs }: AheadTimes, nowMs: number): number {
+export function remainingBudgetMsOf(
+  prediction: Prediction | undefined,
+  { budgetMs }: AheadTimes,
+  nowMs: number,
+): number {
   return budgetMs - (prediction?.spentMs ?? 0) - (nowMs - (prediction?.sinceMs ?? nowMs));
 }
 
@@ -73,7 +77,12 @@ export interface PredictionOutcome {
   readonly wastedMs: number;
 }
 
-export function predictionOutcomeOf(prediction: Prediction, isUsed: boolean, startMs: number | undefined, nowMs: number): PredictionOutcome {
+export function predictionOutcomeOf(
+  prediction: Prediction,
+  isUsed: boolean,
+  startMs: number | undefined,
+  nowMs: number,
+): PredictionOutcome {
   const { pods, sinceMs = nowMs, isKept } = prediction;
   const heldMs = Math.max(0, nowMs - sinceMs);
   if (!isUsed) return { isUsed, pods, savedMs: 0, wastedMs: pods * heldMs };

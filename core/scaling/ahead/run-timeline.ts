@@ -3,7 +3,13 @@
 import { membersOf } from '../../canvas/members.ts';
 import { prerequisitesOf } from '../../canvas/prerequisites.ts';
 import { stepAt, type Plan, type PlanStep } from '../../canvas/plan.ts';
-import { pastValues, timingKeysOf, lowerMedianOf, type RunStepTimes, type StepTimes } from '../../history/step-times.ts';
+import {
+  pastValues,
+  timingKeysOf,
+  lowerMedianOf,
+  type RunStepTimes,
+  type StepTimes,
+} from '../../history/step-times.ts';
 import { isDone, isOver, type ElementState } from '../../workflow/evaluate/element-state.ts';
 import type { RunState } from '../../workflow/state/run-state.ts';
 import { readSlot, slotStateAt, tickMs } from '../../workflow/state/slots.ts';

@@ -30,7 +30,11 @@ export interface WorkflowMemoryEstimate {
  * Without an `outline`, the Workflow is assumed to have as many steps as its status and its size allow. `canvasBytes`
  * is the size of a canvas that is compressed or offloaded.
  */
-export function estimateWorkflowMemory(workflow: Workflow, outline?: RunOutline, canvasBytes = 0): WorkflowMemoryEstimate {
+export function estimateWorkflowMemory(
+  workflow: Workflow,
+  outline?: RunOutline,
+  canvasBytes = 0,
+): WorkflowMemoryEstimate {
   const specBytes = parsedBytes(workflow.spec);
   const tasks = Math.max(workflow.status?.total ?? 0, outline?.mapTasks ?? 0);
   const sourceBytes = specBytes + Math.min(Math.ceil(canvasBytes), maxCanvasBytes);

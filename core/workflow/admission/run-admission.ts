@@ -57,7 +57,10 @@ export class RunAdmission {
     if (this.isAdmitted(key) || this.#requests.get(key)?.line === request.line) return;
     this.release(key);
     this.#requests.set(key, request);
-    this.#waiting.set(request.line, (this.#waiting.get(request.line) ?? new Map<string, AdmissionRequest>()).set(key, request));
+    this.#waiting.set(
+      request.line,
+      (this.#waiting.get(request.line) ?? new Map<string, AdmissionRequest>()).set(key, request),
+    );
   }
 
   /** Charges a run at its current size, even if that exceeds the budget. It stays in the queue that admitted it. */
@@ -97,7 +100,9 @@ export class RunAdmission {
     }
     if (smallest === undefined) return undefined;
     const { allBytes, guaranteedBytesPerQueue, maxGuaranteedBytes } = this.#budget();
-    const hasBudget = this.#usedBytes < allBytes || (smallest.bytes < guaranteedBytesPerQueue && this.#usedGuaranteedBytes < maxGuaranteedBytes);
+    const hasBudget =
+      this.#usedBytes < allBytes ||
+      (smallest.bytes < guaranteedBytesPerQueue && this.#usedGuaranteedBytes < maxGuaranteedBytes);
     // A queue with no admitted run always gets one, because the runs that use up the budget may be waiting for it.
     return hasBudget || smallest.bytes === 0 ? smallest.runs.entries().next().value : undefined;
   }
@@ -106,7 +111,8 @@ export class RunAdmission {
     const { guaranteedBytesPerQueue } = this.#budget();
     const before = this.#usedBytesByQueue.get(line) ?? 0;
     this.#usedBytes += bytes;
-    this.#usedGuaranteedBytes += Math.min(before + bytes, guaranteedBytesPerQueue) - Math.min(before, guaranteedBytesPerQueue);
+    this.#usedGuaranteedBytes +=
+      Math.min(before + bytes, guaranteedBytesPerQueue) - Math.min(before, guaranteedBytesPerQueue);
     if (before + bytes > 0) this.#usedBytesByQueue.set(line, before + bytes);
     else this.#usedBytesByQueue.delete(line);
   }

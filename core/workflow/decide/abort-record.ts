@@ -45,7 +45,11 @@ function nameOf(step: PlanStep): string {
   return step.kind === 'Task' ? `task ${step.task}` : step.path;
 }
 
-function firstFailed({ plan, state, evaluation }: View, step: PlanStep, { member, members }: FailureExcess): StepMember {
+function firstFailed(
+  { plan, state, evaluation }: View,
+  step: PlanStep,
+  { member, members }: FailureExcess,
+): StepMember {
   const inner = membersAt(plan, state.maps, { step: step.index, member });
   for (let nth = 0; nth < members; nth += 1) {
     const at = inner.at(nth);

@@ -74,9 +74,15 @@ const maxUnsortedMessages = 500;
  * Returns how many more messages all runs together may publish to a keyed queue. `waitingUpperBound` excludes the
  * messages that wait for their key, so these do not count towards the normal backpressure limit.
  */
-export function keyedPublishCapacityOf(facts: BackpressureFacts, { takesTurns, isFull, unsorted }: KeyedQueueLoad): number {
+export function keyedPublishCapacityOf(
+  facts: BackpressureFacts,
+  { takesTurns, isFull, unsorted }: KeyedQueueLoad,
+): number {
   if (isFull) return 0;
-  const capacity = Math.max(publishCapacityOf(facts), takesTurns ? Math.min(maxUnsortedMessages, facts.inFlight - unsorted) - unsorted : 0);
+  const capacity = Math.max(
+    publishCapacityOf(facts),
+    takesTurns ? Math.min(maxUnsortedMessages, facts.inFlight - unsorted) - unsorted : 0,
+  );
   return Math.min(capacity, maxParkedMessages + (facts.slots ?? 0) - facts.inFlight);
 }
 
@@ -93,7 +99,8 @@ export interface CapacityDemand {
  * others, and a remainder to those that come first in the list. No capacity is left over while anybody wants it.
  */
 export function shareFairly(capacity: number, demands: readonly CapacityDemand[]): readonly number[] {
-  const shareAt = (level: number, { held, wanted }: CapacityDemand): number => Math.min(wanted, Math.max(0, level - held));
+  const shareAt = (level: number, { held, wanted }: CapacityDemand): number =>
+    Math.min(wanted, Math.max(0, level - held));
   const sumAt = (level: number): number => demands.reduce((sum, demand) => sum + shareAt(level, demand), 0);
   // Binary search for the highest level to which the capacity can raise everybody.
   let [level, tooHigh] = [0, Math.max(0, ...demands.map(({ held }) => held)) + capacity + 1];

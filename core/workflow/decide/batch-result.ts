@@ -17,7 +17,12 @@ import type { Observation } from './observation.ts';
  * Turns the success of a batch into a failure unless it has one result for each item. Other records are returned
  * unchanged. Returns `TextsLeft` if the items must be fetched and counted first.
  */
-export function checkedBatch(plan: Plan, state: RunState, seen: Observation, record: SlotRecord): SlotRecord | TextsLeft {
+export function checkedBatch(
+  plan: Plan,
+  state: RunState,
+  seen: Observation,
+  record: SlotRecord,
+): SlotRecord | TextsLeft {
   const step = plan.steps[seen.step];
   if (step?.kind !== 'Task' || step.batch === undefined) return record;
   if (seen.seen !== 'Succeeded' || record.slot.state !== 'Succeeded') return record;

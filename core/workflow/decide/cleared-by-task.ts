@@ -15,7 +15,12 @@ type SlotsAndMaps = Pick<RunState, 'slots' | 'maps'>;
  * Returns the records that mark the cleared steps. They are stored together with the task's success, so no checkpoint
  * has one without the other.
  */
-export function clearedByTask(plan: Plan, state: SlotsAndMaps, seen: Observation, success: SlotRecord): readonly SlotRecord[] {
+export function clearedByTask(
+  plan: Plan,
+  state: SlotsAndMaps,
+  seen: Observation,
+  success: SlotRecord,
+): readonly SlotRecord[] {
   if (seen.seen !== 'Succeeded' || seen.cleared === undefined || success.slot.state !== 'Succeeded') return [];
   const { rest, links, laterLinks } = continuationOf(plan, stepAt(plan, seen.step));
   // Celery attaches the callbacks of a chain to its last task, so they are cleared with it.

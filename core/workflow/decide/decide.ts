@@ -78,7 +78,12 @@ const maxRecords = 2_000;
  * Applies observations to the state of a run, and finds what follows. Level-triggered: `due` depends on the state
  * alone, so a task that was not published because of a crash is due again.
  */
-export function decide(plan: Plan, current: RunState, seen: readonly Observation[], context: DecisionContext): Decision {
+export function decide(
+  plan: Plan,
+  current: RunState,
+  seen: readonly Observation[],
+  context: DecisionContext,
+): Decision {
   return decideInPlace(plan, { ...current, slots: current.slots.slice() }, seen, context);
 }
 

@@ -118,7 +118,9 @@ class SlotAllocator {
     const members = this.#members + count * this.#widthOf(map.index);
     const isNested = map.map !== -1 || map.width > this.#widthOf(map.index);
     const excess =
-      isNested && count > 0 ? describeExceededLimit(members, this.#strideOf(map, member) * count, endOf(expanded)) : undefined;
+      isNested && count > 0
+        ? describeExceededLimit(members, this.#strideOf(map, member) * count, endOf(expanded))
+        : undefined;
     if (excess !== undefined) {
       const remedy = 'use chunk or batch in the innermost map, or divide the outer list among several Workflows';
       return engineFailure('TooManyMembers', `${map.path}: with its ${count} members, ${excess}; ${remedy}`);
@@ -147,7 +149,8 @@ class SlotAllocator {
 
   #countMembers(): number {
     let members = this.#widthOf(-1);
-    for (const [at, { count }] of this.#before) members += count * this.#widthOf(stepMemberOfSlot(this.#before, at).step);
+    for (const [at, { count }] of this.#before)
+      members += count * this.#widthOf(stepMemberOfSlot(this.#before, at).step);
     return members;
   }
 }

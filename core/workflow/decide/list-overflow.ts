@@ -31,7 +31,11 @@ export interface LongList {
 const tallies = new WeakMap<RunState['items'], Map<number, number>>();
 
 /** Adds a new result to the length of its list, and returns the list if it may be too long now. */
-export function trackListLength(plan: Plan, state: RunState, { at: taskSlot, slot, keep }: SlotRecord): LongList | undefined {
+export function trackListLength(
+  plan: Plan,
+  state: RunState,
+  { at: taskSlot, slot, keep }: SlotRecord,
+): LongList | undefined {
   if (state.hasValueStore === true || slot.state !== 'Succeeded' || keep === undefined) return undefined;
   const length = keep.length + ', '.length;
   // Fast path: in most runs, the list would fit even if every slot had a result of this length.

@@ -49,7 +49,10 @@ export interface WorkerCensus {
  */
 export type MissingMessageVerdict = 'Unknown' | 'Lost' | 'NoResult';
 
-export function classifyMissingMessage({ holder, ...unheld }: UnheldMessage, workers: WorkerCensus): MissingMessageVerdict {
+export function classifyMissingMessage(
+  { holder, ...unheld }: UnheldMessage,
+  workers: WorkerCensus,
+): MissingMessageVerdict {
   if (holder === undefined) return classifyWithoutHolder(unheld, workers);
   const { startedAtMs, leftAtMs, unheardUntilMs = -Infinity } = workers;
   if (leftAtMs.has(holder.nodename)) return 'Unknown';

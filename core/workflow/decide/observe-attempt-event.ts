@@ -28,7 +28,10 @@ export function endsStep(event: AttemptEvent | undefined): boolean {
 }
 
 /** Returns the observation for an attempt event, or undefined where the stored result says more. */
-export function observeAttemptEvent({ step, member, attempt }: AttemptAddress, event: AttemptEvent): Observation | undefined {
+export function observeAttemptEvent(
+  { step, member, attempt }: AttemptAddress,
+  event: AttemptEvent,
+): Observation | undefined {
   const at = { step, member, attempt, worker: event.worker };
   if (isAttemptActive(event)) return { ...at, seen: 'Started' };
   if (event.attempt === 'Retrying') return { ...at, seen: 'Retrying' };

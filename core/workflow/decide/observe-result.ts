@@ -67,7 +67,11 @@ function observationOf(
         return { ...at, seen: 'TooLarge', bytes: utf8Length(stored.resultText) };
       return { ...at, seen: 'Succeeded', ...successOf(stored) };
     case 'FAILURE':
-      return { ...at, seen: workerLostExceptions.has(stored.excType ?? '') ? 'Lost' : 'Failed', failure: failureOf(stored) };
+      return {
+        ...at,
+        seen: workerLostExceptions.has(stored.excType ?? '') ? 'Lost' : 'Failed',
+        failure: failureOf(stored),
+      };
     case 'REVOKED':
       return { ...at, seen: 'Revoked', failure: failureOf(stored) };
     case 'RETRY':
@@ -86,7 +90,10 @@ function attemptFieldsOf({ step, member, attempt }: TaskIdFields, worker: string
 function successOf({ resultText, isReference, cleared, addedText }: StoredResult) {
   const result = toRunStateText(resultText, isReference);
   if (cleared === undefined && addedText === undefined) return { result };
-  return { result, ...defined({ cleared, added: addedText === undefined ? undefined : toRunStateText(addedText, false) }) };
+  return {
+    result,
+    ...defined({ cleared, added: addedText === undefined ? undefined : toRunStateText(addedText, false) }),
+  };
 }
 
 /** The names of custom states that status can show. Other states are ignored. */

@@ -14,7 +14,11 @@ import { isEngineFailure, readFailure, type Failure } from '../state/failure.ts'
 const catchAllExceptions: ReadonlySet<string> = new Set(['Exception', 'BaseException']);
 
 /** The engine's own failure types that are transient: workers or the value store were unavailable. */
-const transientFailures: ReadonlySet<string> = new Set<FailureType>(['WaitLimitExceeded', 'ValueNotStored', 'ValueUnavailable']);
+const transientFailures: ReadonlySet<string> = new Set<FailureType>([
+  'WaitLimitExceeded',
+  'ValueNotStored',
+  'ValueUnavailable',
+]);
 
 /** The failure of a task that killed a worker and is retried in another queue. */
 export const poisonFailure: Failure = {
@@ -57,9 +61,15 @@ export function shouldRetry(
   const { for: names, when } = retry;
   const error = readFailure(failure);
   const isRetriedByDefault =
-    !isEngineFailure(failure) || transientFailures.has(error.type) || (error.type === 'PoisonMessage' && hasOtherQueue(retry, tries));
-  const matchesFor = names?.some((name) => (catchAllExceptions.has(name) && isRetriedByDefault) || isDerivedFrom(error, name)) ?? isRetriedByDefault;
+    !isEngineFailure(failure) ||
+    transientFailures.has(error.type) ||
+    (error.type === 'PoisonMessage' && hasOtherQueue(retry, tries));
+  const matchesFor =
+    names?.some((name) => (catchAllExceptions.has(name) && isRetriedByDefault) || isDerivedFrom(error, name)) ??
+    isRetriedByDefault;
   if (!matchesFor || when === undefined) return ok(matchesFor);
   const condition = parseRetryCondition(when);
-  return condition.ok ? evaluateRetryCondition(condition.value, { error, attempt: tries.attempt }) : fail(condition.error);
+  return condition.ok
+    ? evaluateRetryCondition(condition.value, { error, attempt: tries.attempt })
+    : fail(condition.error);
 }

@@ -15,7 +15,11 @@ export interface MemberRange {
  * `Closed`, so they are not due and do not count as demand. Members start in order, so one that has started is never
  * among those.
  */
-export function admitInOrder(items: MemberRange, permits: number, evaluateRange: (items: MemberRange) => MemberSummary): MemberSummary {
+export function admitInOrder(
+  items: MemberRange,
+  permits: number,
+  evaluateRange: (items: MemberRange) => MemberSummary,
+): MemberSummary {
   const { end, admission } = items;
   if (admission !== 'Open' || permits >= end - items.first) return evaluateRange(items);
   const summary = newMemberSummary();

@@ -96,7 +96,10 @@ export function addToSummary(summary: MemberSummary, state: ElementState, times 
 }
 
 /** Merges the summary of further members into the first one. */
-export function mergeSummary(summary: MemberSummary, { worst, waiting, unfinished, continued, skipped, members }: MemberSummary): void {
+export function mergeSummary(
+  summary: MemberSummary,
+  { worst, waiting, unfinished, continued, skipped, members }: MemberSummary,
+): void {
   summary.members += members;
   summary.waiting += waiting;
   summary.unfinished += unfinished;

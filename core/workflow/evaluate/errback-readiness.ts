@@ -19,7 +19,11 @@ export function readinessOfErrbacks(walk: EvaluationWalk, element: StepMember, s
  * then the errbacks of its body are called (celery/backends/base.py, 5.7.0). Celery has no deadline, so an exceeded one
  * counts as a failure.
  */
-function celeryCallsErrbacks({ plan, state, states }: EvaluationWalk, element: StepMember, elementState: ElementState): boolean {
+function celeryCallsErrbacks(
+  { plan, state, states }: EvaluationWalk,
+  element: StepMember,
+  elementState: ElementState,
+): boolean {
   const view = { plan, state, evaluation: { states } };
   const failed = reportedWithin(view, element);
   if (failed === undefined) return false;

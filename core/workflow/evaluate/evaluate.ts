@@ -38,7 +38,16 @@ export function evaluate(plan: Plan, state: RunState, context: EvaluationContext
   const count = slotCount(plan, state.maps);
   const walk: EvaluationWalk = {
     ...context,
-    ...{ plan, state, alike: routingRepresentativesOf(plan), due: new DueTasks(), changes: [], toExpand: [], runAgain: [], fetch: [] },
+    ...{
+      plan,
+      state,
+      alike: routingRepresentativesOf(plan),
+      due: new DueTasks(),
+      changes: [],
+      toExpand: [],
+      runAgain: [],
+      fetch: [],
+    },
     states: context.blocks?.statesOf(count) ?? new Array<ElementState>(count),
     nextDueTicks: undefined,
     openHandlers: 0,
@@ -161,13 +170,23 @@ function visitChain(walk: EvaluationWalk, step: ChainStep, spot: MemberPosition,
 }
 
 /** A chain is active once its first member is done, whatever the next member waits for. */
-function begunState(verdict: ElementState, walk: EvaluationWalk, { members }: ChainStep, { offset }: MemberPosition): ElementState {
+function begunState(
+  verdict: ElementState,
+  walk: EvaluationWalk,
+  { members }: ChainStep,
+  { offset }: MemberPosition,
+): ElementState {
   const [first = 0] = members;
   return verdict === 'Waiting' && isDone(walk.states[first + offset] ?? 'Waiting') ? 'Active' : verdict;
 }
 
 /** The state of a group, or of the header of a chord. */
-function visitGroup(walk: EvaluationWalk, step: GroupStep | ChordStep, spot: MemberPosition, admission: Readiness): ElementState {
+function visitGroup(
+  walk: EvaluationWalk,
+  step: GroupStep | ChordStep,
+  spot: MemberPosition,
+  admission: Readiness,
+): ElementState {
   const state = visitParallel(walk, step, spot, admission) ?? emptyState(admission);
   return exceedsInGroup(walk, step, spot) ? 'Active' : state;
 }
@@ -190,7 +209,12 @@ function bodyState(body: ElementState): ElementState {
  * Visits members that depend on each other. `order` is topological, so the states of a member's dependencies are known
  * when it is visited.
  */
-function visitGraph(walk: EvaluationWalk, order: readonly number[], spot: MemberPosition, admission: Readiness): MemberSummary {
+function visitGraph(
+  walk: EvaluationWalk,
+  order: readonly number[],
+  spot: MemberPosition,
+  admission: Readiness,
+): MemberSummary {
   const summary = newMemberSummary();
   const stateOf = (parent: number): ElementState => stateAsParent(walk, parent, spot);
   for (const member of order) {
@@ -221,6 +245,8 @@ function visitParallel(
   };
   const isWide = walk.blocks !== undefined && members.length > walk.blocks.members;
   const fold =
-    isWide && !containsMap(walk.plan, members) ? visitParallelMembers(walk, row, admission) : row.evaluateRange(walk, 0, row.count, Infinity);
+    isWide && !containsMap(walk.plan, members)
+      ? visitParallelMembers(walk, row, admission)
+      : row.evaluateRange(walk, 0, row.count, Infinity);
   return combinedState(fold);
 }

@@ -94,6 +94,9 @@ export function failureAt({ plan, state }: Pick<RunView, 'plan' | 'state'>, { st
 
 function genericAbortFailure(element: PlanStep): Failure {
   return maxFailuresOf(element) === undefined
-    ? engineFailure('ResultTooLarge', `${element.path}: its results are more than a later step can get; ${valueStoreHint}`)
+    ? engineFailure(
+        'ResultTooLarge',
+        `${element.path}: its results are more than a later step can get; ${valueStoreHint}`,
+      )
     : engineFailure('TooManyFailures', `${element.path}: more of its members failed than maxFailures allows`);
 }

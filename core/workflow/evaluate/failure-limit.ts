@@ -25,14 +25,24 @@ export function exceedsInGroup(walk: EvaluationWalk, step: GroupStep | ChordStep
 }
 
 /** Like `exceedsInGroup`, from the summary of a map's members. */
-export function exceedsInMap(walk: EvaluationWalk, step: MapStep, spot: MemberPosition, { continued, members }: MemberSummary): boolean {
+export function exceedsInMap(
+  walk: EvaluationWalk,
+  step: MapStep,
+  spot: MemberPosition,
+  { continued, members }: MemberSummary,
+): boolean {
   if (stepAt(walk.plan, step.each).isCounted !== true) return false;
   const items = continued > 0 && countsItems(step.maxFailures) ? countItems(walk, step, spot, continued) : undefined;
   return exceeds(walk, step, spot, { failed: continued, members, ...defined({ items }) });
 }
 
 /** Counts the items of a map, and those of its failed members. Without groups, every member has a full chunk. */
-function countItems({ state }: EvaluationWalk, step: MapStep, { offset }: MemberPosition, failedMembers: number): FailureExcess['items'] {
+function countItems(
+  { state }: EvaluationWalk,
+  step: MapStep,
+  { offset }: MemberPosition,
+  failedMembers: number,
+): FailureExcess['items'] {
   const { chunk = 1 } = step;
   const expanded = state.maps.get(step.index + offset);
   if (expanded === undefined) return undefined;
@@ -73,7 +83,11 @@ export function countedState({ givenUp }: EvaluationWalk, step: PlanStep, state:
 }
 
 /** The state of a member as its dependents see it. They may have started while its failure was still tolerated. */
-export function stateAsParent({ plan, states }: EvaluationWalk, index: number, { offset }: MemberPosition): ElementState {
+export function stateAsParent(
+  { plan, states }: EvaluationWalk,
+  index: number,
+  { offset }: MemberPosition,
+): ElementState {
   const state = states[index + offset] ?? 'Waiting';
   return state === 'Failed' && stepAt(plan, index).isCounted === true ? 'Continued' : state;
 }
@@ -82,12 +96,21 @@ export function stateAsParent({ plan, states }: EvaluationWalk, index: number, {
  * Within an element that aborted, a chain or group that was left half done is cancelled. Its errbacks then run, unlike
  * those of a member that never began.
  */
-export function stoppedState(walk: EvaluationWalk, step: PlanStep, { offset }: MemberPosition, state: ElementState): ElementState {
+export function stoppedState(
+  walk: EvaluationWalk,
+  step: PlanStep,
+  { offset }: MemberPosition,
+  state: ElementState,
+): ElementState {
   if (walk.givenUp === undefined || state !== 'Skipped' || step.kind === 'Map') return state;
   return membersOf(step).some((index) => walk.states[index + offset] !== 'Skipped') ? 'Cancelled' : state;
 }
 
 /** Like `stoppedState`, from the summary of a map's members. */
-export function stoppedMapState({ givenUp }: EvaluationWalk, { skipped, members }: MemberSummary, state: ElementState): ElementState {
+export function stoppedMapState(
+  { givenUp }: EvaluationWalk,
+  { skipped, members }: MemberSummary,
+  state: ElementState,
+): ElementState {
   return givenUp !== undefined && state === 'Skipped' && skipped < members ? 'Cancelled' : state;
 }

@@ -4,7 +4,13 @@ import { stepAt, type MapStep } from '#core/canvas/plan.ts';
 import { memberOffset, type ExpandedMap } from '../state/expanded-map.ts';
 import { emptyState, type Readiness } from './readiness.ts';
 import { admitInOrder, type MemberRange } from './admit-in-order.ts';
-import { addToSummary, combinedState, newMemberSummary, type ElementState, type MemberSummary } from './element-state.ts';
+import {
+  addToSummary,
+  combinedState,
+  newMemberSummary,
+  type ElementState,
+  type MemberSummary,
+} from './element-state.ts';
 import { exceedsInMap, stoppedMapState } from './failure-limit.ts';
 import { visitParallelMembers, type ParallelMembers } from './visit-parallel-members.ts';
 import { visitPlainMembers, isPlain } from './visit-task.ts';
@@ -37,7 +43,12 @@ export function visitMap(walk: EvaluationWalk, step: MapStep, { spot, admission,
   return stoppedMapState(walk, summary, combinedState(summary) ?? emptyState(admission));
 }
 
-function visitUnexpanded(walk: EvaluationWalk, step: MapStep, { offset }: MemberPosition, admission: Readiness): ElementState {
+function visitUnexpanded(
+  walk: EvaluationWalk,
+  step: MapStep,
+  { offset }: MemberPosition,
+  admission: Readiness,
+): ElementState {
   if (admission !== 'Open') return admission === 'Closed' ? 'Waiting' : 'Skipped';
   if (walk.givenUp !== undefined) return 'Skipped';
   if (walk.state.cancelled !== '' && step.role === 'Member') return 'Cancelled';
@@ -50,13 +61,22 @@ interface ExpandedMapVisit extends Pick<MapVisit, 'spot' | 'visit'> {
   readonly expanded: ExpandedMap;
 }
 
-function visitItems(walk: EvaluationWalk, { step, expanded, spot, visit }: ExpandedMapVisit, { first, end, admission }: MemberRange): MemberSummary {
+function visitItems(
+  walk: EvaluationWalk,
+  { step, expanded, spot, visit }: ExpandedMapVisit,
+  { first, end, admission }: MemberRange,
+): MemberSummary {
   const each = stepAt(walk.plan, step.each);
-  if (isPlain(each)) return visitPlainMembers(walk, each, { base: expanded.base + first, count: end - first, admission });
+  if (isPlain(each))
+    return visitPlainMembers(walk, each, { base: expanded.base + first, count: end - first, admission });
   const summary = newMemberSummary();
   const stride = spot.stride * expanded.count;
   for (let nth = first; nth < end; nth += 1) {
-    const memberPosition = { offset: memberOffset(step.index, expanded, nth), member: spot.member + nth * spot.stride, stride };
+    const memberPosition = {
+      offset: memberOffset(step.index, expanded, nth),
+      member: spot.member + nth * spot.stride,
+      stride,
+    };
     addToSummary(summary, visit(walk, step.each, memberPosition, admission));
   }
   return summary;

@@ -55,12 +55,22 @@ interface BlockRequest {
  * Takes a block from the cache if it is still valid, and evaluates it otherwise. A block is not cached while something
  * in it has to change, be expanded, be fetched or run again.
  */
-function blockAt(walk: EvaluationWalk, blocks: EvaluationCache, { row, first, admission, places }: BlockRequest): EvaluatedBlock {
+function blockAt(
+  walk: EvaluationWalk,
+  blocks: EvaluationCache,
+  { row, first, admission, places }: BlockRequest,
+): EvaluatedBlock {
   const end = Math.min(row.count, first + blocks.members);
   const [from, to] = [row.slotOf(first), row.slotOf(end)];
   const known = blocks.evaluated.find(from, to);
   if (known !== undefined && isBlockValid(walk, known, admission) && admitsSameMembers(known, places)) return known;
-  const blockWalk: EvaluationWalk = { ...walk, due: new DueTasks(), nextDueTicks: undefined, openHandlers: 0, stopping: 0 };
+  const blockWalk: EvaluationWalk = {
+    ...walk,
+    due: new DueTasks(),
+    nextDueTicks: undefined,
+    openHandlers: 0,
+    stopping: 0,
+  };
   const unfinished = pendingWorkOf(walk);
   const fold = row.evaluateRange(blockWalk, first, end, places);
   const block: EvaluatedBlock = {
@@ -79,7 +89,9 @@ function pendingWorkOf({ changes, toExpand, fetch, runAgain }: EvaluationWalk): 
 
 /** Whether the evaluation has reached a limit, and so may have left something for the next one. */
 function hasReachedLimit({ changes, toExpand, fetch }: EvaluationWalk): boolean {
-  return Math.max(changes.length, toExpand.length) >= maxChangesPerEvaluation || fetch.length >= maxFetchesPerEvaluation;
+  return (
+    Math.max(changes.length, toExpand.length) >= maxChangesPerEvaluation || fetch.length >= maxFetchesPerEvaluation
+  );
 }
 
 /**
@@ -90,7 +102,11 @@ function admitsSameMembers(block: EvaluatedBlock, places: number): boolean {
   return places === block.places || Math.min(places, block.places) > block.fold.unfinished;
 }
 
-function isBlockValid({ state, nowTicks, givenUp }: EvaluationWalk, block: EvaluatedBlock, admission: Readiness): boolean {
+function isBlockValid(
+  { state, nowTicks, givenUp }: EvaluationWalk,
+  block: EvaluatedBlock,
+  admission: Readiness,
+): boolean {
   if (block.givenUp !== givenUp) return false;
   if (block.admission !== admission || block.isCancelled !== (state.cancelled !== '')) return false;
   return nowTicks >= block.sinceTicks && nowTicks < (block.nextDueTicks ?? Infinity);

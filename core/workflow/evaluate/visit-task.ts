@@ -4,7 +4,13 @@ import type { PlanStep, TaskStep } from '#core/canvas/plan.ts';
 import type { Readiness } from './readiness.ts';
 import { countsFromDue } from './counts-from-due.ts';
 import { routingClassOf } from './routing-class.ts';
-import { addToSummary, newMemberSummary, settledState, type ElementState, type MemberSummary } from './element-state.ts';
+import {
+  addToSummary,
+  newMemberSummary,
+  settledState,
+  type ElementState,
+  type MemberSummary,
+} from './element-state.ts';
 import { countedState } from './failure-limit.ts';
 import { dueTicks, readSlot, slotBytes, slotStateAt, slotStates, ticksAfter, ticksAt } from '../state/slots.ts';
 import type { ExpandedMap } from '../state/expanded-map.ts';
@@ -70,7 +76,11 @@ interface PlainMembers extends Pick<ExpandedMap, 'base' | 'count'> {
 /**
  * The fast path for members of a map that are plain tasks. Their slots are adjacent, so 100,000 take one short loop.
  */
-export function visitPlainMembers(walk: EvaluationWalk, step: TaskStep, { base, count, admission }: PlainMembers): MemberSummary {
+export function visitPlainMembers(
+  walk: EvaluationWalk,
+  step: TaskStep,
+  { base, count, admission }: PlainMembers,
+): MemberSummary {
   const { states, due } = walk;
   const { slots } = walk.state;
   const summary = newMemberSummary();

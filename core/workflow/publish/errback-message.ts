@@ -77,7 +77,10 @@ export function carriedErrback(errback: Errback, { storedId, handlerId, queue }:
 }
 
 /** Returns the call that is reported to the errback as the one that failed. */
-function reportedCallOf({ plan, step, member, failed, failedId: id }: Errback): { readonly id: string; readonly call: Call } {
+function reportedCallOf({ plan, step, member, failed, failedId: id }: Errback): {
+  readonly id: string;
+  readonly call: Call;
+} {
   const body = sentMessageOf(plan, { step: step.index, member })?.inPlaceOf;
   return body === undefined ? { id, call: failed.call } : { id: body.id ?? id, call: body };
 }

@@ -69,7 +69,8 @@ export function missingValues(plan: Plan, state: RunState, { nowTicks, isSameRou
   if (stage !== 'Ended') hasValue(search, 0, 0);
   forEachTaskSlot(plan, state.maps, (step, member, at) => {
     const own = slotStateAt(state.slots, at);
-    if (isOver(states[at] ?? 'Waiting') || (isSameRound && isInFlight(own)) || hasArguments(search, step, member)) return;
+    if (isOver(states[at] ?? 'Waiting') || (isSameRound && isInFlight(own)) || hasArguments(search, step, member))
+      return;
     if (own !== 'Waiting') callLost.add(at);
   });
   for (const step of plan.steps) {

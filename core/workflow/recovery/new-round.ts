@@ -66,7 +66,8 @@ function renewMembers(renewal: Renewal, step: PlanStep, member: number): void {
   const used = usedMembers(view, step, member);
   for (const inner of innerOf(view, step, member)) {
     const elementState = stateAt(view, inner);
-    if (!used.has(inner.step) || (elementState !== 'Failed' && elementState !== 'Continued')) renew(renewal, inner, !isSettled);
+    if (!used.has(inner.step) || (elementState !== 'Failed' && elementState !== 'Continued'))
+      renew(renewal, inner, !isSettled);
   }
 }
 

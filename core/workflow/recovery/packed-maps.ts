@@ -18,7 +18,11 @@ export function unpackMaps(numbers: VarintReader): ExpandedMaps {
   const maps = new Map<number, ExpandedMap>();
   for (let remaining = numbers.take(maxCheckpointSlots); remaining > 0; remaining -= 1) {
     const slot = numbers.take(maxCheckpointSlots);
-    maps.set(slot, { base: numbers.take(maxCheckpointSlots), count: numbers.take(maxCheckpointSlots), width: numbers.take(maxCheckpointSlots) });
+    maps.set(slot, {
+      base: numbers.take(maxCheckpointSlots),
+      count: numbers.take(maxCheckpointSlots),
+      width: numbers.take(maxCheckpointSlots),
+    });
   }
   return maps;
 }
@@ -51,7 +55,9 @@ export function unpackManyMaps(numbers: VarintReader): ExpandedMaps {
     slot += Math.floor(header / flags) * ((header & backwards) === 0 ? 1 : -1);
     const count = numbers.take(maxCheckpointSlots);
     const [base, width] =
-      (header & irregular) === 0 ? [endOf(last), last.width] : [numbers.take(maxCheckpointSlots), numbers.take(maxCheckpointSlots)];
+      (header & irregular) === 0
+        ? [endOf(last), last.width]
+        : [numbers.take(maxCheckpointSlots), numbers.take(maxCheckpointSlots)];
     last = { base, count, width };
     if (slot < 0 || endOf(last) > maxCheckpointSlots) throw new UnpackError(`map ${slot} lies outside of the slots`);
     maps.set(slot, last);

@@ -51,7 +51,12 @@ export function resetTasksWithMissingResults(plan: Plan, draft: RepairDraft, aga
   }
 }
 
-function reset(plan: Plan, draft: RepairDraft, { again, folded, callLost }: MissingValues, { isSameRound }: RerunOptions): number {
+function reset(
+  plan: Plan,
+  draft: RepairDraft,
+  { again, folded, callLost }: MissingValues,
+  { isSameRound }: RerunOptions,
+): number {
   const count = unexpandMaps(plan, draft, folded) + resetTasks(draft, again, isSameRound);
   for (const at of callLost) {
     if (at * slotBytes >= draft.slots.length) continue;

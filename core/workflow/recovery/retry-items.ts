@@ -24,7 +24,11 @@ export interface RoundRequest {
  * the ones that `newRoundSlots` resets. A later map is expanded again, because its list may differ. `advance` cannot
  * undo an expansion, so the whole run is written.
  */
-export function retryItemsRound(view: RunView, stored: StoredRun, { nowTicks, retried }: RoundRequest): StoredRun | undefined {
+export function retryItemsRound(
+  view: RunView,
+  stored: StoredRun,
+  { nowTicks, retried }: RoundRequest,
+): StoredRun | undefined {
   const { plan, state } = view;
   const { head } = stored;
   if (head.round >= maxRound) return undefined;

@@ -64,7 +64,9 @@ export function resultsAtDeletion(run: EndedRun, hasClientOutcome: boolean): Res
   if (!tasks.some(({ slot }) => slot.given)) return { ids, readable: ids, duplicates: [] };
   // A further round resets the slots of failed tasks, but their first attempts have left results.
   const aliased = tasks.filter(({ slot }) => slot.given === true || head.round > 0);
-  const firstIds = aliased.map(({ at }) => taskIdOf({ run48, round: 0 }, { ...stepMemberOfSlot(run.maps, at), attempt: 0 }));
+  const firstIds = aliased.map(({ at }) =>
+    taskIdOf({ run48, round: 0 }, { ...stepMemberOfSlot(run.maps, at), attempt: 0 }),
+  );
   const duplicates = new Set([rootId, ...aliased.map(({ id }) => id), ...firstIds]);
   // The outcome is stored last, and expires according to the settings of the client's app.
   const readable = [rootId, ...ids.filter((id) => !duplicates.has(id))];

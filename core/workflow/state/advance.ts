@@ -152,7 +152,10 @@ export interface WriteStrategy {
 type SlotChange = readonly [index: number, slot: Slot];
 type NewText = readonly [index: number, text: JsonText];
 
-const copying: WriteStrategy = { slots: withSlots, kept: (kept, texts) => new Map<number, RetainedText>([...kept, ...texts]) };
+const copying: WriteStrategy = {
+  slots: withSlots,
+  kept: (kept, texts) => new Map<number, RetainedText>([...kept, ...texts]),
+};
 
 /**
  * Applies a request to one run atomically, in this order: a new round's slots, expansions, records, publishes. `stored`
@@ -206,10 +209,7 @@ function withExpansions(maps: ExpandedMaps, expansions: readonly Expansion[]): E
 
 /** Grows the slots with zeros, as `SETRANGE` grows a string in Redis. A slot of zeros is a waiting one. */
 function expandedSlots(slots: Slots, expansions: readonly Expansion[]): Slots {
-  const size = expansions.reduce(
-    (max, { base, count, width }) => Math.max(max, (base + count * width) * slotBytes),
-    0,
-  );
+  const size = expansions.reduce((max, { base, count, width }) => Math.max(max, (base + count * width) * slotBytes), 0);
   if (size <= slots.length) return slots;
   const longer = new Uint8Array(size);
   longer.set(slots);

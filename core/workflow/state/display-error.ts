@@ -20,10 +20,14 @@ const hiddenMessage = 'its message is not shown here; the result store has it';
  * Returns an exception as status shows it: truncated, and without control characters that would affect a terminal. The
  * stored exception, and the one that errbacks get, stay as raised.
  */
-export function displayError(failure: Failure, visibility: ErrorVisibility = {}): Pick<ParsedError, 'type' | 'message'> {
+export function displayError(
+  failure: Failure,
+  visibility: ErrorVisibility = {},
+): Pick<ParsedError, 'type' | 'message'> {
   const error = readFailure(failure);
   const visibleMessage = visibleMessageOf(failure, error, visibility);
-  const message = visibleMessage === undefined ? hiddenMessage : truncateText(plainText(visibleMessage), limits.shownErrorCharacters);
+  const message =
+    visibleMessage === undefined ? hiddenMessage : truncateText(plainText(visibleMessage), limits.shownErrorCharacters);
   return { type: typeOf(error), message };
 }
 
@@ -32,7 +36,10 @@ export function displayErrorText(failure: Failure, visibility: ErrorVisibility =
   const error = readFailure(failure);
   const visibleMessage = visibleMessageOf(failure, error, visibility);
   if (visibleMessage === undefined) return truncateText(typeOf(error), limits.shownErrorCharacters);
-  return truncateText(plainText(visibleMessage === '' ? error.type : `${error.type}: ${visibleMessage}`), limits.shownErrorCharacters);
+  return truncateText(
+    plainText(visibleMessage === '' ? error.type : `${error.type}: ${visibleMessage}`),
+    limits.shownErrorCharacters,
+  );
 }
 
 function typeOf({ type }: ParsedError): string {
@@ -40,7 +47,11 @@ function typeOf({ type }: ParsedError): string {
 }
 
 /** Returns undefined if readers of the Workflow must not see the message. */
-function visibleMessageOf(failure: Failure, error: ParsedError, { areDiscreet = false }: ErrorVisibility): string | undefined {
+function visibleMessageOf(
+  failure: Failure,
+  error: ParsedError,
+  { areDiscreet = false }: ErrorVisibility,
+): string | undefined {
   if (!areDiscreet) return readableMessageOf(error);
   return isEngineFailure(failure) ? (error.own ?? error.message) : undefined;
 }

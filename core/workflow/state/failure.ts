@@ -95,7 +95,9 @@ function cut(traceback: JsonText): JsonText {
   const text = parseJson(traceback);
   if (typeof text !== 'string') return nullText;
   // JavaScript names the error at the beginning of a traceback, Python at the end.
-  return stringifyJson(`${truncateText(text, maxRetainedLength / 4)}\n… cut …\n${truncateStart(text, maxRetainedLength / 4)}`);
+  return stringifyJson(
+    `${truncateText(text, maxRetainedLength / 4)}\n… cut …\n${truncateStart(text, maxRetainedLength / 4)}`,
+  );
 }
 
 export interface ParsedError {

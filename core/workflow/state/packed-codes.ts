@@ -35,7 +35,9 @@ export function packCodes(numbers: VarintWriter, codes: Uint16Array): void {
   const candidates = paletteSizes
     .slice(0, enough === -1 ? paletteSizes.length : enough + 1)
     .map((kinds) => packedWith(codes, frequent.slice(0, kinds), tableSize));
-  const shortest = candidates.reduce((best, candidate) => (candidate.bytes.length < best.bytes.length ? candidate : best));
+  const shortest = candidates.reduce((best, candidate) =>
+    candidate.bytes.length < best.bytes.length ? candidate : best,
+  );
   numbers.add(codes.length);
   for (const byte of shortest.bytes) numbers.bytes.push(byte);
 }

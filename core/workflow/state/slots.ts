@@ -16,7 +16,7 @@
  *
  * A step that will never run, because something before it failed, stays `Waiting`: that it is skipped follows from the
  * other slots and is not stored. A composite has a slot too, which is used only if the element ends before it began
- * or gives up (`aborted.ts`).
+ * or aborts (`aborted.ts`).
  */
 export const slotStates = {
   Waiting: 0,

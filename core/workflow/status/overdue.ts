@@ -72,7 +72,11 @@ function cachedScan(view: RunView, part: RowSlice, nowTicks: number): ScanResult
   return bounds;
 }
 
-function isStillValid({ isCancelled, sinceTicks, againTicks }: BlockDeadlines, { cancelled }: RunState, nowTicks: number): boolean {
+function isStillValid(
+  { isCancelled, sinceTicks, againTicks }: BlockDeadlines,
+  { cancelled }: RunState,
+  nowTicks: number,
+): boolean {
   return isCancelled === (cancelled !== '') && nowTicks >= sinceTicks && nowTicks < againTicks;
 }
 
@@ -102,7 +106,8 @@ function deadlineOf({ plan, state }: RunView, step: TaskStep, member: number, sl
   // A scheduled task of a cancelled run or an aborted element is never sent. Its slot stays as it is, and no limit ends
   // it.
   if (slot.state === 'Scheduled' && isCancelledOrAborted(plan, state, { step: step.index, member })) return undefined;
-  const deadlines = slot.state === 'Running' ? runningDeadlines(step, slot) : waitingDeadlines(step, slot, state.begunAtMs);
+  const deadlines =
+    slot.state === 'Running' ? runningDeadlines(step, slot) : waitingDeadlines(step, slot, state.begunAtMs);
   // In Celery a callback may wait and run as long as any task.
   const isUnlimited = step.role === 'Member' || plan.sent?.asCelery === true;
   return earliest(isUnlimited ? deadlines : [...deadlines, handlerDeadline(step, slot)]);

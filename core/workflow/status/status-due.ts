@@ -78,7 +78,9 @@ export function statusDue(shown: WorkflowStatus | undefined, next: WorkflowStatu
  * they did not. Separate from `statusDue`, because the caller limits how many statuses are written for this reason.
  */
 export function reportDueMs(shown: WorkflowStatus | undefined, next: WorkflowStatus): number | undefined {
-  const hasChanged = next.detailedProgress !== shown?.detailedProgress || reportedProgressOf(shown) !== reportedProgressOf(truncatedLike(shown, next));
+  const hasChanged =
+    next.detailedProgress !== shown?.detailedProgress ||
+    reportedProgressOf(shown) !== reportedProgressOf(truncatedLike(shown, next));
   return hasChanged ? limits.reportSeconds * 1_000 : undefined;
 }
 
@@ -123,7 +125,10 @@ function hasMajorChange(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   return messageOf(shown) !== messageOf(next) && !progressStates.has(next.state);
 }
 
-function hasUnresponsiveWorkerChanged({ silentWorker: shown }: WorkflowStatus, { silentWorker: next }: WorkflowStatus): boolean {
+function hasUnresponsiveWorkerChanged(
+  { silentWorker: shown }: WorkflowStatus,
+  { silentWorker: next }: WorkflowStatus,
+): boolean {
   return shown?.pod !== next?.pod || shown?.againAt !== next?.againAt;
 }
 

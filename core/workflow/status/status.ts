@@ -139,7 +139,9 @@ function waitOf(
   const last = lastErrors?.get(id);
   return {
     dueAt: timeText(view.state.begunAtMs + atTicks * tickMs),
-    ...(last?.attempt === attempt - 1 ? { lastError: displayErrorText(last.failure, { areDiscreet: !showResult }) } : {}),
+    ...(last?.attempt === attempt - 1
+      ? { lastError: displayErrorText(last.failure, { areDiscreet: !showResult }) }
+      : {}),
   };
 }
 

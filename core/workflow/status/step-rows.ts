@@ -57,7 +57,9 @@ function taskRow(run: RunIdentity, view: RunView, step: TaskStep, reports: Repor
     task: step.task,
     ...taskStatusFieldsOf(run, view, { step, member: 0, at: step.index }),
   };
-  return report?.attempt !== (row.attempt ?? 0) || row.state !== 'Running' ? row : { ...row, ...reportFieldsOf(report) };
+  return report?.attempt !== (row.attempt ?? 0) || row.state !== 'Running'
+    ? row
+    : { ...row, ...reportFieldsOf(report) };
 }
 
 /** The name from the spec, if it has one. */
@@ -105,7 +107,9 @@ export function stateOfAll(view: RunView, step: PlanStep): ElementState {
   const { plan, state, evaluation } = view;
   if (step.map === -1) return evaluation.states[step.index] ?? 'Waiting';
   const summary = newMemberSummary();
-  forEachSlotOf(plan, state.maps, step, (_step, _member, at) => addToSummary(summary, evaluation.states[at] ?? 'Waiting'));
+  forEachSlotOf(plan, state.maps, step, (_step, _member, at) =>
+    addToSummary(summary, evaluation.states[at] ?? 'Waiting'),
+  );
   if (summary.members > 0) return combinedState(summary) ?? 'Succeeded';
   return isOver(stateOfAll(view, stepAt(plan, step.map))) ? 'Skipped' : 'Waiting';
 }

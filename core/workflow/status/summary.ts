@@ -118,7 +118,9 @@ export function summarise(run: RunIdentity, view: RunDisplayView, reports: Repor
     failures: [...tally.givenUp, ...tally.failures]
       .slice(0, limits.statusFailures)
       .map((each) => failureRow(run, view, each)),
-    notStopped: tally.cancelled.filter((each) => isUnstoppable(view, each)).map((each) => taskFieldsOf(run, view, each)),
+    notStopped: tally.cancelled
+      .filter((each) => isUnstoppable(view, each))
+      .map((each) => taskFieldsOf(run, view, each)),
     handlers: handlerRows(run, view, failedHandlers),
     ...defined({ failedHandler: formatFailedHandlerColumn(failedHandlers), endedChains: describeEndedChains(view) }),
     ...(why === undefined ? {} : { why: failureRow(run, view, why) }),

@@ -114,7 +114,11 @@ function queueAt({ queueOf }: LocationSource, slot: number | undefined): Pick<Ta
 
 const failed: ReadonlySet<SlotState> = new Set(['Failed', 'Continued', 'Cancelled', 'Lost']);
 
-function workerAt({ view, workers }: LocationSource, stepMember: StepMember, at: number): Pick<TaskLocation, 'pool' | 'worker'> {
+function workerAt(
+  { view, workers }: LocationSource,
+  stepMember: StepMember,
+  at: number,
+): Pick<TaskLocation, 'pool' | 'worker'> {
   const { state, attempt } = readSlot(view.state.slots, at);
   const reported = workers?.get(at);
   const fromFailure = failed.has(state) ? failureAt(view, stepMember).worker : undefined;

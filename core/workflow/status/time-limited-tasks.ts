@@ -24,7 +24,7 @@ export function timeLimitedRows(plan: Plan, maps: ExpandedMaps): readonly TimeLi
     mapInstancesOf(plan, maps, step.map).map((instance) => {
       const { count, width } = instance;
       const firstAt = step.index + memberOffset(step.map, instance, 0);
-      return { count, placeOf: (nth: number) => ({ step, member: memberAt(instance, nth), at: firstAt + nth * width }) };
+      return { count, taskAt: (nth: number) => ({ step, member: memberAt(instance, nth), at: firstAt + nth * width }) };
     }),
   );
   const taskAt = (ordinal: number) => {

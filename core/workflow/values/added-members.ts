@@ -5,7 +5,6 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { Plan, PlanStep } from '#core/canvas/plan.ts';
 import { continuationOf } from '#core/canvas/continuation.ts';
 
-
 /**
  * Allowed only in a sent canvas. In a spec, a map may iterate over the list, and it takes one item from each member.
  */

@@ -23,7 +23,11 @@ export interface CollectedList {
 type Ended = Pick<RunState, 'slots' | 'maps'>;
 
 /** Returns the list that is the value of a finished element, or undefined if its value is not collected from others. */
-export function collectedListOf(plan: Plan, state: Ended, { step: index, member }: StepMember): CollectedList | undefined {
+export function collectedListOf(
+  plan: Plan,
+  state: Ended,
+  { step: index, member }: StepMember,
+): CollectedList | undefined {
   const step = stepAt(plan, index);
   const own = slotStateAt(state.slots, slotOf(plan, state.maps, index, member));
   if (own === 'PassedOver') return collectedInputOf(plan, state, { step: index, member });

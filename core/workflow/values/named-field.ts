@@ -75,7 +75,11 @@ function spanOf(request: FieldRequest, value: JsonText): Span {
  * `kind` is the type of what the first `depth` keys led to. The keys that it does have are the user's data, and are not
  * named.
  */
-function noSuchField({ plan, named: { step, field = [] }, by }: FieldRequest, depth: number, kind: string): NoSuchField {
+function noSuchField(
+  { plan, named: { step, field = [] }, by }: FieldRequest,
+  depth: number,
+  kind: string,
+): NoSuchField {
   const { name = '' } = stepAt(plan, step);
   const container = depth === 0 ? `the result of ${name}` : [name, ...field.slice(0, depth)].join('.');
   const found =

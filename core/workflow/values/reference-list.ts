@@ -40,7 +40,7 @@ export class ReferenceList {
     this.#list.add(value);
   }
 
-  found(): TextOrUnfetched {
+  build(): TextOrUnfetched {
     this.#close();
     return this.#list.build();
   }
@@ -56,7 +56,8 @@ export class ReferenceList {
   }
 
   #close(only?: ItemSpan): void {
-    if (this.#openRange !== undefined) this.#list.add(rangeText({ fields: this.#openRange, isFlat: this.#isFlat, only }));
+    if (this.#openRange !== undefined)
+      this.#list.add(rangeText({ fields: this.#openRange, isFlat: this.#isFlat, only }));
     this.#openRange = undefined;
   }
 }

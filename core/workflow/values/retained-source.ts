@@ -17,7 +17,11 @@ export interface RetainedSource {
  * Returns the retained result that is, unchanged, the value of a finished element within a list. Undefined if there is
  * none.
  */
-export function retainedSourceOf(plan: Plan, state: RunState, { step: index, member }: StepMember): RetainedSource | undefined {
+export function retainedSourceOf(
+  plan: Plan,
+  state: RunState,
+  { step: index, member }: StepMember,
+): RetainedSource | undefined {
   for (let step = plan.steps[index]; step !== undefined;) {
     const slot = slotOf(plan, state.maps, step.index, member);
     const own = slotStateAt(state.slots, slot);

@@ -72,7 +72,11 @@ function resolveValue(plan: Plan, state: RunState, at: StepMember): TextOrUnfetc
   return step.kind === 'Task' ? retainedResult(state, step, { slot, member: at.member }) : ownValue(plan, state, at);
 }
 
-function retainedResult(state: RunState, step: PlanStep, { slot, member }: { slot: number; member: number }): TextOrUnfetched {
+function retainedResult(
+  state: RunState,
+  step: PlanStep,
+  { slot, member }: { slot: number; member: number },
+): TextOrUnfetched {
   const retained = state.kept.get(slot);
   if (retained === undefined) throw new ResultLost(step, member);
   return typeof retained === 'number' ? { slots: [slot], length: retained } : retained;
@@ -194,7 +198,8 @@ function locateItems(
   const wide = { ...state, listCharacters: limits.itemsBytes };
   const list = new SizeLimitedList(state.hasValueStore === true ? { listCharacters: Infinity } : wide, collected.path);
   const isKnown = collected.isFlattened && areCounted(state.items, slot);
-  for (let index = 0; !isKnown && index < collected.count; index += 1) list.add(listedValue(plan, wide, collected.at(index)));
+  for (let index = 0; !isKnown && index < collected.count; index += 1)
+    list.add(listedValue(plan, wide, collected.at(index)));
   if (!collected.isFlattened) return itemsOfMembers(map, collected.count);
   const counts = countItems(
     state.items,

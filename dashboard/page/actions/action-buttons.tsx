@@ -60,7 +60,7 @@ export function ActionButtons({ actions, done }: ActionButtonsProps) {
         </button>
       ))}
       {isBusy && dialogAction === undefined && progress !== undefined ? <span role="status">{progress}</span> : null}
-      {dialogAction === undefined ? null : <ConfirmDialog action={dialogAction} {...{ problem, progress, isBusy, run, close }} />}
+      {dialogAction && <ConfirmDialog action={dialogAction} {...{ problem, progress, isBusy, run, close }} />}
     </div>
   );
 }

@@ -5,10 +5,15 @@ import { deadLettersCommand } from '../text/dead-letters-command.ts';
 import type { Action } from './action.ts';
 import { createBulkRunner } from './bulk-actions.ts';
 
-export type DeadLetterObject = DeadLetterFields & { readonly metadata: { readonly name: string; readonly namespace: string } };
+export type DeadLetterObject = DeadLetterFields & {
+  readonly metadata: { readonly name: string; readonly namespace: string };
+};
 
 /** The actions that resend and drop one dead letter. */
-export function deadLetterActions({ namespace, name }: DeadLetterObject['metadata']): readonly [send: Action, drop: Action] {
+export function deadLetterActions({
+  namespace,
+  name,
+}: DeadLetterObject['metadata']): readonly [send: Action, drop: Action] {
   const path = dataPath('deadletters', namespace, name);
   return [
     {
@@ -38,7 +43,9 @@ export function bulkDeadLetterActions(
 ): readonly [send: Action, drop: Action] {
   const count = letters.length.toLocaleString('en');
   const runnerFor = (which: 0 | 1) =>
-    createBulkRunner(letters.map(({ metadata }) => ({ name: metadata.name, run: deadLetterActions(metadata)[which].run })));
+    createBulkRunner(
+      letters.map(({ metadata }) => ({ name: metadata.name, run: deadLetterActions(metadata)[which].run })),
+    );
   return [
     {
       label: `Send all ${count} again`,

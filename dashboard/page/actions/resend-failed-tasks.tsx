@@ -29,7 +29,8 @@ export function ResendFailedTasks({ namespace, task, taskId, error }: ResendFail
   if (known === undefined) return problem === undefined ? null : <p className="faint">{problem.message}</p>;
   const value = known.filter(({ message }) => error === undefined || matchesErrorPattern(message, error));
   const [first] = value;
-  if (first === undefined) return <p className="faint">{sentKey === key ? 'It was sent again.' : noDeadLetterMessage}</p>;
+  if (first === undefined)
+    return <p className="faint">{sentKey === key ? 'It was sent again.' : noDeadLetterMessage}</p>;
   const [send] =
     value.length === 1
       ? deadLetterActions(first.metadata)

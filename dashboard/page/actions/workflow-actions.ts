@@ -58,7 +58,11 @@ export function workflowRowActions({ uid, namespace, name, state }: WorkflowRow)
     state === 'Suspended' ? 'resume' : 'suspend',
     retryableStates.has(state) ? ['retry' as const] : [],
   ] as const;
-  const verbs = hasEnded(state) ? [...ended, 'resubmit' as const] : uncancellableStates.has(state) ? [] : [live, 'cancel' as const];
+  const verbs = hasEnded(state)
+    ? [...ended, 'resubmit' as const]
+    : uncancellableStates.has(state)
+      ? []
+      : [live, 'cancel' as const];
   return verbs.map((verb) => ({
     label: labels[verb],
     isDangerous: verb === 'cancel',

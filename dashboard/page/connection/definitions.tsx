@@ -37,7 +37,10 @@ export function DefinitionsProvider({ children }: { readonly children: ReactNode
   const definitions = useMemo(() => {
     if (value === undefined) return undefined;
     const [schedules, templates] = value;
-    const unread = [...describeReadErrors('Schedules', schedules.unread), ...describeReadErrors('Templates', templates.unread)];
+    const unread = [
+      ...describeReadErrors('Schedules', schedules.unread),
+      ...describeReadErrors('Templates', templates.unread),
+    ];
     return { schedules: schedules.items, templates: templates.items, unread };
   }, [value]);
   return <DefinitionsContext value={definitions}>{children}</DefinitionsContext>;

@@ -25,7 +25,9 @@ export function EventList({ namespace, name }: EventListProps) {
           <span className="faint">
             <RelativeTime time={timeOfEvent(event)} />
           </span>
-          <strong className={event.type === 'Warning' ? 'tone-held' : undefined}>{toSentenceCase(event.reason ?? '')}</strong>
+          <strong className={event.type === 'Warning' ? 'tone-held' : undefined}>
+            {toSentenceCase(event.reason ?? '')}
+          </strong>
           <span>
             {event.message}
             {countOfEvent(event) > 1 ? <span className="faint"> ({countOfEvent(event)} times)</span> : null}

@@ -2,7 +2,12 @@
 // failed tasks, each with its reason, and lets the user resend or drop them.
 import { useContext } from 'react';
 import { ActionButtons } from '../actions/action-buttons.tsx';
-import { bulkDeadLetterActions, deadLetterActions, readDeadLetters, type DeadLetterObject } from '../actions/dead-letter-actions.ts';
+import {
+  bulkDeadLetterActions,
+  deadLetterActions,
+  readDeadLetters,
+  type DeadLetterObject,
+} from '../actions/dead-letter-actions.ts';
 import type { Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-route.ts';
 import { useObservable } from '../connection/observable.ts';
@@ -59,7 +64,13 @@ export function DeadLettersPage({ place }: { readonly place: Route }) {
   );
 }
 
-function DeadLetterList({ letters, reload }: { readonly letters: readonly DeadLetterObject[]; readonly reload: () => void }) {
+function DeadLetterList({
+  letters,
+  reload,
+}: {
+  readonly letters: readonly DeadLetterObject[];
+  readonly reload: () => void;
+}) {
   if (letters.length === 0)
     return (
       <Notice title="No dead letters">
@@ -102,8 +113,8 @@ function DeadLetterCard({ letter, done }: { readonly letter: DeadLetterObject; r
         <strong>{reason}</strong>: {message}
       </p>
       <p className="faint">
-        queue {queue} in {namespace} · died {count === 1 ? 'once' : `${count} times`} · <RelativeTime time={lastTime} /> ·{' '}
-        {taskId}
+        queue {queue} in {namespace} · died {count === 1 ? 'once' : `${count} times`} · <RelativeTime time={lastTime} />{' '}
+        · {taskId}
       </p>
       <Arguments {...letter} />
     </article>

@@ -57,9 +57,13 @@ export function FindTaskPage({ place }: { readonly place: Route }) {
 
 function FoundTask({ id, version }: { readonly id: string; readonly version: number }) {
   const { namespaces } = useContext(SessionContext);
-  const { value, problem, isLoading, reload } = useRemote(`task ${id}`, (signal) => findResult(id, namespaces, signal), {
-    version,
-  });
+  const { value, problem, isLoading, reload } = useRemote(
+    `task ${id}`,
+    (signal) => findResult(id, namespaces, signal),
+    {
+      version,
+    },
+  );
   if (isLoading) return <Loading what="the task" />;
   if (value === undefined)
     return problem === undefined ? null : (
@@ -119,7 +123,9 @@ async function findResult(id: string, namespaces: readonly string[], signal: Abo
   }));
   const found = responses.find((response) => response.status === 'fulfilled');
   if (found !== undefined) return found.value;
-  const problems = responses.flatMap((response) => (response.status === 'rejected' ? [asProblem(response.reason)] : []));
+  const problems = responses.flatMap((response) =>
+    response.status === 'rejected' ? [asProblem(response.reason)] : [],
+  );
   throw (
     problems.find(({ kind }) => kind !== 'Missing') ??
     new Problem('Missing', 'No result store has this id. The task has not begun, or its result has expired.')

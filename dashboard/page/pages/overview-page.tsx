@@ -75,7 +75,9 @@ function AttentionList({ troubles, definitions }: AttentionListProps) {
             <AttentionEntry key={key} {...trouble} />
           ))}
         </ul>
-        {troubles.length > MAX_ATTENTION_ITEMS ? <p className="faint">{(troubles.length - MAX_ATTENTION_ITEMS).toLocaleString('en')} more</p> : null}
+        {troubles.length > MAX_ATTENTION_ITEMS ? (
+          <p className="faint">{(troubles.length - MAX_ATTENTION_ITEMS).toLocaleString('en')} more</p>
+        ) : null}
         {readErrors}
       </>
     );

@@ -33,7 +33,11 @@ const columnsWith = (queues: readonly QueueRow[], pools: readonly PoolRow[]): re
   { key: 'waiting', title: 'Waiting', cell: (row) => <strong>{formatCount(waitingInQueue(row))}</strong> },
   { key: 'oldest', title: 'Oldest', cell: ({ oldestSince }) => <RelativeTime time={oldestSince} /> },
   { key: 'flight', title: 'At work', cell: ({ inFlight }) => formatCount(inFlight) },
-  { key: 'rates', title: 'In / out', cell: (row) => `${formatRate(row.inPerSecond)} / ${formatRate(row.outPerSecond)}` },
+  {
+    key: 'rates',
+    title: 'In / out',
+    cell: (row) => `${formatRate(row.inPerSecond)} / ${formatRate(row.outPerSecond)}`,
+  },
   { key: 'workers', title: 'Workers', cell: ({ workers }) => formatCount(workers) },
   { key: 'dead', title: 'Dead', cell: ({ dead }) => formatCount(dead) },
   { key: 'why', title: '', cell: (row) => queueHealth(row, { queues, pools }).why?.sentence },

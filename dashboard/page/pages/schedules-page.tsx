@@ -75,7 +75,9 @@ function remarksWithLink(schedule: CronWorkflow): ReactNode {
 /** Describes what prevents a run from starting, which scheduled times were skipped, and the progress of a backfill. */
 function remarksOf({ status = {} }: CronWorkflow): string {
   const { state, conditions = [], skips = [], backfill } = status;
-  const skipped = skips.map(({ reason, count }) => `${count.toLocaleString('en')} ${toSentenceCase(reason).toLowerCase()}`);
+  const skipped = skips.map(
+    ({ reason, count }) => `${count.toLocaleString('en')} ${toSentenceCase(reason).toLowerCase()}`,
+  );
   return [
     ...(state === 'Scheduled' || state === 'Suspended' ? [] : conditions.map(({ message }) => message)),
     ...(skipped.length === 0 ? [] : [`Skipped: ${skipped.join(', ')}`]),

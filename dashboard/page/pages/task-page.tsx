@@ -95,7 +95,9 @@ function AttemptFacts({ attempt }: { readonly attempt: TaskAttempt }) {
         figures={[
           ['Waited', <WaitingTime {...attempt} />],
           ['Ran', <RunningTime {...attempt} />],
-          ...times.flatMap(([title, time]) => (time === undefined ? [] : [[title, <RelativeTime time={time} />] as const])),
+          ...times.flatMap(([title, time]) =>
+            time === undefined ? [] : [[title, <RelativeTime time={time} />] as const],
+          ),
           ['Attempt', retries + 1],
         ]}
       />

@@ -19,7 +19,11 @@ const choices = timeRangeChoices('10m', '1h', '24h', '168h');
 export function TaskStatisticsPage({ place }: { readonly place: RouteOf<'taskName'> }) {
   const { namespace, task } = place.parameters;
   const { since = '24h' } = place.query;
-  const list = useTaskList('tasksummaries', { namespace, selector: fieldSelectorOf({ task, since }), everyMs: REFRESH_MS });
+  const list = useTaskList('tasksummaries', {
+    namespace,
+    selector: fieldSelectorOf({ task, since }),
+    everyMs: REFRESH_MS,
+  });
   return (
     <section className="page page-task" aria-labelledby="title">
       <div className="title-row">
@@ -55,7 +59,8 @@ function SinceRelease({ sinceRelease }: Pick<TaskSummary, 'sinceRelease'>) {
   return (
     <p className={runTimeChangeOf({ sinceRelease }) === 'slower' ? 'why why-held' : 'why'}>
       Since the release <RelativeTime time={time} /> it runs <ReleaseChange sinceRelease={sinceRelease} />: on average{' '}
-      {formatSeconds(afterSeconds)} in <code>{after}</code>, and {formatSeconds(beforeSeconds)} in <code>{before}</code>.
+      {formatSeconds(afterSeconds)} in <code>{after}</code>, and {formatSeconds(beforeSeconds)} in <code>{before}</code>
+      .
     </p>
   );
 }

@@ -14,7 +14,13 @@ import { SearchField } from '../parts/search-field.tsx';
 import { StateLabel } from '../parts/state-icon.tsx';
 import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { filterWorkflows, runCategories, runCategoryLabels, workflowFilterOf, type RunCategory } from '../rows/workflow-filter.ts';
+import {
+  filterWorkflows,
+  runCategories,
+  runCategoryLabels,
+  workflowFilterOf,
+  type RunCategory,
+} from '../rows/workflow-filter.ts';
 import { displayStateOf } from '../text/state-styles.ts';
 import { MAX_CANVAS_RUNS, useRunRows, type RunRows } from '../workflow/canvas-runs.ts';
 import { useLiveRows } from '../workflow/read-progress.ts';

@@ -100,14 +100,15 @@ function rankOf({ kind, state }: AttentionItem): number {
   return runCategoryOf({ state }) === 'failed' ? 2 : 1;
 }
 
-const linkBuilders: Readonly<Record<ResourceKind, readonly [string, (at: { namespace: string; name: string }) => string]>> =
-  {
-    WorkerPool: ['Pool', (at) => pageHref('pool', at)],
-    TaskQueue: ['Queue', (at) => pageHref('queue', at)],
-    WorkflowTemplate: ['Template', (at) => pageHref('template', at)],
-    CronWorkflow: ['Schedule', () => pageHref('schedules', {})],
-    Workflow: ['Workflow', (at) => pageHref('workflow', at)],
-  };
+const linkBuilders: Readonly<
+  Record<ResourceKind, readonly [string, (at: { namespace: string; name: string }) => string]>
+> = {
+  WorkerPool: ['Pool', (at) => pageHref('pool', at)],
+  TaskQueue: ['Queue', (at) => pageHref('queue', at)],
+  WorkflowTemplate: ['Template', (at) => pageHref('template', at)],
+  CronWorkflow: ['Schedule', () => pageHref('schedules', {})],
+  Workflow: ['Workflow', (at) => pageHref('workflow', at)],
+};
 
 function objectLinkOf({ kind, name }: Subject, namespace: string): ObjectLink {
   const [kindLabel, hrefOf] = linkBuilders[kind];

@@ -10,7 +10,9 @@ export function namespacesWithCanvasRuns(
   queues: readonly QueueRow[] | undefined,
 ): readonly string[] {
   if (queues === undefined) return [];
-  const eligible = new Set(queues.filter(({ hasCanvasRuns }) => hasCanvasRuns === true).map(({ namespace }) => namespace));
+  const eligible = new Set(
+    queues.filter(({ hasCanvasRuns }) => hasCanvasRuns === true).map(({ namespace }) => namespace),
+  );
   return namespaces.filter((namespace) => eligible.has(namespace));
 }
 
@@ -23,7 +25,9 @@ const reservedCharacters = /[,=!()\\]+/;
  */
 export function canvasRunSelectors(searchText: string): readonly string[] {
   const includedTerms = searchText.split(/\s+/).filter((word) => !word.startsWith('-'));
-  const texts = includedTerms.flatMap((word) => word.split(reservedCharacters)).flatMap((piece) => (piece === '' ? [] : [`text=${piece}`]));
+  const texts = includedTerms
+    .flatMap((word) => word.split(reservedCharacters))
+    .flatMap((piece) => (piece === '' ? [] : [`text=${piece}`]));
   return canvasRunListSelectors.map((selector) => [selector, ...texts].join());
 }
 

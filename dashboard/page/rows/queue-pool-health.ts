@@ -51,7 +51,9 @@ function rowsIn<Row extends { readonly namespace: string }>(
 /** The same rows yield the same array, so that `core/why` indexes it only once. */
 const observedLists = new WeakMap<readonly object[], readonly unknown[]>();
 
-function observedOf<Observed>(rows: readonly { readonly seen: Observed }[] | undefined): readonly Observed[] | undefined {
+function observedOf<Observed>(
+  rows: readonly { readonly seen: Observed }[] | undefined,
+): readonly Observed[] | undefined {
   if (rows === undefined) return undefined;
   const list = observedLists.get(rows) ?? rows.map(({ seen }) => seen);
   observedLists.set(rows, list);
@@ -82,7 +84,10 @@ export function poolHealth(row: PoolRow, { queues, pools }: ClusterLists): Healt
   if (combineSeriousTroubles(poolTroubles(row.seen, context)) !== undefined)
     return { state: poolStates[why.cause ?? ''] ?? 'InTrouble', why: sanitiseWhy(why) };
   const isCausedByQueue = why.cause !== undefined && why.cause !== 'PodsStarting';
-  return { state: healthyPoolState(row, why), why: isCausedByQueue || why.others !== undefined ? sanitiseWhy(why) : undefined };
+  return {
+    state: healthyPoolState(row, why),
+    why: isCausedByQueue || why.others !== undefined ? sanitiseWhy(why) : undefined,
+  };
 }
 
 function healthyPoolState({ seen, desired }: PoolRow, why: Why): string {

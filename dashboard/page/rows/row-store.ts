@@ -4,7 +4,12 @@ import type { Change, Rows, Topic } from '../../messages.ts';
 
 export type LiveLists = { readonly [Name in Topic]: readonly Rows[Name][] | undefined };
 
-export const unloadedLists: LiveLists = { workflows: undefined, queues: undefined, pools: undefined, workers: undefined };
+export const unloadedLists: LiveLists = {
+  workflows: undefined,
+  queues: undefined,
+  pools: undefined,
+  workers: undefined,
+};
 
 /**
  * Stores rows by UID, and exposes them as sorted arrays. Only the arrays of changed topics are rebuilt, so the others

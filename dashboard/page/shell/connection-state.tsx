@@ -14,7 +14,13 @@ export function ConnectionState() {
   const isStale = heardAtMs !== undefined && now - heardAtMs > STALE_AFTER_MS;
   const lastUpdate = heardAtMs === undefined ? '' : `Last heard ${formatTimeAgo(now - heardAtMs)}`;
   const text =
-    phase === 'Live' ? (isStale ? lastUpdate : 'Live') : phase === 'Connecting' ? 'Connecting…' : lastUpdate || 'Not connected';
+    phase === 'Live'
+      ? isStale
+        ? lastUpdate
+        : 'Live'
+      : phase === 'Connecting'
+        ? 'Connecting…'
+        : lastUpdate || 'Not connected';
   return <span className={`connection connection-${phase === 'Live' && !isStale ? 'live' : 'off'}`}>{text}</span>;
 }
 

@@ -11,7 +11,13 @@ interface AttemptListItem extends Pick<TaskAttemptFields, 'taskId' | 'error' | '
 }
 
 /** Shows the time, state, error and pod of each attempt, with a link to its page. */
-export function AttemptList({ namespace, lines }: { readonly namespace: string; readonly lines: readonly AttemptListItem[] }) {
+export function AttemptList({
+  namespace,
+  lines,
+}: {
+  readonly namespace: string;
+  readonly lines: readonly AttemptListItem[];
+}) {
   return (
     <ol className="lines">
       {lines.map(({ attempt, taskId, state, error, pod, startTime, endTime }) => (

@@ -17,7 +17,11 @@ export function RunningTime({
   startTime,
   runSeconds,
 }: Pick<TaskAttemptFields, 'state' | 'startTime' | 'runSeconds'>) {
-  return state === 'Running' ? <ElapsedTime from={startTime} to={undefined} /> : <span>{formatSeconds(runSeconds)}</span>;
+  return state === 'Running' ? (
+    <ElapsedTime from={startTime} to={undefined} />
+  ) : (
+    <span>{formatSeconds(runSeconds)}</span>
+  );
 }
 
 /** How long an attempt waited before it started. An estimate is marked with `~`. */
@@ -38,7 +42,13 @@ export function formatAttemptRate(perMinute: number): string {
 }
 
 /** The median and the 95th percentile. Waiting times are marked with `~`, because most of them are estimates. */
-export function Percentiles({ of, isWait = false }: { readonly of: TaskStatistics['runSeconds']; readonly isWait?: boolean }) {
+export function Percentiles({
+  of,
+  isWait = false,
+}: {
+  readonly of: TaskStatistics['runSeconds'];
+  readonly isWait?: boolean;
+}) {
   if (of === undefined) return <span>–</span>;
   return (
     <span className="spread">

@@ -42,7 +42,10 @@ function RevokeButton({ attempt }: { readonly attempt: TaskAttempt }) {
   );
 }
 
-function whyArgumentsUnavailable(task: RunningTaskFields | undefined, problem: Problem | undefined): string | undefined {
+function whyArgumentsUnavailable(
+  task: RunningTaskFields | undefined,
+  problem: Problem | undefined,
+): string | undefined {
   if (task !== undefined)
     return task.args === undefined ? 'They are not known: its message cannot be read.' : undefined;
   if (problem === undefined) return 'Reading its arguments…';

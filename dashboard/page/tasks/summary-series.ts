@@ -36,7 +36,11 @@ export function dataPointsOf(
 }
 
 /** A count for every step since the task was first seen. A step without attempts counts as 0. */
-export function countPointsOf(summary: Summary, span: ChartRange, countOf: (step: TaskStatistics) => number): readonly DataPoint[] {
+export function countPointsOf(
+  summary: Summary,
+  span: ChartRange,
+  countOf: (step: TaskStatistics) => number,
+): readonly DataPoint[] {
   const counts = new Map(dataPointsOf(summary, countOf).map(({ atMs, value }) => [atMs, value]));
   const firstMs = firstSeenMsOf(summary);
   const { fromMs, toMs, stepMs } = span;

@@ -47,7 +47,9 @@ type Summary = Pick<
 const [MIN_RATIO, MIN_SECONDS] = [1.2, 0.02];
 
 /** How the running time of a task changed with its newest release. Undefined if two releases cannot be compared. */
-export function runTimeChangeOf({ sinceRelease }: Pick<Summary, 'sinceRelease'>): 'slower' | 'faster' | 'same' | undefined {
+export function runTimeChangeOf({
+  sinceRelease,
+}: Pick<Summary, 'sinceRelease'>): 'slower' | 'faster' | 'same' | undefined {
   if (sinceRelease === undefined) return undefined;
   const { beforeSeconds, afterSeconds } = sinceRelease;
   if (Math.abs(afterSeconds - beforeSeconds) < MIN_SECONDS) return 'same';

@@ -140,9 +140,12 @@ function OverviewCard({ title, href, list: { value, problem }, count, none, line
           ))}
         </ul>
       )}
-      {isKnown && lines.length > MAX_CARD_ENTRIES ? <a href={href}>{formatCount(lines.length - MAX_CARD_ENTRIES)} more</a> : null}
+      {isKnown && lines.length > MAX_CARD_ENTRIES ? (
+        <a href={href}>{formatCount(lines.length - MAX_CARD_ENTRIES)} more</a>
+      ) : null}
     </section>
   );
 }
 
-const accessDeniedMessage = 'Your account may not see this. Errors need the role edit; the role view sees how many tasks failed.';
+const accessDeniedMessage =
+  'Your account may not see this. Errors need the role edit; the role view sees how many tasks failed.';

@@ -19,5 +19,7 @@ export function timeRangeChoices(...offered: readonly TimeRangeKey[]): readonly 
 export function describeTimeRange(since: string): string {
   if (since === 'all' || since === '') return 'as far as the record reaches';
   if (since === '1h') return 'in the last hour';
-  return Object.hasOwn(timeRangeLabels, since) ? `in the last ${timeRangeLabels[since as TimeRangeKey]}` : `since ${since}`;
+  return Object.hasOwn(timeRangeLabels, since)
+    ? `in the last ${timeRangeLabels[since as TimeRangeKey]}`
+    : `since ${since}`;
 }

@@ -15,5 +15,8 @@ export function useInteractionPause() {
     clearTimeout(timer.current);
     timer.current = setTimeout(() => setHeld(false), PAUSE_MS);
   };
-  return { isHeld, handlers: { onPointerMove: onInteraction, onScrollCapture: onInteraction, onKeyDown: onInteraction } };
+  return {
+    isHeld,
+    handlers: { onPointerMove: onInteraction, onScrollCapture: onInteraction, onKeyDown: onInteraction },
+  };
 }

@@ -38,7 +38,13 @@ export function useWorkerActivity(namespaces: readonly string[]) {
 }
 
 /** Shows a worker's longest-running task, and how many others it is running. */
-export function RunningTasksCell({ worker, work: { recorded, steps } }: { readonly worker: WorkerRow; readonly work: WorkerActivity }) {
+export function RunningTasksCell({
+  worker,
+  work: { recorded, steps },
+}: {
+  readonly worker: WorkerRow;
+  readonly work: WorkerActivity;
+}) {
   const { namespace, name, why } = worker;
   const [first, ...others] = recorded?.running ?? [];
   if (first === undefined) {

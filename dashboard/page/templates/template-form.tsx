@@ -114,6 +114,7 @@ function Control({ parameter, control }: { readonly parameter: Parameter; readon
       </select>
     );
   // Use a textarea for a multi-line default, because an input would drop its line breaks.
-  const isLong = type === 'array' || type === 'object' || (typeof defaultValue === 'string' && defaultValue.includes('\n'));
+  const isLong =
+    type === 'array' || type === 'object' || (typeof defaultValue === 'string' && defaultValue.includes('\n'));
   return isLong ? <textarea rows={3} spellCheck={false} {...control} /> : <input autoComplete="off" {...control} />;
 }

@@ -25,7 +25,14 @@ export function TemplatePage({ place }: { readonly place: RouteOf<'template'> })
   const sentence = validationErrorOf(value);
   const command = `kubectl edit awft ${name} -n ${namespace}`;
   const why = sentence === undefined ? undefined : { sentence, command };
-  const head = { list: 'Templates', listHref: pageHref('templates', {}), namespace, name, state: templateStateOf(value), why };
+  const head = {
+    list: 'Templates',
+    listHref: pageHref('templates', {}),
+    namespace,
+    name,
+    state: templateStateOf(value),
+    why,
+  };
   return (
     <section className="page" aria-labelledby="title">
       <ObjectHeader {...head}>{null}</ObjectHeader>

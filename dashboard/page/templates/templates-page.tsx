@@ -66,7 +66,12 @@ function Templates({
 }
 
 async function readTemplates(namespace: string, signal: AbortSignal): Promise<readonly WorkflowTemplate[]> {
-  return (await readPage<WorkflowTemplate>(`${listPath('workflowtemplates', namespace)}?limit=${MAX_TEMPLATES_PER_NAMESPACE}`, signal)).items;
+  return (
+    await readPage<WorkflowTemplate>(
+      `${listPath('workflowtemplates', namespace)}?limit=${MAX_TEMPLATES_PER_NAMESPACE}`,
+      signal,
+    )
+  ).items;
 }
 
 function TemplateCard({ template }: { readonly template: WorkflowTemplate }) {

@@ -25,7 +25,10 @@ export function deadLettersCommand(
     .join('; ');
 }
 
-function selectionArguments(selected: readonly DeadLetterSummary[], all: readonly DeadLetterSummary[] | undefined): string {
+function selectionArguments(
+  selected: readonly DeadLetterSummary[],
+  all: readonly DeadLetterSummary[] | undefined,
+): string {
   const shared = filterFields.flatMap((key) => {
     const [value = '', ...others] = new Set(selected.map((letter) => letter[key]));
     return others.length === 0 ? [[key, value] as const] : [];

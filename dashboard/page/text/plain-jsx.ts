@@ -5,7 +5,6 @@ import type { ElementType, Key, ReactElement } from 'react';
 import * as runtime from 'react/jsx-runtime';
 import { plainText } from '#core/base/plain-text.ts';
 
-
 export const { Fragment } = runtime;
 
 type Props = Readonly<Record<string, unknown>>;

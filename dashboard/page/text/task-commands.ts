@@ -2,7 +2,6 @@
 // shell-quoted, because a Celery client can choose any text as an id.
 import { shellQuote } from '#core/why/suggested-commands.ts';
 
-
 export function resultCommand(namespace: string, taskId: string): string {
   return `kubectl get taskresult ${shellQuote(taskId)} -n ${namespace} -o yaml`;
 }

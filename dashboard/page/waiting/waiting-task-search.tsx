@@ -55,7 +55,11 @@ function SearchResults({ selector }: { readonly selector: string }) {
       <DataWarnings warnings={value?.warnings ?? []} />
       <ul>
         {value?.items.slice(0, MAX_MATCHES).map((task, at) => (
-          <Match key={`${task.metadata.uid} ${at}`} task={task} dropped={(count) => searchAgain(describeDropResult(count))} />
+          <Match
+            key={`${task.metadata.uid} ${at}`}
+            task={task}
+            dropped={(count) => searchAgain(describeDropResult(count))}
+          />
         ))}
       </ul>
     </section>

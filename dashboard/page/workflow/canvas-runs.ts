@@ -92,7 +92,8 @@ export async function readRun(
 ): Promise<Workflow> {
   const readWorkflow = (): Promise<Workflow> =>
     readLosslessJson<Workflow>(arpeggioPath('workflows', namespace, name), signal);
-  const readCanvasRun = (): Promise<Workflow> => readLosslessJson<Workflow>(dataPath('canvasruns', namespace, name), signal);
+  const readCanvasRun = (): Promise<Workflow> =>
+    readLosslessJson<Workflow>(dataPath('canvasruns', namespace, name), signal);
   if (!mayBeCanvasRun) return readWorkflow();
   try {
     return await readCanvasRun();

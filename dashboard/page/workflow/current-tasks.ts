@@ -14,9 +14,13 @@ const MAX_TASKS_PER_NAMESPACE = 500;
 /** The running tasks, keyed by `namespace/pod`. Namespaces whose tasks the user may not see are omitted. */
 export function useCurrentTasks(namespaces: readonly string[]): ReadonlyMap<string, readonly CurrentTask[]> {
   const key = namespaces.length === 0 ? undefined : namespaces.join(' ');
-  const { value } = useRemote(key, (signal) => readAcrossNamespaces(namespaces, (name) => readRunningTasks(name, signal)), {
-    everyMs: REFRESH_MS,
-  });
+  const { value } = useRemote(
+    key,
+    (signal) => readAcrossNamespaces(namespaces, (name) => readRunningTasks(name, signal)),
+    {
+      everyMs: REFRESH_MS,
+    },
+  );
   return useMemo(() => {
     const tasks = new Map<string, CurrentTask[]>();
     for (const [podKey, task] of value ?? []) tasks.set(podKey, [...(tasks.get(podKey) ?? []), task]);
@@ -24,7 +28,10 @@ export function useCurrentTasks(namespaces: readonly string[]): ReadonlyMap<stri
   }, [value]);
 }
 
-async function readRunningTasks(namespace: string, signal: AbortSignal): Promise<readonly (readonly [string, CurrentTask])[]> {
+async function readRunningTasks(
+  namespace: string,
+  signal: AbortSignal,
+): Promise<readonly (readonly [string, CurrentTask])[]> {
   const query = new URLSearchParams({ fieldSelector: 'state=Running', limit: String(MAX_TASKS_PER_NAMESPACE) });
   const path = `${dataPath('workflowtasks', namespace)}?${query.toString()}`;
   const { items } = await readJson<{ items: readonly CurrentTask[] }>(path, signal);

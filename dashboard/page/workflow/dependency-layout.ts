@@ -43,7 +43,8 @@ export function layOutColumns(members: readonly GraphElement[]): readonly (reado
     const after = (parent: number): number => (columnOf.get(parent) ?? 0) + 1;
     const column = Math.max(0, ...memberParents.map(after));
     columnOf.set(member, column);
-    for (const parent of memberParents) for (let lane = after(parent); lane < column; lane += 1) addCell(parent, lane, [parent]);
+    for (const parent of memberParents)
+      for (let lane = after(parent); lane < column; lane += 1) addCell(parent, lane, [parent]);
     addCell(member, column, memberParents);
   }
   return reduceCrossings(columns.map((cells) => [...cells.values()]));
@@ -52,9 +53,12 @@ export function layOutColumns(members: readonly GraphElement[]): readonly (reado
 /** Sorts each column by the average row of its incoming edges, to reduce crossings. */
 function reduceCrossings(columns: readonly (readonly LayoutCell[])[]): readonly (readonly LayoutCell[])[] {
   const rows = new Map<string, number>();
-  const meanParentRow = ({ from }: LayoutCell): number => from.reduce((sum, key) => sum + (rows.get(key) ?? 0) / from.length, 0);
+  const meanParentRow = ({ from }: LayoutCell): number =>
+    from.reduce((sum, key) => sum + (rows.get(key) ?? 0) / from.length, 0);
   return columns.map((cells) => {
-    const sorted = cells.toSorted((one, other) => meanParentRow(one) - meanParentRow(other) || one.member - other.member);
+    const sorted = cells.toSorted(
+      (one, other) => meanParentRow(one) - meanParentRow(other) || one.member - other.member,
+    );
     sorted.forEach(({ key }, row) => rows.set(key, row));
     return sorted;
   });

@@ -50,7 +50,9 @@ export function elementStatusesOf(root: GraphElement, status: WorkflowStatus): R
   const rows = new Map<string, StepStatus>((status.steps ?? []).map((row) => [row.path, row]));
   const handlerState = handlerStates(status);
   const tallies = new Map<string, Tally>();
-  const abortedPaths = new Set(status.failures?.filter(({ type }) => type === 'TooManyFailures').map(({ path }) => path));
+  const abortedPaths = new Set(
+    status.failures?.filter(({ type }) => type === 'TooManyFailures').map(({ path }) => path),
+  );
   const rootTally = tally(root, { rows, abortedPaths }, tallies);
   const rest = {
     unlisted: rootTally.unlisted,
@@ -66,7 +68,8 @@ export function elementStatusesOf(root: GraphElement, status: WorkflowStatus): R
       const elementStatus = elementStatusOf(element, context, parentState);
       statuses.set(element.path, elementStatus);
       const header = headerPathOf(element);
-      if (tallies.has(header)) statuses.set(header, elementStatusOf({ path: header, kind: 'group' }, context, parentState));
+      if (tallies.has(header))
+        statuses.set(header, elementStatusOf({ path: header, kind: 'group' }, context, parentState));
       for (const child of element.children) visit(child, elementStatus.state);
     }
   };
@@ -130,7 +133,9 @@ function elementStatusOf(
   const listed = row === undefined ? {} : { row };
   // Among the elements that run for each item of a map, only a nested map has a state of its own.
   if (elementTally === undefined)
-    return row === undefined ? { state: stateInsideMap(parentState) } : { state: row.state, counts: leafTally(row), row };
+    return row === undefined
+      ? { state: stateInsideMap(parentState) }
+      : { state: row.state, counts: leafTally(row), row };
   const counts = elementTally.unlisted === 0 ? elementTally : withUnlistedTasks(elementTally, rest);
   return { state: row?.state ?? stateOf(counts), ...(kind === 'task' ? {} : { counts }), ...listed };
 }
@@ -148,7 +153,8 @@ function withUnlistedTasks(elementTally: Tally, rest: StatusContext['rest']): Ta
   const fraction = elementTally.unlisted / rest.unlisted;
   const add = (key: 'done' | 'failed' | 'running'): number => elementTally[key] + Math.floor(rest[key] * fraction);
   // Failed tasks are listed first, so unlisted failures are assumed to be tolerated if all listed ones are.
-  const allowed = elementTally.allowed > 0 && elementTally.allowed === elementTally.failed ? add('failed') : elementTally.allowed;
+  const allowed =
+    elementTally.allowed > 0 && elementTally.allowed === elementTally.failed ? add('failed') : elementTally.allowed;
   // Status does not count the unlisted tasks that were cancelled.
   return { ...elementTally, done: add('done'), failed: add('failed'), running: add('running'), allowed, cancelled: 0 };
 }

@@ -106,7 +106,10 @@ type GroupProps = GraphProps & { readonly members: readonly GraphElement[] };
 function Group({ members, ...props }: GroupProps) {
   // Keyed on the first member, because `members` is a new array on every render while the elements of a run never
   // change.
-  const columns = useMemo(() => (members.length > MEMBERS_PAGE_SIZE ? undefined : layOutColumns(members)), [members[0]]);
+  const columns = useMemo(
+    () => (members.length > MEMBERS_PAGE_SIZE ? undefined : layOutColumns(members)),
+    [members[0]],
+  );
   if (columns === undefined) return <ParallelGroup {...props} members={members} />;
   return (
     <div className="box box-graph">
@@ -159,7 +162,9 @@ function ParallelGroup({ members, ...props }: GroupProps) {
           ))}
         </ul>
       )}
-      {hiddenCount > 0 ? <ShowMoreButton left={hiddenCount} show={() => setVisibleCount(visibleCount + MEMBERS_PAGE_SIZE)} /> : null}
+      {hiddenCount > 0 ? (
+        <ShowMoreButton left={hiddenCount} show={() => setVisibleCount(visibleCount + MEMBERS_PAGE_SIZE)} />
+      ) : null}
     </div>
   );
 }
@@ -210,7 +215,9 @@ interface BoxHeaderProps {
 }
 
 function BoxHeader({ standing = { state: 'Waiting' }, title, element, children }: BoxHeaderProps) {
-  const captions = [describeElementLimits(element), describeCacheWait(standing) ?? ''].filter((caption) => caption !== '');
+  const captions = [describeElementLimits(element), describeCacheWait(standing) ?? ''].filter(
+    (caption) => caption !== '',
+  );
   return (
     <>
       <div className="box-head">

@@ -124,7 +124,11 @@ function NoLog({ problem, keptProblem, words, asked, kept, pod }: Omit<LogsProps
   );
 }
 
-async function readLogs(logRequest: LogRequest, podOrCandidates: string | readonly string[], signal: AbortSignal): Promise<LoadedLogs> {
+async function readLogs(
+  logRequest: LogRequest,
+  podOrCandidates: string | readonly string[],
+  signal: AbortSignal,
+): Promise<LoadedLogs> {
   const [inPods, kept] = await Promise.all([
     readPods(logRequest, podOrCandidates, signal),
     readStoredTaskLogs(logRequest.namespace, logRequest.taskId, signal).catch(asProblem),

@@ -61,7 +61,8 @@ export async function searchLogs(
 /** Explains why a search found nothing. */
 export function describeEmptySearch(searchedCount: number, pods: number): string {
   const lead = 'No log was found. No pod is recorded for this task, and';
-  if (searchedCount === 0) return `${lead} the page sees none that could have run it. The log of a pod goes with the pod.`;
+  if (searchedCount === 0)
+    return `${lead} the page sees none that could have run it. The log of a pod goes with the pod.`;
   const part = searchedCount < pods ? `${searchedCount} of ` : '';
   const all = pods === 1 ? 'the one pod' : `the ${pods.toLocaleString('en')} pods`;
   return `${lead} its id is not in the last lines of ${part}${all} that could have run it.`;

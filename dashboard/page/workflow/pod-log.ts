@@ -5,7 +5,10 @@
  * Returns the pod's current log, or the previous container's log if only that mentions the task, as when the task
  * killed its worker. `read` rejects if the requested log does not exist.
  */
-export async function readLogContainingTask(read: (isPrevious: boolean) => Promise<string>, taskId: string): Promise<string> {
+export async function readLogContainingTask(
+  read: (isPrevious: boolean) => Promise<string>,
+  taskId: string,
+): Promise<string> {
   const log = await read(false);
   if (log.includes(taskId)) return log;
   const before = await read(true).catch(() => '');

@@ -43,10 +43,14 @@ export async function readRunWithProgress(workflow: Workflow, signal: AbortSigna
 
 /** Returns the rows, with live counts for the first few large runs that are in progress. */
 export function useLiveRows(rows: readonly WorkflowRow[]): readonly WorkflowRow[] {
-  const large = rows.filter(({ state, total }) => isInProgress(state) && total > MAX_TASKS_WITHOUT_POLLING).slice(0, MAX_LIVE_ROWS);
+  const large = rows
+    .filter(({ state, total }) => isInProgress(state) && total > MAX_TASKS_WITHOUT_POLLING)
+    .slice(0, MAX_LIVE_ROWS);
   const runKeys = large.map(({ namespace, name }) => `${namespace}/${name}`);
   const read = async (signal: AbortSignal) => {
-    const results = await mapSettled(runKeys, (runKey) => readProgress(...(runKey.split('/') as [string, string]), signal));
+    const results = await mapSettled(runKeys, (runKey) =>
+      readProgress(...(runKey.split('/') as [string, string]), signal),
+    );
     return new Map(results.map((each, at) => [large[at]?.uid, each.status === 'fulfilled' ? each.value : undefined]));
   };
   const { value } = useRemote(runKeys.length === 0 ? undefined : 'progress', read, { everyMs: REFRESH_MS });

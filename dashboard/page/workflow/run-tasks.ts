@@ -43,7 +43,7 @@ export function useStepTask(step: Omit<RunTaskQuery, 'limit'> | undefined, isFin
 }
 
 async function readTasks(taskQuery: RunTaskQuery, signal: AbortSignal): Promise<TaskPages> {
-  const { namespace, workflow, state, path, isFailedFirst = false, limit: most } = taskQuery;
+  const { namespace, workflow, state, path, isFailedFirst = false, limit } = taskQuery;
   const fields = [
     ...(state === undefined ? [] : [`state=${state}`]),
     ...(path === undefined ? [] : [`path=${path}`]),
@@ -51,7 +51,7 @@ async function readTasks(taskQuery: RunTaskQuery, signal: AbortSignal): Promise<
   ];
   const tasks: RunTask[] = [];
   let next: string | undefined = '';
-  while (next !== undefined && tasks.length < most) {
+  while (next !== undefined && tasks.length < limit) {
     const query = new URLSearchParams({ labelSelector: `workflow=${workflow}`, limit: String(PAGE_SIZE) });
     if (fields.length > 0) query.set('fieldSelector', fields.join(','));
     if (next !== '') query.set('continue', next);

@@ -1,7 +1,13 @@
 // Loads and renders the task logs that Arpeggio has stored, which outlive their pods, and the link to an external log
 // store. The log panel uses both.
 import { stepSelector } from '#core/logs/id-ranges.ts';
-import { logLink, logUrlTemplateFor, poolOfAttempt, type LoggingPool, type LogLinkContext } from '#core/logs/log-link.ts';
+import {
+  logLink,
+  logUrlTemplateFor,
+  poolOfAttempt,
+  type LoggingPool,
+  type LogLinkContext,
+} from '#core/logs/log-link.ts';
 import { storedLogHeading } from '#core/logs/log-captions.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { Fragment } from 'react';

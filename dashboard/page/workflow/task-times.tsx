@@ -5,13 +5,15 @@ import type { Detail } from '../parts/detail-list.tsx';
 import { formatTimeSpan } from '../text/format-time.ts';
 import { taskDurationsOf, type TaskDurations, type TimedTask } from './task-durations.ts';
 
-const unknownStartMessage = 'The record of attempts no longer has the start of this task, or its worker belongs to no pool.';
+const unknownStartMessage =
+  'The record of attempts no longer has the start of this task, or its worker belongs to no pool.';
 
 /** The waiting time or running time of a task, for a table cell. */
 export function DurationCell({ task, part }: { readonly task: TimedTask; readonly part: 'waitedMs' | 'ranMs' }) {
   const durations = taskDurationsOf(task, useNow());
   if (durations === undefined) return null;
-  if (durations.waitedMs === undefined) return <span title={`${describeDurations(durations)}. ${unknownStartMessage}`}>unknown</span>;
+  if (durations.waitedMs === undefined)
+    return <span title={`${describeDurations(durations)}. ${unknownStartMessage}`}>unknown</span>;
   const ms = durations[part];
   return ms === undefined ? null : <span>{formatTimeSpan(ms)}</span>;
 }

@@ -27,7 +27,7 @@ export function TasksView({ place, isOver }: TasksViewProps) {
   const { state, path } = place.query;
   const [limit, setLimit] = useState(INITIAL_LIMIT);
   const shouldPoll = !isOver && limit === INITIAL_LIMIT;
-  const taskQuery = { namespace, workflow, state, path, isFailedFirst: true, most: limit };
+  const taskQuery = { namespace, workflow, state, path, isFailedFirst: true, limit };
   const { value, problem, reload } = useRunTasks(taskQuery, shouldPoll ? REFRESH_MS : undefined);
   const command = `kubectl get workflowtasks -l workflow=${workflow} -n ${namespace}`;
   return (

@@ -24,7 +24,9 @@ export function timelineOf(tasks: readonly RunTask[], nowMs: number): Timeline {
   const spans = tasks.flatMap((task) => {
     const from = parseTimestamp(task.dueAt);
     const durations = taskDurationsOf(task, nowMs);
-    return from === undefined || durations === undefined ? [] : [{ task, from, to: from + lengthOf(durations), own: durations }];
+    return from === undefined || durations === undefined
+      ? []
+      : [{ task, from, to: from + lengthOf(durations), own: durations }];
   });
   const begin = spans.reduce((min, { from }) => Math.min(min, from), Infinity);
   const end = spans.reduce((max, { to }) => Math.max(max, to), -Infinity);

@@ -22,7 +22,7 @@ const axisTicks = [0, 0.25, 0.5, 0.75, 1];
 
 export function TimelineView({ place, isOver }: TimelineViewProps) {
   const { namespace, name: workflow } = place.parameters;
-  const taskQuery = { namespace, workflow, most: MAX_TASKS };
+  const taskQuery = { namespace, workflow, limit: MAX_TASKS };
   const { value, problem, reload } = useRunTasks(taskQuery, isOver ? undefined : REFRESH_MS);
   const now = useNow();
   const timeline = useMemo(() => timelineOf(value?.tasks ?? [], now), [value, now]);

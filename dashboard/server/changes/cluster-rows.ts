@@ -2,7 +2,12 @@
 // and stores each as a row of JSON that all connected browsers share.
 import type { Change as ObjectChange } from '#io/kube/object-store.ts';
 import type { Topic } from '../../messages.ts';
-import { type ClusterOptions, createTopicReflector, type RowReflector, type CachedRow } from '../rows/topic-reflectors.ts';
+import {
+  type ClusterOptions,
+  createTopicReflector,
+  type RowReflector,
+  type CachedRow,
+} from '../rows/topic-reflectors.ts';
 
 /** A change to one row. `text` is the row as JSON, and is absent if the row was removed. */
 export interface RowChange {

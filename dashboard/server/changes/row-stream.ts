@@ -79,7 +79,11 @@ export class RowStream {
     if (this.#hasChanges) return;
     const cancelTimer = new AbortController();
     const woken = new Promise<void>((resolve) => (this.#wake = resolve));
-    const due = abortableSleep(timers, Math.max(0, this.#nextAuthCheckAtMs - timers.nowMs()), AbortSignal.any([signal, cancelTimer.signal]));
+    const due = abortableSleep(
+      timers,
+      Math.max(0, this.#nextAuthCheckAtMs - timers.nowMs()),
+      AbortSignal.any([signal, cancelTimer.signal]),
+    );
     await Promise.race([woken, due.catch(() => undefined)]);
     cancelTimer.abort();
   }

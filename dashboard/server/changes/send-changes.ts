@@ -30,7 +30,9 @@ export async function sendChanges(
   const requested = query.get('namespace') ?? '';
   const namespace = requested === '' ? undefined : requested;
   if (namespace !== undefined) {
-    const decisions = await Promise.all(topics.map((topic) => parts.rights.has(caller, listPermissionOf(topic), namespace)));
+    const decisions = await Promise.all(
+      topics.map((topic) => parts.rights.has(caller, listPermissionOf(topic), namespace)),
+    );
     if (!decisions.includes(true)) {
       throw new ApiFailure('Forbidden', `User "${caller.user}" may list none of these in the namespace "${namespace}"`);
     }

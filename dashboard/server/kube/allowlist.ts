@@ -32,8 +32,16 @@ const podLogPath = pathPattern(`/api/v1/namespaces/${segment}/pods/${segment}/lo
 const logParameters = ['container', 'follow', 'previous', 'sinceSeconds', 'sinceTime', 'tailLines', 'timestamps'];
 
 const rules: readonly Rule[] = [
-  { methods: ['GET'], path: pathPattern(`${arpeggioResources}(?:/${segment}(?:/scale)?)?`), parameters: listParameters },
-  { methods: ['GET'], path: pathPattern(`${dataApiResources}(?:/${segment}(?:/[a-z]+)?)?`), parameters: listParameters },
+  {
+    methods: ['GET'],
+    path: pathPattern(`${arpeggioResources}(?:/${segment}(?:/scale)?)?`),
+    parameters: listParameters,
+  },
+  {
+    methods: ['GET'],
+    path: pathPattern(`${dataApiResources}(?:/${segment}(?:/[a-z]+)?)?`),
+    parameters: listParameters,
+  },
   {
     methods: ['GET'],
     path: pathPattern(`/(?:api/v1|apis/events\\.k8s\\.io/v1)${inNamespace}/events`),
@@ -51,8 +59,16 @@ const rules: readonly Rule[] = [
     path: pathPattern(`/apis/${apiVersion}/namespaces/${segment}/cronworkflows/${segment}`),
     parameters: writeParameters,
   },
-  { methods: ['POST'], path: pathPattern(`/apis/${apiVersion}/namespaces/${segment}/workflows`), parameters: writeParameters },
-  { methods: ['PATCH', 'DELETE'], path: pathPattern(`${dataApiResources}(?:/${segment})?`), parameters: [...listParameters, ...writeParameters] },
+  {
+    methods: ['POST'],
+    path: pathPattern(`/apis/${apiVersion}/namespaces/${segment}/workflows`),
+    parameters: writeParameters,
+  },
+  {
+    methods: ['PATCH', 'DELETE'],
+    path: pathPattern(`${dataApiResources}(?:/${segment})?`),
+    parameters: [...listParameters, ...writeParameters],
+  },
 ];
 
 /**

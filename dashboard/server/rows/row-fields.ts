@@ -43,7 +43,10 @@ export function isConditionTrue(conditions: readonly Condition[] | undefined, ty
 }
 
 /** The message of the first condition that is `False`. `types` restricts which conditions count. */
-export function falseConditionMessage(conditions: readonly Condition[] | undefined, types?: readonly string[]): string | undefined {
+export function falseConditionMessage(
+  conditions: readonly Condition[] | undefined,
+  types?: readonly string[],
+): string | undefined {
   const isIncluded = ({ type }: Condition): boolean => types?.includes(type) ?? true;
   return conditions?.find((each) => isIncluded(each) && each.status === 'False')?.message;
 }

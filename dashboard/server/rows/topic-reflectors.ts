@@ -55,7 +55,10 @@ export interface ClusterOptions {
  * Creates the reflector for one topic. It caches only the row of each object, so 10,000 Workflows need only a few
  * megabytes.
  */
-export function createTopicReflector(topic: Topic, { client, watchNamespaces: namespaces, log }: ClusterOptions): RowReflector {
+export function createTopicReflector(
+  topic: Topic,
+  { client, watchNamespaces: namespaces, log }: ClusterOptions,
+): RowReflector {
   const { resource, labelSelector, rowOf } = topicSources[topic];
   return new Reflector<CachedRow>({
     ...{ client, namespaces, log },

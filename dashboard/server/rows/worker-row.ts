@@ -57,7 +57,11 @@ function containerOf({ status }: WorkerPod): Container {
 }
 
 function whyOf({ status }: WorkerPod, container: Container): string | undefined {
-  return falseConditionMessage(status?.conditions, ['PodScheduled']) ?? describeContainerProblem(container) ?? formatReason(status ?? {});
+  return (
+    falseConditionMessage(status?.conditions, ['PodScheduled']) ??
+    describeContainerProblem(container) ??
+    formatReason(status ?? {})
+  );
 }
 
 function describeContainerProblem({ state, lastState }: Container): string | undefined {

@@ -75,7 +75,11 @@ function authorizationOf({
 }
 
 /** Runs a handler under the limit on open requests for each user, because streams can stay open for a long time. */
-async function withStreamPermit({ caller }: AuthenticatedUser, { streamLimiter: places }: ServerContext, handle: () => Promise<void>): Promise<void> {
+async function withStreamPermit(
+  { caller }: AuthenticatedUser,
+  { streamLimiter: places }: ServerContext,
+  handle: () => Promise<void>,
+): Promise<void> {
   const release = places.acquire(caller.user);
   try {
     await handle();

@@ -40,11 +40,15 @@ export async function sessionOf(caller: Caller, sources: SessionSources): Promis
     const { namespaces } = await rights.scopeOf(caller, permission, among);
     return among.filter((name) => namespaces.has(name));
   };
-  const visible = new Set((await Promise.all(topics.map((topic) => allowed(listPermissionOf(topic), candidates)))).flat());
+  const visible = new Set(
+    (await Promise.all(topics.map((topic) => allowed(listPermissionOf(topic), candidates)))).flat(),
+  );
   // Actions are offered only in namespaces that the user can see.
   const namespaces = candidates.filter((name) => visible.has(name));
   const mayChange = await Promise.all(
-    Object.entries(changePermissions).map(async ([kind, permission]) => [kind, await allowed(permission, namespaces)] as const),
+    Object.entries(changePermissions).map(
+      async ([kind, permission]) => [kind, await allowed(permission, namespaces)] as const,
+    ),
   );
   return {
     user: caller.user,

@@ -40,7 +40,9 @@ export class ParkedContents implements ParkedMessages {
   }
 
   async count(): Promise<ParkedCount | undefined> {
-    const found = (await withBrokerErrors(countParked.run(this.#client, [], this.#location))) as [number, number, number] | null;
+    const found = (await withBrokerErrors(countParked.run(this.#client, [], this.#location))) as
+      | [number, number, number]
+      | null;
     return found === null ? undefined : { parked: found[0], merged: found[1], isFull: found[2] === 1 };
   }
 
@@ -48,7 +50,9 @@ export class ParkedContents implements ParkedMessages {
     const [keys, calls] = [new Map<string, KeyCount>(), new Map<string, KeyPage[2][number]>()];
     let [cursors, isWhole]: [readonly string[], boolean] = [[], false];
     for (let made = 0; made < maxCalls && !isWhole; made += 1) {
-      const page = (await withBrokerErrors(countKeys.run(this.#client, [], [...this.#location, ...cursors]))) as KeyPage;
+      const page = (await withBrokerErrors(
+        countKeys.run(this.#client, [], [...this.#location, ...cursors]),
+      )) as KeyPage;
       for (const [key, waiting, running] of page[1]) keys.set(key, { key, waiting, running, merged: 0 });
       for (const each of page[2]) calls.set(each[0], each);
       [cursors, isWhole] = [page[0], page[0].every((cursor) => cursor === '-')];

@@ -4,12 +4,16 @@ import type { Redis } from 'ioredis';
 import { queueKeySuffixes } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, MESSAGE_BATCH_SIZE } from '../broker-keys.ts';
-import { endUniqueLua, linesByIdLua, pollSurvivorLua, revokeUniqueLua, tendLinesLua } from '../lua-scripts.ts';
+import { endUniqueLua, parkedByIdLua, pollSurvivorLua, revokeUniqueLua, maintainKeyQueuesLua } from '../lua-scripts.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
 import type { KeyQueuesReading, RunningPrimaries, PrimaryEnd, PrimaryPoll } from './key-queues.ts';
 
-const [tend, byId, endUnique] = [redisScript(tendLinesLua), redisScript(linesByIdLua), redisScript(endUniqueLua)];
+const [tend, byId, endUnique] = [
+  redisScript(maintainKeyQueuesLua),
+  redisScript(parkedByIdLua),
+  redisScript(endUniqueLua),
+];
 const [poll, revoke] = [redisScript(pollSurvivorLua), redisScript(revokeUniqueLua)];
 
 export interface RedisKeyQueuesOptions {

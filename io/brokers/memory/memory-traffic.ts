@@ -39,7 +39,11 @@ export class MemoryTraffic {
     return new Map(
       [...this.#rules].map(([queue, each]) => [
         queue,
-        { text: storedRulesText(each) ?? '', nextInMs: nextInMs(queue), ...defined({ keptFailures: each.keptFailures }) },
+        {
+          text: storedRulesText(each) ?? '',
+          nextInMs: nextInMs(queue),
+          ...defined({ keptFailures: each.keptFailures }),
+        },
       ]),
     );
   }

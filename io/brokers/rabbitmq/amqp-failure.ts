@@ -18,7 +18,8 @@ const failureRules: readonly FailureRule<AmqpAddress>[] = [
   {
     pattern: /Login was refused/,
     reason: 'AuthenticationFailed',
-    formatMessage: (address) => `${describeServer(address)} refuses the user name or the password: correct them in the connection Secret`,
+    formatMessage: (address) =>
+      `${describeServer(address)} refuses the user name or the password: correct them in the connection Secret`,
   },
   {
     // Instead of opening the virtual host, the server closes the connection without a reason.
@@ -59,7 +60,8 @@ const failureRules: readonly FailureRule<AmqpAddress>[] = [
   {
     pattern: /Frame size|Invalid frame|Unknown frame type|Server frameMax|during handshake/,
     reason: 'UnsupportedServer',
-    formatMessage: (address) => `${describeServer(address)} does not speak AMQP 0-9-1: is another program listening there?`,
+    formatMessage: (address) =>
+      `${describeServer(address)} does not speak AMQP 0-9-1: is another program listening there?`,
   },
   {
     pattern: /ECONNRESET|EPIPE|closed abruptly|Unexpected close/,

@@ -111,7 +111,8 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     (await publisher.publish([message]))[0] ?? 'Unknown';
   const singleActive = new SingleActiveQueues((queue) => refusesGet({ connection: working, resend, queue }));
   const singleActiveQueues = singleActive.names;
-  const updateSingleActive = (declaration: QueueDeclaration): void => void singleActive.update(declaration, processTimers.nowMs());
+  const updateSingleActive = (declaration: QueueDeclaration): void =>
+    void singleActive.update(declaration, processTimers.nowMs());
   const tapOptions = { connection: working, resend, singleActiveQueues };
 
   return {

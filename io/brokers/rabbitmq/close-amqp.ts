@@ -17,7 +17,11 @@ export async function closeAmqp(open: Closable): Promise<boolean> {
   // `close` rejects if it was already closed.
   const closed = open.close().catch(() => undefined);
   const timeout = abortableSleep(processTimers, CLOSE_TIMEOUT_MS, end.signal);
-  const isClosed = await Promise.race([closeEvent.then(() => true), closed.then(() => true), timeout.then(() => false)]);
+  const isClosed = await Promise.race([
+    closeEvent.then(() => true),
+    closed.then(() => true),
+    timeout.then(() => false),
+  ]);
   end.abort();
   return isClosed;
 }

@@ -28,7 +28,9 @@ export function createHealthCheck(
     // Concurrent checks share the probe that is in progress.
     pending ??= probe().finally(() => (pending = undefined));
     const end = new AbortController();
-    const timeout = abortableSleep(processTimers, PROBE_TIMEOUT_MS, end.signal).then(() => Promise.reject(new Error('timeout')));
+    const timeout = abortableSleep(processTimers, PROBE_TIMEOUT_MS, end.signal).then(() =>
+      Promise.reject(new Error('timeout')),
+    );
     try {
       await Promise.race([pending, timeout]);
     } catch (error) {

@@ -49,7 +49,11 @@ export async function readQueueSettings(
     // RabbitMQ 3 returns the settings of a policy only with the statistics, which cost more. So they are fetched once
     // for each policy.
     const policies = JSON.stringify([row['policy'], row['operator_policy']]);
-    if (typeof row['policy'] === 'string' && row['effective_policy_definition'] === undefined && !rowsByPolicy.has(policies))
+    if (
+      typeof row['policy'] === 'string' &&
+      row['effective_policy_definition'] === undefined &&
+      !rowsByPolicy.has(policies)
+    )
       rowsByPolicy.set(policies, (await read(options, `${all}/${encodeURIComponent(name)}`)) as Row);
     found.set(name, settingsOf({ ...row, ...pick(rowsByPolicy.get(policies) ?? {}, 'effective_policy_definition') }));
   }
@@ -96,7 +100,9 @@ function send({ address, broker, ca, guard = {} }: ManagementOptions, path: stri
     ...(address.isGuarded ? { lookup: guardedLookup(guard) } : {}),
   };
   return new Promise((resolve, reject) => {
-    const request = tls ? requestHttps({ ...settings, ...trustedCaOptions(ca) }, resolve) : requestHttp(settings, resolve);
+    const request = tls
+      ? requestHttps({ ...settings, ...trustedCaOptions(ca) }, resolve)
+      : requestHttp(settings, resolve);
     request.once('error', reject);
     request.end();
   });

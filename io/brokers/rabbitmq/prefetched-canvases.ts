@@ -46,7 +46,9 @@ export class PrefetchedCanvases {
   async oldest(maxMessages: number): Promise<readonly AmqpDelivery[]> {
     await this.#dropStale();
     await this.#take(maxMessages - this.#held.size);
-    return [...this.#held.keys()].sort((one, other) => (other.priority ?? 0) - (one.priority ?? 0)).slice(0, maxMessages);
+    return [...this.#held.keys()]
+      .sort((one, other) => (other.priority ?? 0) - (one.priority ?? 0))
+      .slice(0, maxMessages);
   }
 
   async search({ fromStart, fetchesMore }: CanvasSearchOptions): Promise<PrefetchedPage> {

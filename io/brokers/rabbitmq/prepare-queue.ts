@@ -38,7 +38,10 @@ export function hasSingleActiveConsumer(declaration: Pick<QueueDeclaration, 'arg
 const inequivalent = /inequivalent arg '([^']*)' for queue .*: received (.*) but current is (.*?)"?$/s;
 
 /** Declares the queue as a Celery program would. RabbitMQ names the first argument that differs. */
-export async function compareQueue(connection: ReconnectingConnection, declaration: QueueDeclaration): Promise<string | undefined> {
+export async function compareQueue(
+  connection: ReconnectingConnection,
+  declaration: QueueDeclaration,
+): Promise<string | undefined> {
   const channel = new ReopeningChannel(connection);
   try {
     await declare(channel, declaration);

@@ -23,7 +23,9 @@ export function factsOf(settings: QueueSettings): QueueFacts {
 }
 
 function lossOf(settings: QueueSettings): QueueLoss | undefined {
-  const loss = lossySettings.find(({ setting }) => find(settings, setting) !== undefined && !isHarmless(settings, setting));
+  const loss = lossySettings.find(
+    ({ setting }) => find(settings, setting) !== undefined && !isHarmless(settings, setting),
+  );
   if (loss === undefined) return undefined;
   const { value, policy } = find(settings, loss.setting) ?? { value: 0 };
   const where = policy === undefined ? `the queue's argument x-${loss.setting}` : `${loss.setting} of ${policy}`;
@@ -78,7 +80,8 @@ const lossySettings: readonly LossySetting[] = [
     setting: 'delivery-limit',
     reason: 'LowDeliveryLimit',
     says: (value) => `drops messages that come back more than ${String(value)} times from lost workers or connections`,
-    wayOut: (_settings, policy) => (policy === undefined ? recreateQueueAdvice : `raise it there to ${safeDeliveryLimit} or more`),
+    wayOut: (_settings, policy) =>
+      policy === undefined ? recreateQueueAdvice : `raise it there to ${safeDeliveryLimit} or more`,
   },
 ];
 

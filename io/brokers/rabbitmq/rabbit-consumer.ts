@@ -83,7 +83,12 @@ class ConsumerOnRabbit implements RabbitConsumer {
   #isWokenByMessage = false;
   #cancelAckCheck: () => void = () => undefined;
 
-  constructor(options: RabbitConsumerOptions, returned: RedisConsumer, taken: ClaimedMessages, publisher: RabbitWorkerPublisher) {
+  constructor(
+    options: RabbitConsumerOptions,
+    returned: RedisConsumer,
+    taken: ClaimedMessages,
+    publisher: RabbitWorkerPublisher,
+  ) {
     this.incarnation = returned.incarnation;
     this.#redisConsumer = returned;
     this.#claimed = taken;
@@ -182,7 +187,8 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   async awaitWork(signal: AbortSignal): Promise<void> {
-    if (this.#redisConsumer.isResting || this.#redisConsumer.isFreeingSlots) return this.#redisConsumer.awaitWork(signal);
+    if (this.#redisConsumer.isResting || this.#redisConsumer.isFreeingSlots)
+      return this.#redisConsumer.awaitWork(signal);
     const end = new AbortController();
     const either = AbortSignal.any([signal, end.signal]);
     const shut = [...this.#redisConsumer.left].filter(([, { count }]) => count === 0).map(([queue]) => queue);
@@ -266,10 +272,12 @@ class ConsumerOnRabbit implements RabbitConsumer {
       if (awaited.length > 0) return awaited;
     }
     const left = [...this.#redisConsumer.left].map(([queue, { count }]) => [queue, count] as const);
-    const deliveries = await this.#feed.take(freeSlots, new Map(left), this.#redisConsumer.weights).catch((error: unknown) => {
-      this.#locks.onConsumeFailure(error);
-      throw error;
-    });
+    const deliveries = await this.#feed
+      .take(freeSlots, new Map(left), this.#redisConsumer.weights)
+      .catch((error: unknown) => {
+        this.#locks.onConsumeFailure(error);
+        throw error;
+      });
     this.#unconfirmed = deliveries.map((delivery) => this.#tagged(delivery));
     return this.#confirm();
   }

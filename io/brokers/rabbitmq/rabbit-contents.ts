@@ -52,6 +52,10 @@ export function contentsOnRabbit(
       },
     },
     // The leading operator publishes the messages in this list to RabbitMQ (`Republisher`).
-    dead: deadLettersIn(client, keys.deadLetters(queue), () => ({ list: keys.toRepublish, bell: undefined, routingKey: queue })),
+    dead: deadLettersIn(client, keys.deadLetters(queue), () => ({
+      list: keys.toRepublish,
+      bell: undefined,
+      routingKey: queue,
+    })),
   };
 }

@@ -136,7 +136,8 @@ export class RabbitInspector implements WorkerInspector {
       const unresponsive = this.#workers.names().filter((name) => {
         return !tickets.every((ticket) => this.#replies.get(ticket)?.some(({ nodename }) => nodename === name));
       });
-      if (passedMs >= REPLY_TIMEOUT_MS || (unresponsive.length === 0 && passedMs >= MIN_REPLY_WAIT_MS)) return unresponsive;
+      if (passedMs >= REPLY_TIMEOUT_MS || (unresponsive.length === 0 && passedMs >= MIN_REPLY_WAIT_MS))
+        return unresponsive;
       await abortableSleep(processTimers, POLL_INTERVAL_MS, new AbortController().signal);
     }
   }

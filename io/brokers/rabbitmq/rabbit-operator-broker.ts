@@ -181,7 +181,15 @@ async function readDepths(ports: DepthsPorts, request: DepthsRequest): Promise<B
   const sums = [...counts].map(([queue, { waiting }]) => [queue, waiting + (read.waiting.get(queue) ?? 0)] as const);
   const listeners = new Map([...counts].map((each) => [each[0], each[1].listeners]));
   const keyQueueDepths = { lines: parking.keyQueueDepthsOf(read, counts), linedQueues };
-  return { ...read, ...keyQueueDepths, waiting: new Map(sums), lists: new Map(), unread: new Set(returned), full, listeners };
+  return {
+    ...read,
+    ...keyQueueDepths,
+    waiting: new Map(sums),
+    lists: new Map(),
+    unread: new Set(returned),
+    full,
+    listeners,
+  };
 }
 
 function outgoing(entry: OutboxEntry): readonly OutgoingMessage[] {

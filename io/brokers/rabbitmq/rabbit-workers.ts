@@ -32,7 +32,7 @@ export interface RabbitWorkersOptions {
 }
 
 /** Remote control and events for the workers on one RabbitMQ. */
-export interface RabbitWorkers extends Pick<Broker, 'ask'>, Pick<OperatorBroker, 'hearShutdowns'> {
+export interface RabbitWorkers extends Pick<Broker, 'ask'>, Pick<OperatorBroker, 'subscribeToShutdowns'> {
   readonly questions: WorkerInspector;
   /** Like `queryWorkers`, but without the grace period for workers that may still be reconnecting. */
   queryConnectedWorkers(ids: ReadonlySet<string>): Promise<TaskHolders>;

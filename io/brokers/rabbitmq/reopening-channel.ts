@@ -75,7 +75,9 @@ export class ReopeningChannel {
       } catch {
         // The connection reports why it is broken, and `setup` may report what it could not do.
       }
-      await abortableSleep(processTimers, backoffMs(BACKOFF, failures, processTimers.chance()), end).catch(() => undefined);
+      await abortableSleep(processTimers, backoffMs(BACKOFF, failures, processTimers.chance()), end).catch(
+        () => undefined,
+      );
     }
   }
 }

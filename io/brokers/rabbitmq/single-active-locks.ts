@@ -173,7 +173,8 @@ export class SingleActiveLocks {
   /** Reads the queue arguments that the operator has stored for each TaskQueue. */
   async #readArguments(queues: readonly string[]): Promise<void> {
     const { client, transport } = this.#options;
-    const texts = queues.length === 0 ? [] : await withBrokerErrors(client.hmget(this.#keys.queueDeclarations, ...queues));
+    const texts =
+      queues.length === 0 ? [] : await withBrokerErrors(client.hmget(this.#keys.queueDeclarations, ...queues));
     for (const [at, queue] of queues.entries())
       transport.updateSingleActive({ ...(JSON.parse(texts[at] ?? '{}') as Omit<QueueWish, 'queue'>), queue });
   }
@@ -181,7 +182,8 @@ export class SingleActiveLocks {
   async #setLock(queue: string, isWanted: boolean): Promise<void> {
     const { client, incarnation } = this.#options;
     const args = [incarnation, this.#keys.lease(''), Number(isWanted)];
-    if ((await withBrokerErrors(setLock.run(client, [this.#keys.activeWorker(queue)], args))) === 1) this.#heldLocks.add(queue);
+    if ((await withBrokerErrors(setLock.run(client, [this.#keys.activeWorker(queue)], args))) === 1)
+      this.#heldLocks.add(queue);
     else this.#heldLocks.delete(queue);
   }
 

@@ -81,7 +81,9 @@ export class CeleryInFlightCounter {
   }
 
   /** Reads the messages that are new, and evicts those that are no longer in flight. */
-  async #refreshCache(unackedSets: readonly { readonly book: UnackedSet; readonly tags: readonly string[] }[]): Promise<void> {
+  async #refreshCache(
+    unackedSets: readonly { readonly book: UnackedSet; readonly tags: readonly string[] }[],
+  ): Promise<void> {
     const known = new Map<string, HeldMessage>();
     const fresh: (readonly [book: UnackedSet, tag: string])[] = [];
     for (const { book, tags } of unackedSets) {

@@ -6,7 +6,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { DeadLetterRetention } from '../queue-contents.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 import { entryScript, takeEntry } from './list-contents.ts';
-import { ringLua } from '../lua-scripts.ts';
+import { wakeWorkerLua } from '../lua-scripts.ts';
 
 /**
  * Pushes the message of a dead letter to a queue. It keeps its id and all that its sender wrote. Its counts of deaths
@@ -47,7 +47,7 @@ const sendAgainScript = entryScript(
     redis.call('LPUSH', KEYS[2], body .. rest)
     if KEYS[3] then ring(KEYS[3]) end
 `,
-  ringLua,
+  wakeWorkerLua,
 );
 
 export interface DeadLetterLocation {
@@ -99,7 +99,11 @@ return before - redis.call('LLEN', KEYS[1])
 `);
 
 /** Deletes the old dead letters of a queue, and resolves to their number. Throws `BrokerUnavailable`. */
-export async function pruneDeadLetters(client: Redis, list: string, { most, sinceMs }: DeadLetterRetention): Promise<number> {
+export async function pruneDeadLetters(
+  client: Redis,
+  list: string,
+  { most, sinceMs }: DeadLetterRetention,
+): Promise<number> {
   const since = sinceMs === undefined ? '' : new Date(sinceMs).toISOString();
   let dropped = 0;
   for (;;) {

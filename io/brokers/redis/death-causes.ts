@@ -28,7 +28,8 @@ export class DeathCauses {
   async began(incarnation: string, atMs: number): Promise<void> {
     const { key, n } = this.#locationOf(incarnation);
     await withBrokerErrors(writeBounded(this.#client, [['HSET', key, n, atMs]]));
-    if (n > KEPT_STARTS) await withBrokerErrors(this.#client.hdel(key, `${n - KEPT_STARTS}`, causeField(n - KEPT_STARTS)));
+    if (n > KEPT_STARTS)
+      await withBrokerErrors(this.#client.hdel(key, `${n - KEPT_STARTS}`, causeField(n - KEPT_STARTS)));
   }
 
   async recordEnds(podUid: string, ends: readonly ContainerEnd[]): Promise<void> {

@@ -39,7 +39,10 @@ export class LargeUnackedSets {
       known.set(name, isFresh ? before : { tags: await this.#read(name), count, atMs: nowMs });
     }
     this.#cache = known;
-    return unackedSets.map((unackedSet) => ({ ...unackedSet, tags: known.get(unackedSet.name)?.tags ?? unackedSet.tags }));
+    return unackedSets.map((unackedSet) => ({
+      ...unackedSet,
+      tags: known.get(unackedSet.name)?.tags ?? unackedSet.tags,
+    }));
   }
 
   async #read(name: string): Promise<readonly string[]> {

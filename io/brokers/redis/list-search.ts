@@ -35,8 +35,16 @@ export class ListSearch {
    * `BrokerUnavailable`.
    */
   async next(fetchesMore: boolean): Promise<readonly MarkedMessage[] | undefined> {
-    const args = [this.#readCount, this.#marks.at(-1) ?? '', fetchesMore ? this.#pageSize : 0, PAGE_BYTES, limits.fetchedBytes];
-    const reply = (await withBrokerErrors(searchList.run(this.#client, [this.#list], args))) as readonly string[] | null;
+    const args = [
+      this.#readCount,
+      this.#marks.at(-1) ?? '',
+      fetchesMore ? this.#pageSize : 0,
+      PAGE_BYTES,
+      limits.fetchedBytes,
+    ];
+    const reply = (await withBrokerErrors(searchList.run(this.#client, [this.#list], args))) as
+      | readonly string[]
+      | null;
     if (reply === null) return undefined;
     const found = Array.from({ length: reply.length / 2 }, (_, at) => ({
       text: reply[2 * at] ?? '',

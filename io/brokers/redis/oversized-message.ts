@@ -24,7 +24,8 @@ const remove = redisScript(`${checkOldest} if id == ARGV[2] then redis.call('RPO
 
 /** Returns the oldest message of a list, if it is too large to read. Throws `BrokerUnavailable`. */
 export async function findOversized(client: Redis, list: string): Promise<OversizedMessage | undefined> {
-  const [id, start] = ((await withBrokerErrors(find.run(client, [list], [limits.messageBytes]))) ?? []) as readonly string[];
+  const [id, start] = ((await withBrokerErrors(find.run(client, [list], [limits.messageBytes]))) ??
+    []) as readonly string[];
   return id === undefined ? undefined : { id, start: (start ?? '').replaceAll('\uFFFD', '?') };
 }
 

@@ -42,7 +42,9 @@ async function* heldTexts(
   maxPerRecord: number,
 ): AsyncGenerator<readonly string[]> {
   const keys = new BrokerKeys(prefix);
-  const setNames = (await withBrokerErrors(client.hkeys(keys.unackedSets))).filter((name) => parseUnackedSet(name)?.podUid === podUid);
+  const setNames = (await withBrokerErrors(client.hkeys(keys.unackedSets))).filter(
+    (name) => parseUnackedSet(name)?.podUid === podUid,
+  );
   for (const unacked of [keys.unacked, ...setNames.map((name) => keys.unackedSet(name).unacked)]) {
     const tags = await withBrokerErrors(client.hkeys(unacked));
     const podTags = unacked === keys.unacked ? tags.filter((tag) => parseTag(tag)?.podUid === podUid) : tags;

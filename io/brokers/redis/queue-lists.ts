@@ -75,14 +75,16 @@ export class QueueLists {
    */
   listForCelery(queue: string, priority: number): string {
     const [separator, ...others] = this.#learnedSeparators.get(queue) ?? [];
-    if (this.#configured !== undefined || separator === undefined || others.length > 0) return this.listFor(queue, priority);
+    if (this.#configured !== undefined || separator === undefined || others.length > 0)
+      return this.listFor(queue, priority);
     // An application that reads all ten steps also reads kombu's default steps.
     return this.#keys.list(queueKey(queue, priority, { ...defaultPriorityLists, separator }));
   }
 
   /** Whether the queue's Celery workers read this list. True as well if nothing is known about them. */
   isReadByCelery(queue: string, list: string): boolean {
-    if (this.#configured !== undefined) return queueKeys(queue, this.#configured).some((name) => this.#keys.list(name) === list);
+    if (this.#configured !== undefined)
+      return queueKeys(queue, this.#configured).some((name) => this.#keys.list(name) === list);
     const [separator, ...others] = this.#learnedSeparators.get(queue) ?? [];
     if (separator === undefined || others.length > 0) return true;
     return possibleQueueKeys(queue, [separator]).some((name) => this.#keys.list(name) === list);
@@ -122,7 +124,8 @@ export class QueueLists {
   async learn(queues: readonly string[]): Promise<void> {
     const nowMs = performance.now();
     const due = queues.filter((queue) => {
-      const intervalMs = (this.#learnedSeparators.get(queue)?.size ?? 0) === 0 ? UNBOUND_REFRESH_MS : BINDINGS_REFRESH_MS;
+      const intervalMs =
+        (this.#learnedSeparators.get(queue)?.size ?? 0) === 0 ? UNBOUND_REFRESH_MS : BINDINGS_REFRESH_MS;
       return nowMs - (this.#learnedAtMs.get(queue) ?? -Infinity) >= intervalMs;
     });
     for (const queue of due) this.#learnedAtMs.set(queue, nowMs);

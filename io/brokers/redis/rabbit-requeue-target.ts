@@ -20,7 +20,9 @@ export function requeueMovesOnRabbit({ keys, lists }: RequeuePorts): (lost: Lost
     const { entry, loss } = lost;
     const original = messageInEntry(entry);
     const text = (loss === undefined ? undefined : markLost(original, loss)) ?? original;
-    return tag.endsWith(ACKNOWLEDGED_SUFFIX) ? [keys.toRepublish, '', text] : [keys.lost(tag), '', arpeggioHeaders(text)];
+    return tag.endsWith(ACKNOWLEDGED_SUFFIX)
+      ? [keys.toRepublish, '', text]
+      : [keys.lost(tag), '', arpeggioHeaders(text)];
   };
 }
 

@@ -33,5 +33,7 @@ export async function readOldest(
   list: string,
   { passed = 0, most = BATCH_SIZE } = {},
 ): Promise<readonly string[]> {
-  return (await withBrokerErrors(readLast.run(client, [list], [passed, most, limits.fetchedBytes]))) as readonly string[];
+  return (await withBrokerErrors(
+    readLast.run(client, [list], [passed, most, limits.fetchedBytes]),
+  )) as readonly string[];
 }

@@ -240,7 +240,8 @@ export class RedisBroker implements Broker {
   }
 
   async #findInUnackedSets(ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
-    for (const { name } of await this.#unackedSets.list()) await this.#findInFlight(this.#keys.unackedSet(name).unacked, ids, found);
+    for (const { name } of await this.#unackedSets.list())
+      await this.#findInFlight(this.#keys.unackedSet(name).unacked, ids, found);
   }
 
   async #findInFlight(unacked: string, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {

@@ -82,7 +82,9 @@ export class RedisCanvases implements CanvasBroker {
     if (oversized !== undefined) {
       const remove = (): Promise<void> => removeOversized(this.#client, list, oversized);
       const { start: text, id: oversizedId } = oversized;
-      return [{ text, oversizedId, remove, deadLetter: (why) => this.#deadLetter(queue, { list, text }, why).then(remove) }];
+      return [
+        { text, oversizedId, remove, deadLetter: (why) => this.#deadLetter(queue, { list, text }, why).then(remove) },
+      ];
     }
     const texts = await readOldest(this.#client, list, { most: Math.min(maxMessages, CANVAS_BATCH_SIZE) });
     const removals = new CallBatcher((batch) => withBrokerErrors(removeAll.run(this.#client, [list], batch)));
@@ -97,14 +99,20 @@ export class RedisCanvases implements CanvasBroker {
     // After a failure the search restarts, because a page may be lost.
     this.endSearch(queue);
     const pages = await Promise.all(
-      [...searches].map(async ([list, search]) => (await search.next(fetchesMore))?.map((found) => ({ list, ...found }))),
+      [...searches].map(async ([list, search]) =>
+        (await search.next(fetchesMore))?.map((found) => ({ list, ...found })),
+      ),
     );
     if (pages.includes(undefined)) return this.search(queue, { fromStart, fetchesMore });
     this.#searches.set(queue, searches);
     const locations = pages.flatMap((page) => page ?? []);
     // What a search finds is usually among the newest.
     const open = (location: MessageLocation) => () =>
-      Promise.resolve(this.#toWaitingMessage(queue, location, () => withBrokerErrors(this.#client.lrem(location.list, 1, location.text))));
+      Promise.resolve(
+        this.#toWaitingMessage(queue, location, () =>
+          withBrokerErrors(this.#client.lrem(location.list, 1, location.text)),
+        ),
+      );
     return { isAnew, messages: locations.map((location) => ({ text: location.text, open: open(location) })) };
   }
 
@@ -129,7 +137,11 @@ export class RedisCanvases implements CanvasBroker {
     this.#watcher.watch(this.#keys.list(queue), wake);
   }
 
-  async #deadLetter(queue: string, { list, text }: MessageLocation, why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void> {
+  async #deadLetter(
+    queue: string,
+    { list, text }: MessageLocation,
+    why: Pick<DeadLetter, 'reason' | 'message'>,
+  ): Promise<void> {
     const dead = this.#keys.deadLetters(queue);
     const letter = JSON.stringify({ ...why, at: new Date().toISOString(), text });
     await withBrokerErrors(

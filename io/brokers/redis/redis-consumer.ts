@@ -17,7 +17,12 @@ import { messagePriority } from '../message-text.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 import { readUnackedEntries } from './unacked-entries.ts';
-import { emptyClaimResult, RedisClaims, type QueueAllowance, type KeyedQueueParking } from './in-flight/redis-claims.ts';
+import {
+  emptyClaimResult,
+  RedisClaims,
+  type QueueAllowance,
+  type KeyedQueueParking,
+} from './in-flight/redis-claims.ts';
 import { QueueLists } from './queue-lists.ts';
 import { RedisControl, type RedisControlOptions } from './redis-control.ts';
 import { RedisSchedule } from './redis-schedule.ts';
@@ -230,13 +235,19 @@ class ConsumerOnRedis implements RedisConsumer {
     const { unacked } = this.#keys;
     const incarnationNumber = Number(this.incarnation.slice(podUid.length + 1));
     const voidBelow = this.#isReplyMissing ? this.#nextTagNumber : undefined;
-    const request = JSON.stringify({ podHead: podTagPrefix(podUid), void: this.#keys.voidedClaims(this.incarnation), voidBelow });
+    const request = JSON.stringify({
+      podHead: podTagPrefix(podUid),
+      void: this.#keys.voidedClaims(this.incarnation),
+      voidBelow,
+    });
     const recorded = (await withBrokerErrors(listTags.run(client, [unacked], [request]))) as readonly string[];
     const isOrphan = (tag: string): boolean =>
       (parseTag(tag)?.n ?? Infinity) <= incarnationNumber && !this.#inFlight.has(tag) && courier?.hasTag(tag) !== true;
     const orphans: Delivery[] = [];
     for await (const part of readUnackedEntries(client, unacked, recorded.filter(isOrphan).sort(byClaimOrder)))
-      orphans.push(...part.map(([tag, entry]) => ({ tag, queue: parseTag(tag)?.queue ?? '', text: messageInEntry(entry) })));
+      orphans.push(
+        ...part.map(([tag, entry]) => ({ tag, queue: parseTag(tag)?.queue ?? '', text: messageInEntry(entry) })),
+      );
     return orphans;
   }
 }

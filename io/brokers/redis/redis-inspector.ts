@@ -62,7 +62,10 @@ export class RedisInspector implements WorkerInspector {
       const replies = (await this.#awaitReplies(list, heard * questions.length)).flatMap(
         (text) => decodeControlReply(text) ?? [],
       );
-      return withoutOperators({ heard, replies: tickets.map((expected) => replies.filter(({ ticket }) => ticket === expected)) });
+      return withoutOperators({
+        heard,
+        replies: tickets.map((expected) => replies.filter(({ ticket }) => ticket === expected)),
+      });
     } finally {
       // If this fails, the keys expire, and the binding is used again.
       await Promise.allSettled([this.#client.srem(binding, member), this.#client.del(list)]);

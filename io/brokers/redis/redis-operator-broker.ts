@@ -147,7 +147,10 @@ function queueReaders(options: QueueListsOptions): Pick<OperatorBroker, 'content
   };
 }
 
-function inFlightReaders({ client, prefix }: RedisOperatorBrokerOptions): Pick<OperatorBroker, 'heldIds' | 'heldMessage'> {
+function inFlightReaders({
+  client,
+  prefix,
+}: RedisOperatorBrokerOptions): Pick<OperatorBroker, 'heldIds' | 'heldMessage'> {
   return {
     heldIds: (podUid) => heldIds(client, prefix, podUid),
     heldMessage: (podUid, id) => heldMessage(client, prefix, podUid, id),

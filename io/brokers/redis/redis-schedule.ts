@@ -129,11 +129,16 @@ export class RedisSchedule implements WorkerSchedule {
   }
 
   async #release(queues: readonly string[]): Promise<number> {
-    const [nextInMs, receipt, leased] = await this.#run<readonly [number, string, readonly LeasedMessage[]]>('release', queues);
+    const [nextInMs, receipt, leased] = await this.#run<readonly [number, string, readonly LeasedMessage[]]>(
+      'release',
+      queues,
+    );
     if (leased.length === 0) return waitOf(nextInMs);
     const outcomes = (await this.#options.sendDue?.(leased.map(publicationOf))) ?? [];
     // A message with an unknown outcome stays leased, and is sent again when the lease expires.
-    const known = leased.flatMap(([queue, mark], at) => (outcomes[at] === undefined ? [] : [queue, mark, +outcomes[at]]));
+    const known = leased.flatMap(([queue, mark], at) =>
+      outcomes[at] === undefined ? [] : [queue, mark, +outcomes[at]],
+    );
     await this.#run('confirm', [receipt, ...known]);
     if (leased.some((_message, at) => outcomes[at] !== true))
       throw new BrokerUnavailable('RabbitMQ did not take all messages that are due');

@@ -69,7 +69,10 @@ export async function requeueInFlight(ports: RequeuePorts, held: DeadWorkerMessa
   return moved;
 }
 
-async function findStartedTasks(client: Redis, { book, tags, mayHaveStarted }: DeadWorkerMessages): Promise<StartedTasks> {
+async function findStartedTasks(
+  client: Redis,
+  { book, tags, mayHaveStarted }: DeadWorkerMessages,
+): Promise<StartedTasks> {
   const [begun, deaths] = [new Set<string>(), new Set<string>()];
   for await (const part of readUnackedEntries(client, book.unacked, tags)) {
     if (part.length === 0) continue;

@@ -3,7 +3,7 @@
 import { withBoundedWrites, withReserve } from '../../redis/full-redis.ts';
 import { storeFunction } from '../../results/redis/store-script.ts';
 import { MAX_DEAD_LETTERS } from '../broker-keys.ts';
-import { reserveLua, ringLua } from '../lua-scripts.ts';
+import { reserveLua, wakeWorkerLua } from '../lua-scripts.ts';
 
 /** The approximate memory that Redis needs for a key with an expiry, besides its name and its value. */
 export const KEY_OVERHEAD_BYTES = 100;
@@ -13,7 +13,7 @@ export const KEY_OVERHEAD_BYTES = 100;
  * queue's wake-up list and its text.
  */
 export const publishScript = withReserve(
-  `${ringLua}
+  `${wakeWorkerLua}
 for i = 1, #ARGV, 3 do
   redis.call('LLEN', ARGV[i])
   redis.call('LLEN', ARGV[i + 1])
@@ -43,7 +43,7 @@ return #ARGV / 3
  * The queue of a dead letter has the prefix `?` if it is stored only where the queue retains failures, and otherwise
  * `!`.
  */
-export const settleScript = `${ringLua}${reserveLua}${storeFunction}
+export const settleScript = `${wakeWorkerLua}${reserveLua}${storeFunction}
 local publications, results, dead, tags = tonumber(ARGV[4]), tonumber(ARGV[5]), tonumber(ARGV[6]), tonumber(ARGV[7])
 local firstResult = 8 + publications * 3
 local firstDead = firstResult + results * 2

@@ -44,7 +44,11 @@ export function settlementArguments(
   for (const { id } of results) args.push(keyPrefix + id);
   for (const { text } of results) args.push(text);
   for (const each of dead)
-    args.push(keys.deadLetters(each.queue), encodeDeadLetter(each), (each.needsKeepFailed === true ? '?' : '!') + each.queue);
+    args.push(
+      keys.deadLetters(each.queue),
+      encodeDeadLetter(each),
+      (each.needsKeepFailed === true ? '?' : '!') + each.queue,
+    );
   args.push(...tags);
   return args;
 }

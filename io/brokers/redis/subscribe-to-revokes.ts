@@ -5,7 +5,10 @@ import { revokeListenerNodename } from './revoke-listener-nodename.ts';
 import type { RedisControl } from './redis-control.ts';
 
 /** Calls `onRevoke` with each revoke that is sent to all workers. Rejects if the account may not subscribe. */
-export function subscribeToRedisRevokes(control: RedisControl, onRevoke: (request: ControlRequest) => void): Promise<void> {
+export function subscribeToRedisRevokes(
+  control: RedisControl,
+  onRevoke: (request: ControlRequest) => void,
+): Promise<void> {
   return control.listen(revokeListenerNodename, (request) => {
     if (isRevoke(request)) onRevoke(request);
     // Reply only to the operator's own commands. Other clients must not see a worker here.

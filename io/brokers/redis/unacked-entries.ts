@@ -32,7 +32,9 @@ export async function* readUnackedEntries(
 ): AsyncGenerator<readonly UnackedEntry[], void> {
   for (let at = 0; at < tags.length;) {
     const batch = tags.slice(at, at + TAG_BATCH_SIZE);
-    const entries = (await withBrokerErrors(readFirst.run(client, [unacked], [limits.fetchedBytes, ...batch]))) as string[];
+    const entries = (await withBrokerErrors(
+      readFirst.run(client, [unacked], [limits.fetchedBytes, ...batch]),
+    )) as string[];
     at += entries.length;
     yield entries.flatMap((entry, index): UnackedEntry[] => (entry === '' ? [] : [[batch[index] ?? '', entry]]));
   }

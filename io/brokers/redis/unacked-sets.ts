@@ -44,7 +44,9 @@ export class UnackedSets {
   async list(podUid?: string): Promise<readonly UnackedSet[]> {
     const names = await withBrokerErrors(this.#ports.client.hkeys(this.#ports.keys.unackedSets));
     const unackedSets = names.flatMap((name) => parseUnackedSet(name) ?? []);
-    return unackedSets.filter((unackedSet) => podUid === undefined || unackedSet.podUid === podUid).sort((one, other) => one.n - other.n);
+    return unackedSets
+      .filter((unackedSet) => podUid === undefined || unackedSet.podUid === podUid)
+      .sort((one, other) => one.n - other.n);
   }
 
   /**
@@ -75,7 +77,8 @@ export class UnackedSets {
     const { client, keys } = this.#ports;
     const book = keys.unackedSet(name);
     const index = await withBrokerErrors(client.zrange(book.unackedIndex, '0', '-1'));
-    const reportedMs = Number((await withBrokerErrors(client.zscore(book.unackedIndex, LAST_REPORT_MEMBER))) ?? 0) * 1_000;
+    const reportedMs =
+      Number((await withBrokerErrors(client.zscore(book.unackedIndex, LAST_REPORT_MEMBER))) ?? 0) * 1_000;
     const isOnRabbit = await this.#isOnRabbit(name);
     const tags = index.filter((tag) => tag !== LAST_REPORT_MEMBER).sort(byClaimOrder);
     const held = {

@@ -34,7 +34,11 @@ return {now, 1, redis.call('HGET', KEYS[2], ARGV[2])}
  * Reports an unknown task for a worker, and returns what is known about where else it is registered. Throws
  * `BrokerUnavailable`.
  */
-export async function queryTaskLocation(client: Redis, prefix: string, report: UnknownTask): Promise<TaskLocationStatus> {
+export async function queryTaskLocation(
+  client: Redis,
+  prefix: string,
+  report: UnknownTask,
+): Promise<TaskLocationStatus> {
   const keys = new BrokerKeys(prefix);
   const { queue, task, podUid } = report;
   const reply = await withBrokerErrors(
@@ -47,11 +51,17 @@ export async function queryTaskLocation(client: Redis, prefix: string, report: U
   const [askedAtMs, hasOperator, text] = reply as [number, number, string?];
   if (hasOperator === 0) return { askedAtMs, known: { place: 'Nowhere', atMs: askedAtMs } };
   const [, atMs, place] = /^(\d+) (Elsewhere|Nowhere)$/.exec(text ?? '') ?? [];
-  return place === undefined ? { askedAtMs } : { askedAtMs, known: { place: place as TaskAvailability, atMs: Number(atMs) } };
+  return place === undefined
+    ? { askedAtMs }
+    : { askedAtMs, known: { place: place as TaskAvailability, atMs: Number(atMs) } };
 }
 
 /** Stores the operator's replies to workers' reports. */
-export async function storeTaskLocations(client: Redis, prefix: string, replies: readonly TaskLocationReply[]): Promise<void> {
+export async function storeTaskLocations(
+  client: Redis,
+  prefix: string,
+  replies: readonly TaskLocationReply[],
+): Promise<void> {
   const key = new BrokerKeys(prefix).taskLocations;
   const fields = replies.flatMap((each) => [fieldOf(each), `${each.atMs} ${each.place}`]);
   await withBrokerErrors(

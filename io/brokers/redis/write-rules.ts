@@ -6,7 +6,7 @@ import { withBoundedWrites } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { withBrokerErrors } from './broker-errors.ts';
-import { ringLua } from '../lua-scripts.ts';
+import { wakeWorkerLua } from '../lua-scripts.ts';
 
 /**
  * Stores rules, and wakes one worker of each queue, since it may be able to claim messages now. KEYS: the rules, and
@@ -14,7 +14,7 @@ import { ringLua } from '../lua-scripts.ts';
  * or an empty string.
  */
 const writeAll = redisScript(
-  withBoundedWrites(`${ringLua}
+  withBoundedWrites(`${wakeWorkerLua}
 for i = 1, #ARGV, 4 do
   for k = 1, 2 do
     if ARGV[i + 1 + k] == '' then redis.call('HDEL', KEYS[k], ARGV[i])

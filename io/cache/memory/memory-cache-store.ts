@@ -1,7 +1,14 @@
 // An in-memory `CacheStore` for local runs and tests. Like the one in Redis, it evicts expired entries first and then
 // the least recently used.
 import { defaultCacheLimits, type CacheLimits, type CacheEntry, type NewEntry } from '#core/cache/cache-entry.ts';
-import { maxCacheReplyBytes, type CacheQuery, type CacheStore, type CacheWriteResult, type PeekQuery, type PeekResult } from '../cache-store.ts';
+import {
+  maxCacheReplyBytes,
+  type CacheQuery,
+  type CacheStore,
+  type CacheWriteResult,
+  type PeekQuery,
+  type PeekResult,
+} from '../cache-store.ts';
 
 export interface MemoryCacheOptions {
   readonly nowMs: () => number;

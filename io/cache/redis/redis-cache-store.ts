@@ -53,10 +53,7 @@ export class RedisCacheStore implements CacheStore {
   }
 
   async peek(queries: readonly PeekQuery[]): Promise<readonly PeekResult[]> {
-    const args = queries.flatMap(({ key = '', task, version }) => [
-      key,
-      originText({ task, version, workflow: '' }),
-    ]);
+    const args = queries.flatMap(({ key = '', task, version }) => [key, originText({ task, version, workflow: '' })]);
     const texts = (await this.#run(peekScript, args)) as string[];
     return queries.map((_, at) =>
       texts[at * 2] === '?' ? 'Unknown' : parseMetadata(texts[at * 2] ?? '', texts[at * 2 + 1]),
@@ -93,7 +90,10 @@ export class RedisCacheStore implements CacheStore {
    * Returns a page of entries, unordered, without those that have expired by `nowMs`. The first cursor is `0`, and so
    * is `next` of the last page. While entries are being added, one may appear on two pages.
    */
-  async page(cursor: string, nowMs: number): Promise<{ readonly entries: CacheEntryMetadata[]; readonly next: string }> {
+  async page(
+    cursor: string,
+    nowMs: number,
+  ): Promise<{ readonly entries: CacheEntryMetadata[]; readonly next: string }> {
     const [next, texts] = await wrapCacheErrors(this.#options.client.hscan(this.#keys.entries, cursor, 'COUNT', 500));
     const all = texts.flatMap((key, at) => (at % 2 === 0 ? (parseMetadata(key, texts[at + 1]) ?? []) : []));
     return { entries: all.filter(({ expiresAtMs }) => nowMs < expiresAtMs), next };

@@ -11,7 +11,9 @@ export async function readListPage(
 ): Promise<readonly RunListCursor[]> {
   const from = after?.atMs ?? '+inf';
   const ties = after === undefined ? 0 : await withBrokerErrors(client.zcount(key, from, from));
-  const found = await withBrokerErrors(client.zrevrangebyscore(key, from, '-inf', 'WITHSCORES', 'LIMIT', 0, most + ties));
+  const found = await withBrokerErrors(
+    client.zrevrangebyscore(key, from, '-inf', 'WITHSCORES', 'LIMIT', 0, most + ties),
+  );
   return found
     .flatMap((name, at) => (at % 2 === 0 ? [{ name, atMs: Number(found[at + 1]) }] : []))
     .filter((each) => after === undefined || oldestFirst(each, after) < 0);

@@ -30,7 +30,12 @@ import {
   type RunListQuery,
 } from '../run-queries.ts';
 import { withMutableSpecOnly, headText, parseCanvasRun, specText } from '../canvas-run-codec.ts';
-import { legacyRunAsCanvasRun, legacyHeadPrefix, type LegacyRunStore, type LegacyRunRecord } from '../legacy-small-runs.ts';
+import {
+  legacyRunAsCanvasRun,
+  legacyHeadPrefix,
+  type LegacyRunStore,
+  type LegacyRunRecord,
+} from '../legacy-small-runs.ts';
 import { readListPage } from './read-list-page.ts';
 
 /** The suffixes of the store's keys, in the order in which each script gets them. They must never change. */
@@ -54,10 +59,10 @@ const keyNames = [
 type KeyName = (typeof keyNames)[number];
 
 const scripts = {
-  write: redisScript(lua.writeObjectlessLua),
-  trim: redisScript(lua.trimObjectlessLua),
-  ask: redisScript(lua.askObjectlessLua),
-  read: redisScript(lua.readObjectlessLua),
+  write: redisScript(lua.writeCanvasRunsLua),
+  trim: redisScript(lua.trimCanvasRunsLua),
+  ask: redisScript(lua.requestCanvasRunChangeLua),
+  read: redisScript(lua.readCanvasRunsLua),
 };
 
 const readBatchSize = 500;
@@ -133,7 +138,8 @@ export class RedisCanvasRunStore implements CanvasRunStore {
   }
 
   async counts(): Promise<Readonly<Record<CanvasRunList, number>>> {
-    const count = (list: CanvasRunList | 'small'): Promise<number> => withBrokerErrors(this.#client.zcard(this.#key(list)));
+    const count = (list: CanvasRunList | 'small'): Promise<number> =>
+      withBrokerErrors(this.#client.zcard(this.#key(list)));
     const counts = [count('Live'), count('small'), count('Succeeded'), count('Failed')] as const;
     const [live, small, Succeeded, Failed] = await Promise.all(counts);
     return { Live: live + small, Succeeded, Failed };
@@ -157,12 +163,22 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     const names = await withBrokerErrors(this.#client.zrange(this.#key('Live'), 0, '-1'));
     const runs: (StoredCanvasRun | undefined)[] = [];
     while (runs.length < names.length)
-      runs.push(...(await this.#readBatch(names.slice(runs.length))).map(({ head, spec }) => parseCanvasRun(head, spec)));
+      runs.push(
+        ...(await this.#readBatch(names.slice(runs.length))).map(({ head, spec }) => parseCanvasRun(head, spec)),
+      );
     return { revision, runs: runs.filter((run) => run !== undefined) };
   }
 
   async write({ from, to, nowMs, writes }: CanvasRunTransaction): ReturnType<CanvasRunStore['write']> {
-    const args = [from, to, nowMs, maxRecentNames, nowMs - recentNameTtlMs, this.#prefix, ...writes.flatMap(argumentsOf)];
+    const args = [
+      from,
+      to,
+      nowMs,
+      maxRecentNames,
+      nowMs - recentNameTtlMs,
+      this.#prefix,
+      ...writes.flatMap(argumentsOf),
+    ];
     const reply = await this.#run(scripts.write, args);
     return reply === 'Outdated' ? reply : { refused: reply as number[] };
   }
@@ -215,7 +231,9 @@ export class RedisCanvasRunStore implements CanvasRunStore {
   async #clearSmallLedger(): Promise<void> {
     const [client, ledger] = [this.#client, this.#key('small-ledger')];
     const queues = await withBrokerErrors(client.hkeys(ledger));
-    await withBrokerErrors(Promise.all(queues.map((queue) => client.hdel(this.#runKeys.backlogCounts(0, queue), this.#key('small')))));
+    await withBrokerErrors(
+      Promise.all(queues.map((queue) => client.hdel(this.#runKeys.backlogCounts(0, queue), this.#key('small')))),
+    );
     await withBrokerErrors(client.del(ledger));
   }
 
@@ -255,7 +273,9 @@ export class RedisCanvasRunStore implements CanvasRunStore {
 }
 
 function asLegacyRecord(texts: LegacyRunRecord): LegacyRunRecord | undefined {
-  return texts.head.startsWith(legacyHeadPrefix) ? { ...texts, head: texts.head.slice(legacyHeadPrefix.length) } : undefined;
+  return texts.head.startsWith(legacyHeadPrefix)
+    ? { ...texts, head: texts.head.slice(legacyHeadPrefix.length) }
+    : undefined;
 }
 
 function parseRecord(texts: LegacyRunRecord): StoredCanvasRun | undefined {

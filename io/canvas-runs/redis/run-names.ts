@@ -19,11 +19,17 @@ export class CanvasRunNames {
     const { client } = this.#location;
     const newest = async (order: 'Live' | 'small' | 'driven', count: number) => {
       const key = canvasRunKey(this.#location, order);
-      const [names, all] = await withBrokerErrors(Promise.all([client.zrevrange(key, 0, count - 1), client.zcard(key)]));
+      const [names, all] = await withBrokerErrors(
+        Promise.all([client.zrevrange(key, 0, count - 1), client.zcard(key)]),
+      );
       return { names, others: Math.max(0, all - count) };
     };
     // Read in this order, so that a run that the engine takes over meanwhile is not missed.
-    const parts = [await newest('driven', limit), await newest('small', limit), await newest('Live', limit)].toReversed();
+    const parts = [
+      await newest('driven', limit),
+      await newest('small', limit),
+      await newest('Live', limit),
+    ].toReversed();
     return { names: parts.flatMap(({ names }) => names), others: parts.reduce((sum, { others }) => sum + others, 0) };
   }
 

@@ -54,7 +54,11 @@ export function chooseContext(entries: KubeconfigEntries, flags: KubectlFlags): 
   };
 }
 
-function requireEntry<Entry>(what: string, entries: ReadonlyMap<string, Entry>, name: string | undefined): Entry | undefined {
+function requireEntry<Entry>(
+  what: string,
+  entries: ReadonlyMap<string, Entry>,
+  name: string | undefined,
+): Entry | undefined {
   if (name === undefined) return undefined;
   if (entries.has(name)) return entries.get(name);
   const names = [...entries.keys()].toSorted().join(', ');

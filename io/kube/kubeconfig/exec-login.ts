@@ -65,7 +65,8 @@ function parseExecCredential(output: string, { apiVersion }: ExecEntry, pluginEr
   const { token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp } = credential.status;
   const expiresAtMs = expirationTimestamp ? Date.parse(expirationTimestamp) : Infinity;
   if (cert && key) return { token: token ?? undefined, certificate: { cert, key }, expiresAtMs };
-  if (!token || [cert, key].some(Boolean)) throw pluginError('must give a token, or a certificate together with its key');
+  if (!token || [cert, key].some(Boolean))
+    throw pluginError('must give a token, or a certificate together with its key');
   return { token, expiresAtMs };
 }
 

@@ -26,7 +26,8 @@ function fieldsOf<Shape extends z.ZodRawShape>(shape: Shape) {
 function namedList<Item extends { name?: string | undefined }>(item: z.ZodType<Item>) {
   return z.array(item).superRefine((items, check) => {
     const duplicate = items.find(({ name }, at) => items.findIndex((other) => other.name === name) < at);
-    if (duplicate !== undefined) check.addIssue(`the name "${duplicate.name ?? ''}" is there twice; remove one of them`);
+    if (duplicate !== undefined)
+      check.addIssue(`the name "${duplicate.name ?? ''}" is there twice; remove one of them`);
   });
 }
 
@@ -103,7 +104,9 @@ export function readKubeconfigFile(path: string): KubeconfigEntries | undefined 
   const folder = dirname(resolve(path));
   return {
     currentContext: found['current-context'],
-    clusters: new Map(clusters.map((each) => [each.name ?? '', resolvePaths(folder, each.cluster ?? {}, clusterPaths)])),
+    clusters: new Map(
+      clusters.map((each) => [each.name ?? '', resolvePaths(folder, each.cluster ?? {}, clusterPaths)]),
+    ),
     users: new Map(users.map((each) => [each.name ?? '', resolveUserPaths(folder, each.user ?? {})])),
     contexts: new Map(contexts.map((each) => [each.name ?? '', each.context ?? {}])),
   };

@@ -120,12 +120,17 @@ function proxyOf({ cluster }: SelectedContext, server: URL, env: NodeJS.ProcessE
 }
 
 /** Credentials in the kubeconfig or in flags take precedence over a login. */
-function loginOf(choice: SelectedContext, pinned: KubectlFlags, options: KubeconfigContext): (() => Promise<Login>) | undefined {
+function loginOf(
+  choice: SelectedContext,
+  pinned: KubectlFlags,
+  options: KubeconfigContext,
+): (() => Promise<Login>) | undefined {
   const { user, cluster } = choice;
   const { exec } = user;
   if ([user.token, user.tokenFile, user.username].some(Boolean)) return undefined;
   if (user['auth-provider'] !== undefined) {
-    const readUser = (): SelectedContext['user'] => chooseContext(mergeFiles(pinned.kubeconfig, options.env), pinned).user;
+    const readUser = (): SelectedContext['user'] =>
+      chooseContext(mergeFiles(pinned.kubeconfig, options.env), pinned).user;
     return () => oidcLogin(readUser, argumentsOf(pinned), options);
   }
   if (exec === undefined || [user['client-certificate'], user['client-certificate-data']].some(Boolean))

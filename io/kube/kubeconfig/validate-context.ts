@@ -14,7 +14,11 @@ type Check = readonly [boolean, string];
 /** Only the selected cluster and user are validated: other entries may be broken. */
 export function validateContext({ cluster, clusterName, user, userName }: SelectedContext, isTls: boolean): void {
   throwFirstViolation(`cluster "${clusterName}"`, clusterChecks(cluster, isTls));
-  throwFirstViolation(`user "${userName}"`, [...userChecks(user), ...execChecks(user.exec), ...(isTls ? loginChecks(user) : [])]);
+  throwFirstViolation(`user "${userName}"`, [
+    ...userChecks(user),
+    ...execChecks(user.exec),
+    ...(isTls ? loginChecks(user) : []),
+  ]);
 }
 
 function throwFirstViolation(subject: string, checks: readonly Check[]): void {
@@ -26,7 +30,11 @@ function has<Entry extends object>(entry: Entry, ...fields: readonly (keyof Entr
   return fields.some((field) => entry[field] !== undefined);
 }
 
-function mutuallyExclusive<Entry extends object>(entry: Entry, one: keyof Entry & string, other: keyof Entry & string): Check {
+function mutuallyExclusive<Entry extends object>(
+  entry: Entry,
+  one: keyof Entry & string,
+  other: keyof Entry & string,
+): Check {
   return [has(entry, one) && has(entry, other), `has both ${one} and ${other}; remove one of them`];
 }
 
@@ -50,7 +58,10 @@ function userChecks(user: UserEntry): Check[] {
     mutuallyExclusive(user, 'token', 'password'),
     mutuallyExclusive(user, 'exec', 'auth-provider'),
     ...(hasCertificate
-      ? [mutuallyExclusive(user, 'client-certificate', 'client-certificate-data'), mutuallyExclusive(user, 'client-key', 'client-key-data')]
+      ? [
+          mutuallyExclusive(user, 'client-certificate', 'client-certificate-data'),
+          mutuallyExclusive(user, 'client-key', 'client-key-data'),
+        ]
       : []),
     [
       hasCertificate && !has(user, 'client-key', 'client-key-data'),

@@ -13,7 +13,10 @@ const binaryTag = textTag('binary', (source) => Buffer.from(source, 'base64').to
 const timestampTag = textTag('timestamp', (source) => source);
 
 /** For kubectl `yes` is true, `<<` merges, and the last of two equal keys wins. */
-const kubectlYamlOptions = { schema: CORE_SCHEMA.withTags(boolYaml11Tag, mergeTag, binaryTag, timestampTag), json: true };
+const kubectlYamlOptions = {
+  schema: CORE_SCHEMA.withTags(boolYaml11Tag, mergeTag, binaryTag, timestampTag),
+  json: true,
+};
 
 /** Parses the first document of a YAML or JSON text. Throws `YAMLException`, whose message quotes the text. */
 export function parseAsKubectl(text: string): unknown {

@@ -59,7 +59,10 @@ export async function readStoredResults(
  * Scans for the ids of results, unordered. In a large Redis it may not find them all. Throws `BrokerUnavailable`, with
  * `isForbidden` if the account may not list keys.
  */
-export async function scanResultIds({ client, prefix }: ResultStoreLocation, limit: number): Promise<readonly string[]> {
+export async function scanResultIds(
+  { client, prefix }: ResultStoreLocation,
+  limit: number,
+): Promise<readonly string[]> {
   const [keyPrefix = resultKeyPrefix] = keyPrefixes(prefix);
   const pattern = `${keyPrefix.replace(/[\\*?[\]]/g, '\\$&')}*`;
   const ids = new Set<string>();

@@ -78,7 +78,9 @@ export class RedisChordCounter {
     this.#keyPrefix = current + groupKeyPrefix;
     // Nothing is written outside the connection's prefix. Celery 5.2 supports no prefix for results, so its members are
     // not counted together with others.
-    this.#legacyPrefixes = older.filter((legacy) => legacy !== '').map((legacy) => new LegacyKeyPrefix(legacy + groupKeyPrefix, true));
+    this.#legacyPrefixes = older
+      .filter((legacy) => legacy !== '')
+      .map((legacy) => new LegacyKeyPrefix(legacy + groupKeyPrefix, true));
   }
 
   async expect(groupId: string, members: number, nesting?: string): Promise<void> {

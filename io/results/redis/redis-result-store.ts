@@ -116,7 +116,10 @@ export class RedisResultStore implements ResultStore {
       onlyEnded ? deleteEnded.run(client, keys, []) : client.del(keys);
     const forgetAt = (keyPrefix: string): Promise<unknown> =>
       this.#inBatches(ids, (part) => remove(part.map((id) => keyPrefix + id)));
-    await Promise.all([forgetAt(this.#keyPrefix), ...[...this.#activeLegacyPrefixes].map((legacy) => legacy.tryAccess(forgetAt))]);
+    await Promise.all([
+      forgetAt(this.#keyPrefix),
+      ...[...this.#activeLegacyPrefixes].map((legacy) => legacy.tryAccess(forgetAt)),
+    ]);
   }
 
   async openParts(ids: readonly string[]): Promise<readonly ReadonlyMap<string, string>[]> {

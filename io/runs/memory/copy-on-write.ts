@@ -21,7 +21,8 @@ export class CopyOnWrite implements WriteStrategy {
   }
 
   kept(kept: StoredRun['kept'], texts: readonly (readonly [index: number, text: JsonText])[]): StoredRun['kept'] {
-    if (!isExclusive(kept, this.#exclusive)) return this.#markExclusive(new Map<number, RetainedText>([...kept, ...texts]));
+    if (!isExclusive(kept, this.#exclusive))
+      return this.#markExclusive(new Map<number, RetainedText>([...kept, ...texts]));
     for (const [index, text] of texts) kept.set(index, text);
     return kept;
   }

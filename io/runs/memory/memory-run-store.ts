@@ -8,7 +8,13 @@ import { restore, type RestoreResponse, type RestoreRequest } from '#core/workfl
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import { run48Candidates } from '../run-keys.ts';
 import { CopyOnWrite } from './copy-on-write.ts';
-import { RunStoreUnavailable, type BeginResponse, type BeginRequest, type RunKey, type RunStore } from '../run-store.ts';
+import {
+  RunStoreUnavailable,
+  type BeginResponse,
+  type BeginRequest,
+  type RunKey,
+  type RunStore,
+} from '../run-store.ts';
 
 export interface MemoryRunStoreOptions {
   /** Sends the messages that the store dispatches. */

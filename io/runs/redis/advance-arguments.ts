@@ -19,7 +19,10 @@ export interface AdvanceContext {
  * Adjacent slots with the same value become one entry, and messages are grouped by list. A fan-out therefore costs the
  * script one command, not one for each message.
  */
-export function advanceArguments(request: AdvanceRequest, { db, ledgers, addressOf }: AdvanceContext): ScriptArgument[] {
+export function advanceArguments(
+  request: AdvanceRequest,
+  { db, ledgers, addressOf }: AdvanceContext,
+): ScriptArgument[] {
   const { expansions, ledger } = request;
   const queues = groupByList(request.publishes, (dispatch) => addressedTo(dispatch, { db, addressOf }));
   const slots = slotRangesOf(request.publishes, () => true);
@@ -93,7 +96,10 @@ interface ListBatch extends QueueAddress {
 
 type AddressedMessage = QueueAddress & { readonly message: string; readonly goesFirst: boolean };
 
-function groupByList(publishes: readonly Publish[], address: (dispatch: Dispatch) => AddressedMessage): readonly ListBatch[] {
+function groupByList(
+  publishes: readonly Publish[],
+  address: (dispatch: Dispatch) => AddressedMessage,
+): readonly ListBatch[] {
   const queues = new Map<string, ListBatch>();
   for (const { dispatch } of publishes) {
     const { db, list, bell, message, goesFirst } = address(dispatch);
@@ -105,7 +111,10 @@ function groupByList(publishes: readonly Publish[], address: (dispatch: Dispatch
   return [...queues.values()];
 }
 
-function addressedTo(dispatch: Dispatch, { db, addressOf }: Pick<AdvanceContext, 'db' | 'addressOf'>): AddressedMessage {
+function addressedTo(
+  dispatch: Dispatch,
+  { db, addressOf }: Pick<AdvanceContext, 'db' | 'addressOf'>,
+): AddressedMessage {
   if (dispatch.by === 'Outbox') return { db, list: '', bell: '', message: dispatch.entry, goesFirst: false };
   const { destination, message, goesFirst = false } = dispatch;
   return { ...addressOf(destination), message, goesFirst };

@@ -1,4 +1,4 @@
-import { ringLua } from '../../brokers/lua-scripts.ts';
+import { wakeWorkerLua } from '../../brokers/lua-scripts.ts';
 import { groupedPlanSuffix } from './decode-run.ts';
 import { readRunLua, expandedMapsLua } from './shared-lua.ts';
 
@@ -135,7 +135,7 @@ end
 if ARGV[3] ~= '' and known[2] == '' then redis.call('HSET', head, 'cancelled', ARGV[3]) end
 local rev = redis.call('HINCRBY', head, 'rev', 1)
 
-${ringLua}
+${wakeWorkerLua}
 for i = firstQueue, firstQueue + (queues - 1) * 4, 4 do
   local list, bell, count, push = ARGV[i + 1], ARGV[i + 2], tonumber(ARGV[i + 3]), 'LPUSH'
   if count < 0 then count, push = -count, 'RPUSH' end

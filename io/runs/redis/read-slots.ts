@@ -54,7 +54,9 @@ export async function readTexts(
   const texts = new Map<number, JsonText>();
   for (const batch of chunksOf(slots, textBatchSize)) {
     const fields = batch.map((slot) => retainedField(maps, slot));
-    const found = await withBrokerErrors(readTextsResolvingReferences({ client, keys: new RunKeys(prefix), uid }, fields));
+    const found = await withBrokerErrors(
+      readTextsResolvingReferences({ client, keys: new RunKeys(prefix), uid }, fields),
+    );
     batch.forEach((slot, at) => {
       const text = found[at];
       if (typeof text === 'string') texts.set(slot, text as JsonText);

@@ -5,7 +5,12 @@ import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { checkRequest, type AdvanceResponse, type AdvanceRequest, type StoredRun } from '#core/workflow/state/advance.ts';
+import {
+  checkRequest,
+  type AdvanceResponse,
+  type AdvanceRequest,
+  type StoredRun,
+} from '#core/workflow/state/advance.ts';
 import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import { retainedField } from '#core/workflow/state/retained-field.ts';
@@ -14,7 +19,13 @@ import { QueueLists } from '../../brokers/redis/queue-lists.ts';
 import { withBoundedWrites, withReserve, writeBounded } from '../../redis/full-redis.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
 import { endedRunTtlSeconds, run48Candidates, RunKeys } from '../run-keys.ts';
-import { RunStoreUnavailable, type BeginResponse, type BeginRequest, type RunKey, type RunStore } from '../run-store.ts';
+import {
+  RunStoreUnavailable,
+  type BeginResponse,
+  type BeginRequest,
+  type RunKey,
+  type RunStore,
+} from '../run-store.ts';
 import { advanceArguments, type AdvanceContext } from './advance-arguments.ts';
 import { advanceScript } from './advance-script.ts';
 import { beginScript } from './begin-script.ts';

@@ -48,7 +48,8 @@ export class RecordWriter {
     this.#location = location;
     this.#chords = new RedisChordCounter(client, prefix);
     this.#adds = new CallBatcher(
-      (records) => withBrokerErrors(addRecords.run(client, [], [...commonArgs, ...records.flat()])) as Promise<AddVerdict[]>,
+      (records) =>
+        withBrokerErrors(addRecords.run(client, [], [...commonArgs, ...records.flat()])) as Promise<AddVerdict[]>,
     );
   }
 

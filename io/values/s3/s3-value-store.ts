@@ -149,7 +149,9 @@ export class S3ValueStore implements ValueStore {
     try {
       return await this.#send(request, credentials);
     } catch (error) {
-      throw new ValueStoreFailure(describeConnectFailure(this.#options.address, error, describeServer), { cause: error });
+      throw new ValueStoreFailure(describeConnectFailure(this.#options.address, error, describeServer), {
+        cause: error,
+      });
     }
   }
 
@@ -158,7 +160,10 @@ export class S3ValueStore implements ValueStore {
     return accountNow?.() ?? (address.isByIdentity === true ? identity.now() : address);
   }
 
-  async #send({ method, path, query = {}, body, bodyDigest = emptyDigest }: S3Request, credentials: S3Credentials): Promise<S3Response> {
+  async #send(
+    { method, path, query = {}, body, bodyDigest = emptyDigest }: S3Request,
+    credentials: S3Credentials,
+  ): Promise<S3Response> {
     const { address, guard } = this.#options;
     if (address.isGuarded) refuseSpecialAddress(address.host, guard);
     const { accessKey: accessKeyId, secretKey: secretAccessKey, sessionToken } = credentials;
@@ -181,7 +186,9 @@ export class S3ValueStore implements ValueStore {
     const code = codeOf(response);
     const { wayOut, isRefusal } = classifyStoreError(response.status, code);
     const detail = code ?? `the status ${response.status}`;
-    return new ValueStoreFailure(`${describeServer(this.#options.address)} answers ${detail}: ${wayOut}`, { isRefusal });
+    return new ValueStoreFailure(`${describeServer(this.#options.address)} answers ${detail}: ${wayOut}`, {
+      isRefusal,
+    });
   }
 }
 

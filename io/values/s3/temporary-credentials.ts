@@ -1,7 +1,12 @@
 // Fetches temporary AWS credentials for a pod's identity, from STS with a web identity token or from a container
 // credentials endpoint, so that the S3 value store needs no static keys.
 import { readFile } from 'node:fs/promises';
-import { noIdentityMessage, renewKeysBeforeMs, adviceForIssuerError, type IdentitySource } from '#core/connection/pod-identity.ts';
+import {
+  noIdentityMessage,
+  renewKeysBeforeMs,
+  adviceForIssuerError,
+  type IdentitySource,
+} from '#core/connection/pod-identity.ts';
 import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
 import { firstErrorText } from '../../server-failure.ts';
 import { ValueStoreFailure } from '../value-store.ts';
@@ -56,7 +61,9 @@ async function fetchCredentials(source: IdentitySource): Promise<ExpiringCredent
   const field = (name: string): string | undefined =>
     new RegExp(`(?:<${name}>|"${name}"\\s*:\\s*")([^<"]+)`, 'i').exec(text)?.[1]?.replaceAll('\\/', '/');
   if (!response.ok)
-    throw new Error(`it answers ${field('Code') ?? response.status}; ${adviceForIssuerError(response.status, field('Code'))}`);
+    throw new Error(
+      `it answers ${field('Code') ?? response.status}; ${adviceForIssuerError(response.status, field('Code'))}`,
+    );
   const [accessKey, secretKey] = [field('AccessKeyId'), field('SecretAccessKey')];
   const [sessionToken, expiresAtMs] = [field('SessionToken') ?? field('Token'), Date.parse(field('Expiration') ?? '')];
   if (accessKey === undefined || secretKey === undefined || sessionToken === undefined || Number.isNaN(expiresAtMs))

@@ -32,7 +32,11 @@ export function sweepVolume(ports: VolumeSweepPorts): () => void {
 }
 
 async function deleteAll({ store, books }: VolumeSweepPorts, isClosed: () => boolean): Promise<void> {
-  for (let request = await books.nextDeletionRequest(); request !== undefined && !isClosed(); request = await books.nextDeletionRequest()) {
+  for (
+    let request = await books.nextDeletionRequest();
+    request !== undefined && !isClosed();
+    request = await books.nextDeletionRequest()
+  ) {
     await store.removeRun(request.run);
     await books.finish(request);
   }

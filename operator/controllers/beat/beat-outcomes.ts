@@ -41,10 +41,19 @@ export class BeatOutcomes {
     const profiles = await attemptStore.read('profiles', [...new Set(waiting.map(([, { task }]) => task)), otherTasks]);
     const latest = new Map([...profiles].map(([task, profile]) => [task, unpackAttempts(profile.latest)]));
     const latestOf = (task: string): readonly EndedAttempt[] => latest.get(task) ?? latest.get(otherTasks) ?? [];
-    const possiblyEvicted = waiting.flatMap(([, { task, open }]) => open.filter((run) => mayBeEvicted(run, latestOf(task))));
+    const possiblyEvicted = waiting.flatMap(([, { task, open }]) =>
+      open.filter((run) => mayBeEvicted(run, latestOf(task))),
+    );
     const others = await this.#search(possiblyEvicted, attemptStore, nowMs);
     for (const [name, entryRuns] of waiting)
-      runs.set(name, withEndedRuns(entryRuns, { latest: latestOf(entryRuns.task), others }, { nowMs, showsErrors: this.#showsErrors }));
+      runs.set(
+        name,
+        withEndedRuns(
+          entryRuns,
+          { latest: latestOf(entryRuns.task), others },
+          { nowMs, showsErrors: this.#showsErrors },
+        ),
+      );
   }
 
   withFailing(entries: readonly BeatEntry[]): readonly BeatEntry[] {
@@ -55,12 +64,23 @@ export class BeatOutcomes {
    * Searches the ring buffer of unsuccessful attempts, from which a success never evicts a failure. Each search reads
    * only the new entries.
    */
-  async #search(runs: readonly PendingBeatRun[], attemptStore: AttemptStatsStore, nowMs: number): Promise<readonly EndedAttempt[]> {
+  async #search(
+    runs: readonly PendingBeatRun[],
+    attemptStore: AttemptStatsStore,
+    nowMs: number,
+  ): Promise<readonly EndedAttempt[]> {
     if (runs.length === 0) return [];
     const ids = new Set(runs.map(({ id }) => id));
-    const fromMs = runs.reduce((earliest, run) => Math.min(earliest, this.#searchedUntilMs.get(run) ?? run.sentAtMs), nowMs);
+    const fromMs = runs.reduce(
+      (earliest, run) => Math.min(earliest, this.#searchedUntilMs.get(run) ?? run.sentAtMs),
+      nowMs,
+    );
     const times = { sinceMs: fromMs - maxAggregationDelayMs, untilMs: Infinity };
-    const found = await searchRing(attemptStore, 'others', { ...times, most: Infinity, isWanted: ({ id }) => ids.has(id) });
+    const found = await searchRing(attemptStore, 'others', {
+      ...times,
+      most: Infinity,
+      isWanted: ({ id }) => ids.has(id),
+    });
     for (const run of runs) this.#searchedUntilMs.set(run, nowMs);
     return found;
   }

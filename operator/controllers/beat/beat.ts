@@ -160,7 +160,10 @@ export class BeatController implements Controller {
     const conditions = [...others, ...buildConditions(own, [verdict], judgedAt)];
     const later = await this.#writer.write(pool, { ...status, conditions, beat });
     const isStarting = verdict.reason === 'BeatStarting';
-    const intervalMs = Math.max(isStarting ? startupPollIntervalMs : pollIntervalMs, (beat?.entryCount ?? 0) * pollIntervalPerEntryMs);
+    const intervalMs = Math.max(
+      isStarting ? startupPollIntervalMs : pollIntervalMs,
+      (beat?.entryCount ?? 0) * pollIntervalPerEntryMs,
+    );
     return later ?? { requeueAfterMs: intervalMs };
   }
 

@@ -19,7 +19,8 @@ import type { ParsedCronWorkflow } from './parsed-schedules.ts';
 
 type Created = Result<Workflow, ScheduleState>;
 
-const refused = (message: string): Created => fail({ reason: 'Refused', message: truncateText(message, 1_000) } as const);
+const refused = (message: string): Created =>
+  fail({ reason: 'Refused', message: truncateText(message, 1_000) } as const);
 
 /**
  * The Workflow does not start until the status of the CronWorkflow lists it. Throws a `KubeError` if the failure may be

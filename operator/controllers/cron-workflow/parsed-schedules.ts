@@ -32,7 +32,8 @@ export class ParsedSchedules {
     const cached = this.#cache.get(keyOf(schedule));
     if (cached?.version === version) return cached;
     const reading = validateSchedule(spec);
-    const obstacle = name === undefined || reading.problems.length > 0 ? undefined : this.#findTemplateProblem(schedule, template);
+    const obstacle =
+      name === undefined || reading.problems.length > 0 ? undefined : this.#findTemplateProblem(schedule, template);
     const read = { version, reading, template, obstacle };
     this.#cache.set(keyOf(schedule), read);
     return read;
@@ -42,7 +43,10 @@ export class ParsedSchedules {
     this.#cache.delete(key);
   }
 
-  #findTemplateProblem({ metadata, spec }: CronWorkflow, template: WorkflowTemplate | undefined): ParsedCronWorkflow['obstacle'] {
+  #findTemplateProblem(
+    { metadata, spec }: CronWorkflow,
+    template: WorkflowTemplate | undefined,
+  ): ParsedCronWorkflow['obstacle'] {
     const sample = runSpecOf(spec, sampleTimes, template);
     if (sample.ok) return undefined;
     const message = this.#templates.unavailable(metadata.namespace) ?? summariseProblems(sample.error);

@@ -25,12 +25,19 @@ export async function findFormerLocations(queue: TaskQueue, deps: Deps): Promise
   const { connection, queueName, movedFrom = [] } = queue.status ?? {};
   const isMoved = connection !== queue.spec.connection || queueName !== wireNameOf(queue);
   const at = formatConditionTime(deps.nowMs());
-  const justLeft = isMoved && connection !== undefined && queueName !== undefined ? [{ connection, queueName, at }] : [];
+  const justLeft =
+    isMoved && connection !== undefined && queueName !== undefined ? [{ connection, queueName, at }] : [];
   const locations = [...justLeft, ...movedFrom].slice(0, maxFormerLocations);
-  return (await Promise.all(locations.map((location) => countWaiting(location, queue.metadata.namespace, deps)))).flat();
+  return (
+    await Promise.all(locations.map((location) => countWaiting(location, queue.metadata.namespace, deps)))
+  ).flat();
 }
 
-async function countWaiting(location: FormerLocation, namespace: string, deps: Deps): Promise<readonly FormerLocation[]> {
+async function countWaiting(
+  location: FormerLocation,
+  namespace: string,
+  deps: Deps,
+): Promise<readonly FormerLocation[]> {
   const { connection, queueName, at } = location;
   const ref = { namespace, name: connection };
   if (queuesOf(deps.reflectors, ref).some((queue) => wireNameOf(queue) === queueName)) return [];

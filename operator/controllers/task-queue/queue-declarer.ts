@@ -67,7 +67,10 @@ export class QueueDeclarer {
 }
 
 function isCurrent(declared: DeclaredQueue | undefined, declarationJson: string, nowMs: number): boolean {
-  return declared?.declarationJson === declarationJson && (declared.difference === undefined || nowMs - declared.atMs < mismatchRecheckIntervalMs);
+  return (
+    declared?.declarationJson === declarationJson &&
+    (declared.difference === undefined || nowMs - declared.atMs < mismatchRecheckIntervalMs)
+  );
 }
 
 function failureOf(name: string, error: unknown): ConnectionFailure {

@@ -22,10 +22,7 @@ const searchedReadings = new WeakSet<object>();
  * reason if that failed. After `Stored`, call it again with the next reading, because the broker may lose the rules
  * before any reading has shown them.
  */
-export async function storeRules(
-  queue: TaskQueue,
-  deps: RulesDeps,
-): Promise<ConnectionFailure | 'Stored' | undefined> {
+export async function storeRules(queue: TaskQueue, deps: RulesDeps): Promise<ConnectionFailure | 'Stored' | undefined> {
   const ref = refOf(queue);
   const state = deps.connections.get(ref);
   const reading = deps.depths.get(ref);

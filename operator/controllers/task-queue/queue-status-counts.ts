@@ -9,7 +9,10 @@ import { type DepthReading, inFlightOf } from '../../maintenance/depths/depth-re
 import type { QueueFlowStats } from '../../maintenance/depths/queue-flows.ts';
 import type { CanvasQueueLimitState } from '../../observed/canvas-queue-limits.ts';
 
-type StatusCounts = Omit<TaskQueueStatus, 'observedGeneration' | 'conditions' | 'queueName' | 'connection' | 'movedFrom'>;
+type StatusCounts = Omit<
+  TaskQueueStatus,
+  'observedGeneration' | 'conditions' | 'queueName' | 'connection' | 'movedFrom'
+>;
 
 export interface QueueObservation {
   readonly reading: DepthReading | undefined;
@@ -41,7 +44,11 @@ export function statusCountsOf({ spec }: TaskQueue, queueName: string, observati
   return { waiting: waiting + handedOut, held, ...others, ...(hasRates ? ratesOf(flow, nowMs) : {}) };
 }
 
-function keyQueueCountsOf({ lines }: DepthReading, queueName: string, { unique = [] }: TaskQueue['spec']): StatusCounts {
+function keyQueueCountsOf(
+  { lines }: DepthReading,
+  queueName: string,
+  { unique = [] }: TaskQueue['spec'],
+): StatusCounts {
   const depth = lines?.get(queueName);
   if (depth === undefined) return {};
   const { parked, startable, merged, keyed, missingKey = 0 } = depth;
@@ -55,7 +62,10 @@ function keyQueueCountsOf({ lines }: DepthReading, queueName: string, { unique =
 }
 
 /** Canvases that RabbitMQ has delivered to the operator, but that have not started, still count as waiting. */
-function deliveredCountsOf({ hold, elsewhere }: QueueObservation): { readonly handedOut: number; readonly elsewhere: number } {
+function deliveredCountsOf({ hold, elsewhere }: QueueObservation): {
+  readonly handedOut: number;
+  readonly elsewhere: number;
+} {
   const handedOut = hold?.handedOut ?? 0;
   return { handedOut, elsewhere: Math.max(0, elsewhere - handedOut) };
 }

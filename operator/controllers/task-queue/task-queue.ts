@@ -80,7 +80,10 @@ interface BrokerFindings {
   readonly movedFrom: readonly FormerLocation[];
 }
 
-function requeueFor({ stored, difference, movedFrom }: BrokerFindings, later: Requeue | undefined): Requeue | undefined {
+function requeueFor(
+  { stored, difference, movedFrom }: BrokerFindings,
+  later: Requeue | undefined,
+): Requeue | undefined {
   if (stored !== undefined) return { requeueAfterMs: stored === 'Stored' ? verifyRulesAfterMs : retryIntervalMs };
   if (movedFrom.length > 0) return { requeueAfterMs: Math.min(recountIntervalMs, later?.requeueAfterMs ?? Infinity) };
   return later ?? (difference === undefined ? undefined : { requeueAfterMs: mismatchRecheckIntervalMs });
@@ -178,8 +181,15 @@ function readFactsOf(
 ): Pick<TaskQueueFacts, 'isFull' | 'priorityLists' | 'keyRulesProblem'> {
   const [ref, queueName] = [{ namespace: queue.metadata.namespace, name: queue.spec.connection }, wireNameOf(queue)];
   const { full, lists, lines, untended } = depths.get(ref) ?? {};
-  const [isServed, isMaintenanceFailing] = [isServedByPool(reflectors, { ref, queueName }), untended?.has(queueName) === true];
-  const keyRulesProblem = findKeyRulesProblem(queue.spec, { isServed, isMaintenanceFailing, lines: lines?.get(queueName) });
+  const [isServed, isMaintenanceFailing] = [
+    isServedByPool(reflectors, { ref, queueName }),
+    untended?.has(queueName) === true,
+  ];
+  const keyRulesProblem = findKeyRulesProblem(queue.spec, {
+    isServed,
+    isMaintenanceFailing,
+    lines: lines?.get(queueName),
+  });
   return {
     isFull: full?.has(queueName) ?? false,
     priorityLists: lists?.get(queueName) ?? [],
@@ -194,7 +204,10 @@ function olderDuplicateOf(queue: TaskQueue, { reflectors }: Pick<ControllerDeps,
 }
 
 /** The first WorkerPool that wrongly serves a canvas queue. */
-function conflictingPoolOf({ spec, metadata }: TaskQueue, { reflectors }: ControllerDeps): Pick<TaskQueueFacts, 'intruder'> {
+function conflictingPoolOf(
+  { spec, metadata }: TaskQueue,
+  { reflectors }: ControllerDeps,
+): Pick<TaskQueueFacts, 'intruder'> {
   if (spec.canvases === undefined) return {};
   const intruder = poolsNaming(reflectors, metadata.namespace, [metadata.name]).find(isLive);
   return intruder === undefined ? {} : { intruder: intruder.metadata.name };

@@ -79,9 +79,14 @@ export class DeploymentApplier {
    * otherwise start from the incomplete template.
    */
   async #stopIfDropped(desired: Deployment, existing: Deployment | undefined): Promise<PoolProblem | undefined> {
-    const dryRun = await applyObject<Deployment>(this.#client, resources.deployments, withResourceVersion(existing, desired), {
-      isDryRun: true,
-    });
+    const dryRun = await applyObject<Deployment>(
+      this.#client,
+      resources.deployments,
+      withResourceVersion(existing, desired),
+      {
+        isDryRun: true,
+      },
+    );
     const dropped = findDroppedFields(desired, dryRun);
     if (dropped !== undefined && (existing?.spec?.replicas ?? 0) > 0)
       await this.#write({ ...desired, spec: { ...desired.spec, replicas: 0 } }, existing);
@@ -89,7 +94,11 @@ export class DeploymentApplier {
   }
 
   async #write(desired: Deployment, existing: Deployment | undefined): Promise<Deployment> {
-    const applied = await applyObject<Deployment>(this.#client, resources.deployments, withResourceVersion(existing, desired));
+    const applied = await applyObject<Deployment>(
+      this.#client,
+      resources.deployments,
+      withResourceVersion(existing, desired),
+    );
     const { uid, generation } = applied.metadata;
     this.#applied = { text: stringifyJson(desired), uid, generation };
     this.#deployments.adopt(applied);

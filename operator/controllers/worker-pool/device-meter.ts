@@ -116,7 +116,9 @@ function sumOf(closed: DeviceSeconds, accounts: Iterable<DeviceAccount>): Device
   return [...accounts].map(deviceSecondsOf).reduce(addDeviceSeconds, closed);
 }
 
-function deviceTimeOf(meter: Pick<Meter, 'closed' | 'sinceMs' | 'atMs'> & Partial<Pick<Meter, 'accounts'>>): DeviceTime {
+function deviceTimeOf(
+  meter: Pick<Meter, 'closed' | 'sinceMs' | 'atMs'> & Partial<Pick<Meter, 'accounts'>>,
+): DeviceTime {
   const sum = sumOf(meter.closed, meter.accounts?.values() ?? []);
   return {
     busySeconds: Math.round(sum.busy),

@@ -1,7 +1,12 @@
 // Annotates each worker pod as busy or idle, so that the Cluster Autoscaler and Karpenter remove only nodes whose
 // workers run no tasks.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { continuedPeriod, decideEvictionState, type EvictionState, type ActivityPeriod } from '#core/scaling/eviction-annotation.ts';
+import {
+  continuedPeriod,
+  decideEvictionState,
+  type EvictionState,
+  type ActivityPeriod,
+} from '#core/scaling/eviction-annotation.ts';
 import type { AnnotationPatch } from '#io/kube/annotate.ts';
 import { deletionCostAnnotation, type WorkerPod } from '../../observed/worker-pods.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -48,7 +53,12 @@ export class EvictionAnnotations {
     const setsKarpenterAnnotation = spec.podAnnotations?.[doNotDisruptAnnotation] === undefined;
     const due = workers.map((pod) => {
       const period = periods.get(pod.uid);
-      return { pod, ...(period === undefined ? {} : decideEvictionState(period, annotatedStateOf(pod, setsKarpenterAnnotation), nowMs)) };
+      return {
+        pod,
+        ...(period === undefined
+          ? {}
+          : decideEvictionState(period, annotatedStateOf(pod, setsKarpenterAnnotation), nowMs)),
+      };
     });
     await Promise.all(
       due.flatMap(({ pod, note }) => (note === undefined ? [] : [this.#write(pod, note, setsKarpenterAnnotation)])),
@@ -70,7 +80,8 @@ export class EvictionAnnotations {
 
 /** A busy pod also gets a deletion cost, so that Kubernetes removes idle pods first, for example in a rollout. */
 function annotationsOf(state: EvictionState, cost: number): AnnotationPatch {
-  if (state === 'Busy') return { [safeToEvictAnnotation]: 'false', [deletionCostAnnotation]: String(Math.max(1, cost)) };
+  if (state === 'Busy')
+    return { [safeToEvictAnnotation]: 'false', [deletionCostAnnotation]: String(Math.max(1, cost)) };
   return { [safeToEvictAnnotation]: 'true', ...(cost > 0 ? { [deletionCostAnnotation]: null } : {}) };
 }
 
@@ -78,7 +89,8 @@ function annotationsOf(state: EvictionState, cost: number): AnnotationPatch {
  * Reads the state from a pod's annotations. A pod that an older operator marked as busy lacks the one for Karpenter.
  */
 function annotatedStateOf({ object }: WorkerPod, setsKarpenterAnnotation: boolean): EvictionState | undefined {
-  const { [safeToEvictAnnotation]: safeToEvict, [doNotDisruptAnnotation]: doNotDisrupt } = object.metadata.annotations ?? {};
+  const { [safeToEvictAnnotation]: safeToEvict, [doNotDisruptAnnotation]: doNotDisrupt } =
+    object.metadata.annotations ?? {};
   if (safeToEvict === 'true') return 'Idle';
   return safeToEvict === undefined || (setsKarpenterAnnotation && doNotDisrupt === undefined) ? undefined : 'Busy';
 }

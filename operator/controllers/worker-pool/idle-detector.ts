@@ -20,7 +20,10 @@ export class IdleDetector {
    * Whether the pool's pods have work or just had some. True if the demand is unknown, and false if the workers are too
    * old for one of their queues.
    */
-  isWorking({ currentReplicas, demand, lastTaskAtMs = -Infinity, unsupportedQueue }: IdlenessInputs, nowMs: number): boolean {
+  isWorking(
+    { currentReplicas, demand, lastTaskAtMs = -Infinity, unsupportedQueue }: IdlenessInputs,
+    nowMs: number,
+  ): boolean {
     this.#idleAtMs = undefined;
     if (currentReplicas === 0 || unsupportedQueue !== undefined) return false;
     this.#sinceMs = demand === undefined || sumDemand(demand) > 0 ? undefined : (this.#sinceMs ?? nowMs);

@@ -75,7 +75,9 @@ export function findDemand(
 ): Demand | undefined {
   const [key, { demands, loads }] = [keyOf(own.pool), divide(own, pools, sources)];
   const demand = demands.get(key);
-  const unsupportedLoads = own.queues.queueNames.flatMap((queue) => (isTooOldForQueue(own, queue, sources) && loads.get(queue)) || []);
+  const unsupportedLoads = own.queues.queueNames.flatMap(
+    (queue) => (isTooOldForQueue(own, queue, sources) && loads.get(queue)) || [],
+  );
   if (demand === undefined || unsupportedLoads.length === 0) return demand;
   // Keep one pod for tasks that its worker is too old to take, so that an updated image is noticed.
   const waiting = Math.max(demand.waiting, unsupportedLoads.some((load) => load.waiting > 0) ? 1 : 0);
@@ -114,7 +116,11 @@ export function findQueueCapacities(
 const noDemand: Demand = { waiting: 0, held: 0, inFlight: 0 };
 
 /** Whether the workers of a pool are too old for the key rules of a queue. */
-export function isTooOldForQueue(serving: ServingPool, queue: string, { reading, keyRulesVersionOf }: DemandSources): boolean {
+export function isTooOldForQueue(
+  serving: ServingPool,
+  queue: string,
+  { reading, keyRulesVersionOf }: DemandSources,
+): boolean {
   const rules = keyedQueues(reading).get(queue);
   return rules !== undefined && (keyRulesVersionOf?.(serving.pool) ?? Infinity) < requiredKeyRulesVersion(rules);
 }
@@ -141,7 +147,10 @@ function divide(own: ServingPool, pools: readonly ServingPool[], sources: Demand
     const serving = sharingPools.filter(({ queues }) => queues.queueNames.includes(queue));
     return Math.min(...serving.map(({ pool }) => tasksPerSlotOf(pool, taskMsOf(pool))));
   };
-  const loads = withoutEarlyMessages(loadsOf(queueNames, { reading, poolKeyOf, tasksPerSlotOf: minTasksPerSlot }), dueFractions);
+  const loads = withoutEarlyMessages(
+    loadsOf(queueNames, { reading, poolKeyOf, tasksPerSlotOf: minTasksPerSlot }),
+    dueFractions,
+  );
   return { shares, loads, demands: divideDemand(shares, loads) };
 }
 
@@ -165,7 +174,11 @@ function maxPodsOf({ spec }: WorkerPool): number {
   return spec.autoscaling?.maxReplicas ?? spec.replicas ?? 1;
 }
 
-function stuckCapacityOf(pool: WorkerPool, pods: StuckPods | undefined, tasksPerPod: number): StuckCapacity | undefined {
+function stuckCapacityOf(
+  pool: WorkerPool,
+  pods: StuckPods | undefined,
+  tasksPerPod: number,
+): StuckCapacity | undefined {
   if (pool.spec.paused === true) return { running: 0, asked: 0 };
   if (pods === undefined) return undefined;
   return { running: pods.running * tasksPerPod, asked: Math.max(1, pods.asked) * tasksPerPod };

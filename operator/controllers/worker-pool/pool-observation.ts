@@ -24,7 +24,13 @@ import { queuesOf as taskQueuesOf, wireNameOf } from '../../observed/task-queues
 import type { TaskTimes } from '../../observed/task-times.ts';
 import { continuesCanvases, keyRulesVersionOf } from '../../observed/worker-capabilities.ts';
 import { workerPodsOf, type WorkerPod } from '../../observed/worker-pods.ts';
-import { findDemand, findQueueCapacities, isTooOldForQueue, type DemandSources, type ServingPool } from './pool-demand.ts';
+import {
+  findDemand,
+  findQueueCapacities,
+  isTooOldForQueue,
+  type DemandSources,
+  type ServingPool,
+} from './pool-demand.ts';
 import { type PoolQueues, queuesOfPool } from '../../observed/pool-queues.ts';
 
 /** Everything that was observed about a pool at one moment. */
@@ -158,7 +164,11 @@ function sourcesOf(reading: DepthReading, { reflectors, dueFractions, taskTimes,
   };
 }
 
-function outlookOf(own: ServingPool, sharingPools: readonly ServingPool[], sources: DemandSources): PoolOutlook | undefined {
+function outlookOf(
+  own: ServingPool,
+  sharingPools: readonly ServingPool[],
+  sources: DemandSources,
+): PoolOutlook | undefined {
   if (own.pool.spec.autoscaling?.startAhead === undefined) return undefined;
   const { takenEver, scheduled } = sources.reading;
   return {
@@ -175,7 +185,9 @@ function atLeastOne(demand: Demand | undefined): Demand | undefined {
 
 function reportingPods(pods: readonly Pod[], leases: readonly WorkerLease[]): ReadonlySet<string> {
   const reportingUids = new Set(leases.map(({ podUid }) => podUid));
-  return new Set(pods.filter(({ metadata }) => reportingUids.has(metadata.uid ?? '')).map(({ metadata }) => metadata.name));
+  return new Set(
+    pods.filter(({ metadata }) => reportingUids.has(metadata.uid ?? '')).map(({ metadata }) => metadata.name),
+  );
 }
 
 /** The union of the concerns of all its workers, which differ during a rollout. */

@@ -30,7 +30,11 @@ function buildDecision(
   const reason = waitsFor === undefined || waitsFor === 'Rest' ? verdict.reason : waitsFor;
   const specInputs = specInputsOf(spec);
   const guessed = guessedFor(reason, ahead);
-  if (known !== undefined && isSameDecision(known, { replicas, reason, guessed }) && hasSameTarget(known.inputs, specInputs))
+  if (
+    known !== undefined &&
+    isSameDecision(known, { replicas, reason, guessed }) &&
+    hasSameTarget(known.inputs, specInputs)
+  )
     return known;
   return {
     replicas,
@@ -42,7 +46,11 @@ function buildDecision(
 }
 
 /** Returns the decisions to show after this reconcile. A change of only the reason adds no earlier decision. */
-export function buildDecisions(known: Partial<Decisions> | undefined, pass: PoolReconcileResult, nowMs: number): Decisions {
+export function buildDecisions(
+  known: Partial<Decisions> | undefined,
+  pass: PoolReconcileResult,
+  nowMs: number,
+): Decisions {
   const { lastDecision: before, earlierDecisions } = known ?? {};
   const lastDecision = buildDecision(before, pass, nowMs);
   if (before === undefined || before.replicas === lastDecision.replicas)

@@ -85,7 +85,11 @@ export class StartAheadScaler {
     return guesses.map((shown) => predictionFromStatus(shown, nowMs));
   }
 
-  #plan({ pool, spec, seen, startMs, taskMs, nowMs }: AheadFacts, wanted: number, known: readonly Prediction[]): AheadPlan {
+  #plan(
+    { pool, spec, seen, startMs, taskMs, nowMs }: AheadFacts,
+    wanted: number,
+    known: readonly Prediction[],
+  ): AheadPlan {
     const { queues, outlook, currentReplicas: replicas } = seen;
     const limitMs = startAheadMsOf(pool);
     const { expected, ending } = limitMs > 0 && queues.ok ? this.#deps.forecasts.of(queues.value) : noForecast;

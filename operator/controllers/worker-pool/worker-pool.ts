@@ -120,7 +120,10 @@ export class WorkerPoolController implements Controller {
     const spec = scalingSpecOf(pool, taskMs);
     const podStart = state.podStarts.observe(pool.status?.podStart, seen, nowMs);
     const verdict = state.ahead.decide({ pool, spec, seen, startMs: typicalStartMs(podStart), taskMs, nowMs });
-    const refused = findRuntimeConflict(pool, poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues));
+    const refused = findRuntimeConflict(
+      pool,
+      poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues),
+    );
     const wanted = refused === undefined ? startableReplicas(verdict.replicas, seen) : 0;
     const { replicas, resting, waitsFor } = await this.#scaleIn.prepare(seen, wanted, spec);
     const applied = await this.#apply(pool, state, seen, replicas);
@@ -173,7 +176,11 @@ export class WorkerPoolController implements Controller {
     return state.applier.apply(adjusted, { existing: seen.deployment, ownerUid: pool.metadata.uid });
   }
 
-  async #isRefreshing(pool: WorkerPool, { secretRefresh: refresh }: PoolState, seen: PoolObservation): Promise<boolean> {
+  async #isRefreshing(
+    pool: WorkerPool,
+    { secretRefresh: refresh }: PoolState,
+    seen: PoolObservation,
+  ): Promise<boolean> {
     const { reflectors, nowMs } = this.#deps;
     const pods = reflectors.pods.group(keyOf(pool));
     await refresh.requestRefresh({ version: connectionVersionOf(seen), deployment: seen.deployment, pods }, nowMs);

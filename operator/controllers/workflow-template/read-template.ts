@@ -28,6 +28,7 @@ export async function readTemplate(
     workflowTemplates.group(namespace).flatMap(({ metadata }) => (metadata.name === name ? [] : [metadata.name])),
   );
   const advice =
-    workflowTemplates.unavailable(namespace) ?? (similarName === undefined ? 'create it' : `did you mean ${similarName}?`);
+    workflowTemplates.unavailable(namespace) ??
+    (similarName === undefined ? 'create it' : `did you mean ${similarName}?`);
   return fail(`there is no WorkflowTemplate ${name} in namespace ${namespace}; ${advice}`);
 }

@@ -44,7 +44,11 @@ export async function copyTemplate(workflow: Workflow, deps: ControllerDeps): Pr
  * A Workflow that already waits for its template costs no request, because the watch cache shows when the template
  * appears.
  */
-function stillMissing({ metadata, status }: Workflow, name: string, deps: ControllerDeps): TemplateCopyFailure | undefined {
+function stillMissing(
+  { metadata, status }: Workflow,
+  name: string,
+  deps: ControllerDeps,
+): TemplateCopyFailure | undefined {
   const { workflowTemplates } = deps.reflectors;
   const { namespace } = metadata;
   const shown = status?.conditions?.find(({ reason }) => reason === 'TemplateNotFound');

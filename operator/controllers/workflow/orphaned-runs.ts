@@ -68,8 +68,7 @@ export class OrphanedRuns {
     const orphans = confirmed.filter(({ uid }) => engine.find(uid) === undefined);
     const queues = wireNamesOf(reflectors, ref);
     for (const run of orphans) await engine.endOrphan(run, queues);
-    if (orphans.length > 0)
-      log.info({ runs: orphans.length }, 'took back what runs had left whose Workflows are gone');
+    if (orphans.length > 0) log.info({ runs: orphans.length }, 'took back what runs had left whose Workflows are gone');
   }
 }
 

@@ -11,5 +11,8 @@ export async function planWithOffloadedCanvas(
   workflow: Workflow,
   { objectless }: Pick<ControllerDeps, 'objectless'>,
 ): Promise<Result<PlannedWorkflow, string>> {
-  return planWorkflow(workflow, hasOffloadedCanvas(workflow) ? await objectless.offloadedCanvasOf(workflow) : undefined);
+  return planWorkflow(
+    workflow,
+    hasOffloadedCanvas(workflow) ? await objectless.offloadedCanvasOf(workflow) : undefined,
+  );
 }

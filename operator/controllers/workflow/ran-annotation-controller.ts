@@ -39,7 +39,9 @@ async function annotate(workflow: Workflow | undefined, deps: ControllerDeps): P
   const remainingMs = ranMarkerDueAtMs(workflow) - nowMs();
   if (remainingMs > 0) return { requeueAfterMs: remainingMs };
   try {
-    const annotated = await annotateObject(client, resources.workflows, workflow, { [ranAnnotation]: ranMarkerOf(workflow) });
+    const annotated = await annotateObject(client, resources.workflows, workflow, {
+      [ranAnnotation]: ranMarkerOf(workflow),
+    });
     if (annotated !== undefined) reflectors.workflows.adopt(annotated);
   } catch (error) {
     if (!isKubeError(error) || error.retryable) throw error;

@@ -26,7 +26,11 @@ interface WorkflowEvent {
  * The status changes that get an Event, apart from the end. Each function returns the Event if its change has just
  * happened.
  */
-const eventRules: readonly ((previous: WorkflowStatus, next: WorkflowStatus, workflow: Workflow) => WorkflowEvent | undefined)[] = [
+const eventRules: readonly ((
+  previous: WorkflowStatus,
+  next: WorkflowStatus,
+  workflow: Workflow,
+) => WorkflowEvent | undefined)[] = [
   (previous, next) =>
     next.state === 'Suspended' && previous.state !== 'Suspended'
       ? { type: 'Normal', reason: 'SuspendRequested', message: 'nothing more is sent until spec.suspend is false' }
@@ -69,7 +73,11 @@ const eventRules: readonly ((previous: WorkflowStatus, next: WorkflowStatus, wor
   // One event for all failed handlers. Status shows how many there are.
   ({ failedHandler: previous }, next) =>
     next.failedHandler !== undefined && previous === undefined
-      ? { type: 'Warning', reason: 'HandlerFailed', message: describeFailedHandlers(next.handlers) ?? next.failedHandler }
+      ? {
+          type: 'Warning',
+          reason: 'HandlerFailed',
+          message: describeFailedHandlers(next.handlers) ?? next.failedHandler,
+        }
       : undefined,
   (previous, next) => {
     const lost = lostTasks(next);
@@ -151,7 +159,11 @@ export class WorkflowEvents {
   #recordFailure(workflow: Workflow, next: WorkflowStatus): void {
     const condition = next.conditions?.find(({ type }) => type === 'Succeeded');
     if (condition?.status !== 'False') return;
-    this.#record(workflow, { type: 'Warning', reason: condition.reason as WorkflowReason, message: describeFailure(next) });
+    this.#record(workflow, {
+      type: 'Warning',
+      reason: condition.reason as WorkflowReason,
+      message: describeFailure(next),
+    });
   }
 
   #record(regarding: Workflow, event: WorkflowEvent): void {

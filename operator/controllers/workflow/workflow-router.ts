@@ -44,10 +44,16 @@ export class NamespaceRoutes {
     this.#keyed = new Set(queues.flatMap(({ metadata, spec }) => (keyRulesOf(spec) ? metadata.name : [])));
     const { Celery = [], TypeScript = [] } = Object.groupBy(pools, ({ spec }) => spec.runtime);
     const celeryQueues = new Set(Celery.flatMap(({ spec }) => spec.queues));
-    this.#typeScriptOnly = new Set(TypeScript.flatMap(({ spec }) => spec.queues).filter((queue) => !celeryQueues.has(queue)));
+    this.#typeScriptOnly = new Set(
+      TypeScript.flatMap(({ spec }) => spec.queues).filter((queue) => !celeryQueues.has(queue)),
+    );
   }
 
-  find(request: { task: string; queue?: string | undefined; defaultQueue?: string | undefined }): RouteToQueue | NoRoute {
+  find(request: {
+    task: string;
+    queue?: string | undefined;
+    defaultQueue?: string | undefined;
+  }): RouteToQueue | NoRoute {
     const { task, queue, defaultQueue } = request;
     const found = resolveQueue(this.#table, {
       task,
@@ -60,7 +66,14 @@ export class NamespaceRoutes {
     const [retry, hasOwnResults] = [this.#retries.get(name), this.#withOwnResults.has(name)];
     const paused = this.#paused.has(name) ? { isPaused: true } : {};
     const keyed = this.#keyed.has(name) ? { hasKeyRules: true as const } : {};
-    return { queue: found.value, carriesErrbacks: !this.#typeScriptOnly.has(name), retry, hasOwnResults, ...paused, ...keyed };
+    return {
+      queue: found.value,
+      carriesErrbacks: !this.#typeScriptOnly.has(name),
+      retry,
+      hasOwnResults,
+      ...paused,
+      ...keyed,
+    };
   }
 }
 

@@ -8,7 +8,13 @@ import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { noTelemetry } from '#core/telemetry/telemetry.ts';
 import { withGitOpsCondition } from '#core/workflow/status/gitops-conditions.ts';
-import { isStateTransition, minStatusIntervalMs, reportDueMs, statusDue, type StatusDue } from '#core/workflow/status/status-due.ts';
+import {
+  isStateTransition,
+  minStatusIntervalMs,
+  reportDueMs,
+  statusDue,
+  type StatusDue,
+} from '#core/workflow/status/status-due.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchStatus } from '#io/kube/patch-status.ts';
@@ -123,7 +129,8 @@ export class WorkflowStatusWriter {
   computeDelayMs(uid: string, slots: number): number {
     const nowMs = this.#deps.nowMs();
     const unwrittenMs = minStatusIntervalMs - (nowMs - (this.#writtenAtMs.get(uid) ?? 0));
-    const uncomputedMs = Math.min(minStatusIntervalMs, slots / slotsPerDelayMs) - (nowMs - (this.#computedAtMs.get(uid) ?? 0));
+    const uncomputedMs =
+      Math.min(minStatusIntervalMs, slots / slotsPerDelayMs) - (nowMs - (this.#computedAtMs.get(uid) ?? 0));
     return Math.max(0, unwrittenMs, Math.ceil(uncomputedMs));
   }
 

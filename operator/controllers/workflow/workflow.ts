@@ -116,7 +116,8 @@ export class WorkflowController implements Controller {
 
   async #planAndStart(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     const planned = await planWithOffloadedCanvas(workflow, this.#deps);
-    if (!planned.ok) return this.#undriven.finish(workflow, waitingStatus(workflow, invalidSpec(planned.error), this.#deps));
+    if (!planned.ok)
+      return this.#undriven.finish(workflow, waitingStatus(workflow, invalidSpec(planned.error), this.#deps));
     const { plan, outline } = planned.value;
     if (outline === undefined) return this.#undriven.finish(workflow, emptyStatus(workflow, plan, this.#deps));
     const home = this.#admittedHomeOf(workflow, outline);
@@ -225,7 +226,11 @@ export class WorkflowController implements Controller {
     const isWritten = next !== undefined && (home !== undefined || next.finishedAt === undefined);
     if (isWritten) {
       const where = home === undefined ? {} : { home: { connection: home.ref.name, runId: home.resultsRunId } };
-      await this.#deps.writer.write(workflow, { ...withCheckpoint(next, driver), ...where }, driver.run.nowTicks * tickMs);
+      await this.#deps.writer.write(
+        workflow,
+        { ...withCheckpoint(next, driver), ...where },
+        driver.run.nowTicks * tickMs,
+      );
       this.#events.recordChange(workflow, next);
     }
     driver.release(round);

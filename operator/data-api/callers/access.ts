@@ -18,7 +18,11 @@ export async function requireAccess(client: KubeClient, caller: Caller, target: 
 }
 
 /** Throws `Forbidden` unless the caller may read the logs of all pods in the target's namespace, or in the cluster. */
-export async function requirePodLogs(client: KubeClient, caller: Caller, { namespace = '' }: RequestTarget): Promise<void> {
+export async function requirePodLogs(
+  client: KubeClient,
+  caller: Caller,
+  { namespace = '' }: RequestTarget,
+): Promise<void> {
   if (await isAllowed(client, caller, { group: '', verb: 'get', resource: 'pods', subresource: 'log', namespace }))
     return;
   const where = namespace === '' ? 'at the cluster scope' : `in the namespace "${namespace}"`;

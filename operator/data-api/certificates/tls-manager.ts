@@ -33,7 +33,13 @@ export class TlsManager {
     this.#options = options;
     const { client, log, config } = options;
     const service = { namespace: config.namespace, name: config.serviceName };
-    this.#registration = new ApiServiceRegistration({ client, log, service, port: config.port, owner: config.ownerName });
+    this.#registration = new ApiServiceRegistration({
+      client,
+      log,
+      service,
+      port: config.port,
+      owner: config.ownerName,
+    });
   }
 
   /** Loads what the server needs to start listening. Retries until it succeeds. */

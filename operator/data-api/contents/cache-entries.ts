@@ -48,9 +48,12 @@ export class CacheEntries implements ServedResource<CacheEntryObject> {
     for (const location of locations.filter(({ name }) => name >= first)) {
       let cursor = location.name === first ? begin : '0';
       do {
-        if (items.length >= Math.min(limit, MAX_PAGE_SIZE)) return { items, warnings, next: `${location.name} ${cursor}` };
+        if (items.length >= Math.min(limit, MAX_PAGE_SIZE))
+          return { items, warnings, next: `${location.name} ${cursor}` };
         const { entries, next } = await orServiceUnavailable(location.store.page(cursor, Date.now()));
-        items.push(...entries.map((entry) => toCacheEntryObject(entry, location.namespace)).filter(isWantedBy(selection)));
+        items.push(
+          ...entries.map((entry) => toCacheEntryObject(entry, location.namespace)).filter(isWantedBy(selection)),
+        );
         cursor = next;
       } while (cursor !== '0');
     }
@@ -73,7 +76,8 @@ export class CacheEntries implements ServedResource<CacheEntryObject> {
   async removeAll(namespace: string, names: readonly string[]): Promise<number> {
     const warnings: string[] = [];
     let dropped = 0;
-    for (const { store } of await this.#locationsIn(namespace, warnings)) dropped += await orServiceUnavailable(store.drop(names));
+    for (const { store } of await this.#locationsIn(namespace, warnings))
+      dropped += await orServiceUnavailable(store.drop(names));
     if (warnings.length > 0)
       throw new ApiFailure('ServiceUnavailable', `not all caches were reached: ${warnings.join('; ')}`);
     return dropped;

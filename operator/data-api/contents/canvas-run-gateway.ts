@@ -48,25 +48,32 @@ export class CanvasRunGateway {
   async locations(namespace: string | undefined, warnings: string[]): Promise<readonly CanvasRunLocation[]> {
     const homes = new Map((await this.#homesIn(namespace)).map((home) => [home.queue, home]));
     const locations: CanvasRunLocation[] = [];
-    await this.#gateway.visit([...homes.keys()], warnings, ({ connection: { ref, results, settings, broker } }, queue) => {
-      const { namespaceUid = ref.namespace, queues = [] } = homes.get(queue) ?? {};
-      const where = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
-      const store = new CombinedCanvasRunReader({
-        ref,
-        store: new RedisCanvasRunStore(where),
-        results: new RedisResultStore({ ...where, openSubscriber: () => results.duplicate() }),
-        queues: queues.filter(({ spec }) => spec.connection === ref.name),
-        servesHighestFirst: broker.traits.servesHighestFirst,
-      });
-      const [names, costs] = [new CanvasRunNames(where), new CostStore(where)];
-      locations.push({ namespace: ref.namespace, connection: ref.name, store, names, costs, queues });
-      return Promise.resolve(false);
-    });
+    await this.#gateway.visit(
+      [...homes.keys()],
+      warnings,
+      ({ connection: { ref, results, settings, broker } }, queue) => {
+        const { namespaceUid = ref.namespace, queues = [] } = homes.get(queue) ?? {};
+        const where = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
+        const store = new CombinedCanvasRunReader({
+          ref,
+          store: new RedisCanvasRunStore(where),
+          results: new RedisResultStore({ ...where, openSubscriber: () => results.duplicate() }),
+          queues: queues.filter(({ spec }) => spec.connection === ref.name),
+          servesHighestFirst: broker.traits.servesHighestFirst,
+        });
+        const [names, costs] = [new CanvasRunNames(where), new CostStore(where)];
+        locations.push({ namespace: ref.namespace, connection: ref.name, store, names, costs, queues });
+        return Promise.resolve(false);
+      },
+    );
     return locations;
   }
 
   /** Throws `ServiceUnavailable` if the run may be in a Redis that cannot be reached. */
-  async find({ namespace, name }: ObjectRef): Promise<(CanvasRunLocation & { readonly run: StoredCanvasRun }) | undefined> {
+  async find({
+    namespace,
+    name,
+  }: ObjectRef): Promise<(CanvasRunLocation & { readonly run: StoredCanvasRun }) | undefined> {
     const warnings: string[] = [];
     for (const location of await this.locations(namespace, warnings)) {
       const run = await location.store.read(name);

@@ -35,9 +35,12 @@ export class CombinedCanvasRunReader implements CanvasRunReader {
   async list(listName: CanvasRunList, query: RunListQuery): Promise<readonly ListedCanvasRun[]> {
     const { store } = this.#sources;
     const { most, skipsSmall = false, smallWith = '' } = query;
-    const marks = listName === 'Failed' || (listName === 'Live' && skipsSmall) ? [] : await store.records.list(listName, query);
+    const marks =
+      listName === 'Failed' || (listName === 'Live' && skipsSmall) ? [] : await store.records.list(listName, query);
     const stored = await store.list(listName, query);
-    const all = new Map<string, RunListCursor & { readonly run?: StoredCanvasRun }>(marks.map((mark) => [mark.name, mark]));
+    const all = new Map<string, RunListCursor & { readonly run?: StoredCanvasRun }>(
+      marks.map((mark) => [mark.name, mark]),
+    );
     for (const { atMs, run } of stored) all.set(run.metadata.name, { name: run.metadata.name, atMs, run });
     const page = [...all.values()].sort((one, other) => oldestFirst(other, one)).slice(0, most);
     const names = page.flatMap(({ name, run }) => (run === undefined ? name : []));

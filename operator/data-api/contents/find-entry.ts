@@ -24,7 +24,10 @@ export interface ResolvedEntry {
 }
 
 /** Opens the queue that an object's name refers to. Throws `ServiceUnavailable` if its broker is unavailable. */
-export async function resolveEntryName({ door, gone }: EntryFinderDeps, ref: ObjectRef): Promise<ResolvedEntry | undefined> {
+export async function resolveEntryName(
+  { door, gone }: EntryFinderDeps,
+  ref: ObjectRef,
+): Promise<ResolvedEntry | undefined> {
   const { namespace, name } = ref;
   const entryRef = gone.has(ref) ? undefined : parseEntryName(name);
   const taskQueue = entryRef && (await door.find(namespace, entryRef.queue));

@@ -39,7 +39,10 @@ export async function* pastRuns(
   warnings: string[],
 ): AsyncGenerator<PastRun> {
   const locations = await historyLocationsOf(history, namespace, warnings);
-  const atOnce = Math.max(MIN_BATCH_SIZE, Math.min(MAX_BATCH_SIZE, Math.floor(MAX_TOTAL_BATCH_SIZE / locations.length)));
+  const atOnce = Math.max(
+    MIN_BATCH_SIZE,
+    Math.min(MAX_BATCH_SIZE, Math.floor(MAX_TOTAL_BATCH_SIZE / locations.length)),
+  );
   const streams = locations.map((place) => runsOf(place, { ...range, atOnce }, warnings));
   const heads = await Promise.all(streams.map((stream) => stream.next()));
   let before: string | undefined;

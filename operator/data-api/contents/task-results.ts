@@ -55,7 +55,8 @@ export class TaskResults implements ServedResource<TaskResult> {
         warnings.push(whyNotListed(location, error));
         return [];
       });
-      if (ids.length === MAX_RESULTS) warnings.push(`connection ${location.connection} has more results; name the id of a task`);
+      if (ids.length === MAX_RESULTS)
+        warnings.push(`connection ${location.connection} has more results; name the id of a task`);
       items.push(...(await this.#show(await readStoredResults(location, ids, LIST_BYTES), location, LIST_CHARACTERS)));
     }
     const isWanted = ({ metadata, state, workflow = '' }: TaskResult): boolean =>
@@ -86,11 +87,7 @@ export class TaskResults implements ServedResource<TaskResult> {
     return [...locations.values()];
   }
 
-  async #show(
-    all: readonly RawResult[],
-    { namespace }: ResultLocation,
-    maxCharacters: number,
-  ): Promise<TaskResult[]> {
+  async #show(all: readonly RawResult[], { namespace }: ResultLocation, maxCharacters: number): Promise<TaskResult[]> {
     const run48s = all.map(({ id }) => decodeTaskId(id)?.run48);
     const names = await this.#options.workflows.namesOfRuns(
       namespace,

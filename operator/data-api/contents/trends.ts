@@ -72,7 +72,10 @@ function trendResource(gateway: QueueGateway, { measures, find, ...described }: 
   };
 }
 
-async function samplesOf(gateway: QueueGateway, { metadata, taskQueue }: Subject): Promise<ReadonlyMap<number, Sample>> {
+async function samplesOf(
+  gateway: QueueGateway,
+  { metadata, taskQueue }: Subject,
+): Promise<ReadonlyMap<number, Sample>> {
   if (taskQueue === undefined) return new Map();
   const opened = await gateway.open(taskQueue);
   if (!opened.ok) throw new ApiFailure('ServiceUnavailable', opened.error);

@@ -15,7 +15,12 @@ import type { QueueGateway } from './queue-gateway.ts';
 import type { OpenRun, RunGateway } from './run-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 import { TaskDetailsLoader, type WithStarts } from './task-details.ts';
-import { workflowTaskSelectionOf, encodeTaskCursor, type WorkflowTaskCursor, type WorkflowTaskSelection } from './workflow-task-selection.ts';
+import {
+  workflowTaskSelectionOf,
+  encodeTaskCursor,
+  type WorkflowTaskCursor,
+  type WorkflowTaskSelection,
+} from './workflow-task-selection.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
 const MAX_PAGE_SIZE = 10_000;
@@ -117,7 +122,8 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
   ): Promise<readonly ObjectRef[]> {
     const { door } = this.#options;
     const queues = namespace === undefined ? await door.list(undefined) : [];
-    const namespaces = namespace === undefined ? new Set(queues.map(({ metadata }) => metadata.namespace)) : [namespace];
+    const namespaces =
+      namespace === undefined ? new Set(queues.map(({ metadata }) => metadata.namespace)) : [namespace];
     const refs: ObjectRef[] = [];
     for (const home of [...namespaces].sort()) {
       const { after } = requested;

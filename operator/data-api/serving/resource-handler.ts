@@ -12,7 +12,11 @@ import type { ApiResponse, ApiRequest } from './respond.ts';
 type Item = Awaited<ReturnType<ServedResource['list']>>['items'][number];
 
 /** Handles a request for the objects of one kind. The caller must already be authorized. */
-export async function handleResourceRequest(request: ApiRequest, target: RequestTarget, served: ServedResource): Promise<ApiResponse> {
+export async function handleResourceRequest(
+  request: ApiRequest,
+  target: RequestTarget,
+  served: ServedResource,
+): Promise<ApiResponse> {
   const { verb, namespace, name, subresource } = target;
   if (subresource !== undefined || !served.verbs.includes(verb)) throw notAllowed(target, served);
   if (name === undefined) return handleCollection(request, target, served);
@@ -29,7 +33,11 @@ function sanitized(item: Item, { isForPrograms }: ServedResource): Item {
   return isForPrograms === true ? item : sanitizeObject(item);
 }
 
-async function handleCollection(request: ApiRequest, target: RequestTarget, served: ServedResource): Promise<ApiResponse> {
+async function handleCollection(
+  request: ApiRequest,
+  target: RequestTarget,
+  served: ServedResource,
+): Promise<ApiResponse> {
   const selection = selectionOf(request.url.searchParams, target.namespace);
   if (target.verb !== 'list' && served.removeSelected !== undefined && !isDryRun(request))
     return listResponse(request, served, await served.removeSelected(selection));

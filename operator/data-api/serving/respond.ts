@@ -37,7 +37,11 @@ export interface RespondOptions {
 const MAX_BODY_BYTES = 64 * 1024;
 
 /** Handles one request, and responds even if the handler throws. */
-export async function respond(request: IncomingMessage, response: ServerResponse, options: RespondOptions): Promise<void> {
+export async function respond(
+  request: IncomingMessage,
+  response: ServerResponse,
+  options: RespondOptions,
+): Promise<void> {
   const result = await responseFor(request, options);
   response.statusCode = result.code ?? 200;
   response.setHeader('content-type', 'application/json');
@@ -46,7 +50,10 @@ export async function respond(request: IncomingMessage, response: ServerResponse
   response.end(request.method === 'HEAD' ? undefined : JSON.stringify(result.body));
 }
 
-async function responseFor(request: IncomingMessage, { answer, frontProxy, log }: RespondOptions): Promise<ApiResponse> {
+async function responseFor(
+  request: IncomingMessage,
+  { answer, frontProxy, log }: RespondOptions,
+): Promise<ApiResponse> {
   const { method = '', url = '' } = request;
   try {
     const caller = authenticate(request, frontProxy);

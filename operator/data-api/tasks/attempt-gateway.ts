@@ -50,7 +50,11 @@ export class AttemptGateway {
 }
 
 /** Parses the selectors of a request, or throws `BadRequest`. `known` are the selectable fields of the kind. */
-export function parseTaskSelection({ labels, fields }: Selection, known: readonly string[], nowMs: number): TaskSelection {
+export function parseTaskSelection(
+  { labels, fields }: Selection,
+  known: readonly string[],
+  nowMs: number,
+): TaskSelection {
   const parsed = taskSelectionOf([...labels, ...fields], known, nowMs);
   if (parsed.ok) return parsed.value;
   throw new ApiFailure('BadRequest', parsed.error);

@@ -34,7 +34,10 @@ export class PoolCosts implements ServedResource<PoolCost> {
   async list(selection: Selection): Promise<Page<PoolCost>> {
     const asked = parseTaskSelection(selection, ['pool', 'since', 'until'], Date.now());
     const { items, warnings } = await this.#all(selection.namespace, asked);
-    return { items: items.filter(({ metadata, pool }) => asked.isWanted({ ...metadataFieldsOf(metadata), pool })), warnings };
+    return {
+      items: items.filter(({ metadata, pool }) => asked.isWanted({ ...metadataFieldsOf(metadata), pool })),
+      warnings,
+    };
   }
 
   async get({ namespace, name }: ObjectRef): Promise<PoolCost | undefined> {
@@ -54,7 +57,11 @@ export class PoolCosts implements ServedResource<PoolCost> {
       const read = await Promise.all(days.map((day) => location.kept.costs.pools(day)));
       for (const [pool, use] of read.flatMap((pools) => [...pools])) {
         const key = `${location.namespace} ${pool}`;
-        sums.set(key, { namespace: location.namespace, pool, use: addPoolUsage(sums.get(key)?.use ?? emptyPoolUsage(), use) });
+        sums.set(key, {
+          namespace: location.namespace,
+          pool,
+          use: addPoolUsage(sums.get(key)?.use ?? emptyPoolUsage(), use),
+        });
       }
       return undefined;
     });

@@ -2,7 +2,13 @@
 // come from ring buffers, and a warning says when those no longer cover the requested period.
 import { attemptName, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
 import { formatTimeToSecond } from '#core/attempts/show/record-warnings.ts';
-import { endTimeOfSortKey, attemptSortKeyOf, showEndedAttempt, showRunningAttempt, type TaskAttempt } from '#core/attempts/show/show-attempt.ts';
+import {
+  endTimeOfSortKey,
+  attemptSortKeyOf,
+  showEndedAttempt,
+  showRunningAttempt,
+  type TaskAttempt,
+} from '#core/attempts/show/show-attempt.ts';
 import type { TaskSelection } from '#core/attempts/show/task-selection.ts';
 import { unknownCause } from '#core/deaths/death-cause.ts';
 import { attemptStates } from '#core/resources/queue-contents/task-attempt.ts';
@@ -23,7 +29,10 @@ const ringTexts = { succeeded: 'that succeeded', others: 'that did not succeed' 
 
 export function isAttemptWanted({ isWanted }: TaskSelection, attempt: TaskAttempt): boolean {
   const { metadata, task, taskId, state, queue, pod = '', pool = '', error = '' } = attempt;
-  return isWanted({ ...metadataFieldsOf(metadata), task, taskId, state, queue, pod, pool }, `${task}\n${taskId}\n${error}`);
+  return isWanted(
+    { ...metadataFieldsOf(metadata), task, taskId, state, queue, pod, pool },
+    `${task}\n${taskId}\n${error}`,
+  );
 }
 
 /** Returns the attempts that may belong on a page. Some may be returned twice. */
@@ -42,7 +51,10 @@ export async function searchAttempts(
   const warnings: string[] = [];
   let ended: readonly EndedAttempt[] = [];
   for (const ring of rings) {
-    const [found, trimmedUntilMs = -Infinity] = await Promise.all([searchRing(kept, ring, search), kept.trimmedUntilMs(ring)]);
+    const [found, trimmedUntilMs = -Infinity] = await Promise.all([
+      searchRing(kept, ring, search),
+      kept.trimmedUntilMs(ring),
+    ]);
     ended = ended.concat(found);
     if (found.length < search.most && trimmedUntilMs >= search.sinceMs)
       warnings.push(

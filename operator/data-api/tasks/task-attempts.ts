@@ -107,7 +107,9 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
       if (count > maxScheduled)
         warnings.push(`TaskQueue ${name}: only the next ${maxScheduled} of ${count} scheduled tasks were looked at`);
       if (count === 0) return false;
-      const own = (await waiting.readScheduled(maxScheduled)).flatMap((each) => showScheduledAttempt(each, name, home) ?? []);
+      const own = (await waiting.readScheduled(maxScheduled)).flatMap(
+        (each) => showScheduledAttempt(each, name, home) ?? [],
+      );
       // Two TaskQueues may refer to the same queue in the broker.
       const distinct = new Map([...items, ...own.filter(isWanted)].map((each) => [each.metadata.uid, each]));
       items = inOrder([...distinct.values()])
@@ -139,7 +141,9 @@ async function findIn({ kept, namespace }: RecordLocation, name: string): Promis
 }
 
 function inOrder(items: readonly TaskAttempt[]): readonly { readonly item: TaskAttempt; readonly order: string }[] {
-  return items.map((item) => ({ item, order: attemptSortKeyOf(item) })).sort((one, other) => (one.order < other.order ? -1 : 1));
+  return items
+    .map((item) => ({ item, order: attemptSortKeyOf(item) }))
+    .sort((one, other) => (one.order < other.order ? -1 : 1));
 }
 
 function decodeCursor(text: string | undefined): string {

@@ -69,7 +69,10 @@ export class TaskLogs implements ServedResource<TaskLog> {
   ): Promise<VisitOutcome & { readonly items: readonly TaskLog[] }> {
     let items: readonly TaskLog[] = [];
     const visited = await visitResultStores(this.#gateway, namespace, async (connection, home) => {
-      const logs = await new TaskLogStore(connection.results, connection.settings.resultKeyPrefix, home).read(ranges, pageSize);
+      const logs = await new TaskLogStore(connection.results, connection.settings.resultKeyPrefix, home).read(
+        ranges,
+        pageSize,
+      );
       const sinceMs = Math.max(Date.now() - logLimits.ageMs, logs.length === 0 ? 0 : await this.#createdAtMs(home));
       const own = logs.filter(({ savedAtMs }) => savedAtMs >= sinceMs).map((log) => toTaskLogObject(log, home));
       items = [...items, ...own].sort((one, other) => other.startTime.localeCompare(one.startTime)).slice(0, pageSize);

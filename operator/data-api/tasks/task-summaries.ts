@@ -16,7 +16,13 @@ import { safeObjectName } from '#core/attempts/show/task-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskSummarySchema } from '#core/resources/queue-contents/task-summary.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { parseTaskSelection, foundOrUnavailable, metadataFieldsOf, type AttemptGateway, type RecordLocation } from './attempt-gateway.ts';
+import {
+  parseTaskSelection,
+  foundOrUnavailable,
+  metadataFieldsOf,
+  type AttemptGateway,
+  type RecordLocation,
+} from './attempt-gateway.ts';
 import type { VisitOutcome } from './visit-result-stores.ts';
 
 const defaultPeriodMs = 3_600_000;
@@ -51,7 +57,8 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
     const { sinceMs, valuesOf, isWanted } = parseTaskSelection(selection, ['task', 'text', 'since'], nowMs);
     return this.#summarise({
       ...{ namespace: selection.namespace, sinceMs, nowMs, withSeries: valuesOf('task')?.length === 1 },
-      isWanted: (task, namespace) => isWanted({ ...metadataFieldsOf({ name: safeObjectName(task), namespace }), task }, task),
+      isWanted: (task, namespace) =>
+        isWanted({ ...metadataFieldsOf({ name: safeObjectName(task), namespace }), task }, task),
     });
   }
 
@@ -71,10 +78,14 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
     const { namespace, nowMs, sinceMs = nowMs - defaultPeriodMs, withSeries } = query;
     const steps = bucketsSince(sinceMs, nowMs);
     const facts = new Map<string, TaskSummaryData>();
-    const visited = await this.#records.visit({ namespace, sinceMs }, (location) => gather(facts, location, steps, query));
+    const visited = await this.#records.visit({ namespace, sinceMs }, (location) =>
+      gather(facts, location, steps, query),
+    );
     const ordered = [...facts].sort(([one], [other]) => (one < other ? -1 : 1));
     const tooOld =
-      nowMs - sinceMs > attemptRetention.ageMs ? [`figures are kept for ${attemptRetention.ageMs / 3_600_000} hours`] : [];
+      nowMs - sinceMs > attemptRetention.ageMs
+        ? [`figures are kept for ${attemptRetention.ageMs / 3_600_000} hours`]
+        : [];
     return {
       ...{ ...visited, warnings: [...visited.warnings, ...tooOld] },
       items: ordered.map(([, each]) => showSummary(each, { first: steps[0], nowMs, withSeries })),
@@ -116,5 +127,7 @@ async function gather(
     });
     await Promise.all(adding);
   }
-  return known.includes(otherTasks) ? [`task names beyond the first ${attemptRetention.names} count as ${otherTasks}`] : [];
+  return known.includes(otherTasks)
+    ? [`task names beyond the first ${attemptRetention.names} count as ${otherTasks}`]
+    : [];
 }

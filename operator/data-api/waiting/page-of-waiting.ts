@@ -31,7 +31,11 @@ const PAGE_TIMEOUT_MS = 2_000;
 const UNPAGED_TIMEOUT_MS = 20_000;
 
 /** Returns one page of waiting tasks, queue by queue. With `end`, it also drops them. */
-export async function pageOfWaiting(gateway: QueueGateway, selection: Selection, end?: EndDrop): Promise<Page<QueuedTask>> {
+export async function pageOfWaiting(
+  gateway: QueueGateway,
+  selection: Selection,
+  end?: EndDrop,
+): Promise<Page<QueuedTask>> {
   const choice = waitingFilterOf(selection.labels, selection.fields);
   if (!choice.ok) throw new ApiFailure('BadRequest', choice.error);
   const after = selection.after === undefined ? undefined : decodeSearchToken(selection.after);
@@ -101,7 +105,9 @@ class WaitingPage {
   /** Adds the tasks of stray queues if they are requested, and otherwise only a warning that names each queue. */
   async addStrays(strays: readonly StrayQueue[], areRequested: boolean): Promise<void> {
     const { choice, after } = this.#request;
-    const remaining = strays.filter((each) => keyOfStray(each) >= (after?.queue ?? '') && choice.within(each) !== undefined);
+    const remaining = strays.filter(
+      (each) => keyOfStray(each) >= (after?.queue ?? '') && choice.within(each) !== undefined,
+    );
     // Extends the deadline, so that the time it took to find the stray queues does not leave each page with a single
     // step.
     this.#endsAtMs = Math.max(this.#endsAtMs ?? 0, performance.now() + PAGE_TIMEOUT_MS);
@@ -156,7 +162,10 @@ class WaitingPage {
   /** Resolves to the number of the queue's tasks that were shown so far, or to undefined if it has no more to show. */
   async #collect({ show, end }: Source, search: WaitingSearch, before: number): Promise<number | undefined> {
     const { choice, limit = MAX_PAGE_SIZE } = this.#request;
-    const [maxPerQueue, maxPerPage] = [choice.isSearch ? Infinity : MAX_LISTED_PER_QUEUE, Math.min(limit, MAX_PAGE_SIZE)];
+    const [maxPerQueue, maxPerPage] = [
+      choice.isSearch ? Infinity : MAX_LISTED_PER_QUEUE,
+      Math.min(limit, MAX_PAGE_SIZE),
+    ];
     for (let shown = before; shown < maxPerQueue;) {
       if (this.#items.length >= maxPerPage) return shown;
       const step = await search.next(Math.min(maxPerPage - this.#items.length, maxPerQueue - shown));

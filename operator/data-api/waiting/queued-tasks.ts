@@ -40,14 +40,18 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
   }
 
   async removeSelected(selection: Selection): Promise<Page<QueuedTask>> {
-    return this.#withWorkflowNames(await pageOfWaiting(this.#options.door, selection, await this.#dropCompleterFor(selection.namespace)));
+    return this.#withWorkflowNames(
+      await pageOfWaiting(this.#options.door, selection, await this.#dropCompleterFor(selection.namespace)),
+    );
   }
 
   async get(ref: ObjectRef): Promise<QueuedTask | undefined> {
     const resolved = await resolveEntryName(this.#options, ref);
     const [found] = (resolved && (await stepTo(resolved, false)))?.found ?? [];
     if (resolved === undefined || found === undefined) return undefined;
-    const [task] = await this.#options.workflows.withWorkflowNames([showQueuedTask(found, resolved.taskQueue, argumentsInDetail, Date.now())]);
+    const [task] = await this.#options.workflows.withWorkflowNames([
+      showQueuedTask(found, resolved.taskQueue, argumentsInDetail, Date.now()),
+    ]);
     return task;
   }
 

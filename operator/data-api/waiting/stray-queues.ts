@@ -48,7 +48,11 @@ interface NamespaceQueues {
   readonly others: readonly TaskQueue[];
 }
 
-async function straysIn(gateway: QueueGateway, { namespace, own, others }: NamespaceQueues, warnings: string[]): Promise<StrayQueue[]> {
+async function straysIn(
+  gateway: QueueGateway,
+  { namespace, own, others }: NamespaceQueues,
+  warnings: string[],
+): Promise<StrayQueue[]> {
   // Two Secrets may refer to one database, so a name counts as known whatever its connection.
   const formerNames = ({ status }: TaskQueue): string[] => (status?.movedFrom ?? []).map(({ queueName }) => queueName);
   const known = new Set([...own, ...others].flatMap((each) => [wireNameOf(each), ...formerNames(each)]));

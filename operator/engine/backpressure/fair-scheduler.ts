@@ -38,10 +38,15 @@ export class FairScheduler {
    * Divides permits among the next teams and runs in round-robin order, and marks them as served. `mayHave` restricts
    * which runs are eligible (default: all).
    */
-  distribute(permits: number, mayHave = (_part: RunUsage): boolean => true): readonly (readonly [bid: Bid, share: number])[] {
+  distribute(
+    permits: number,
+    mayHave = (_part: RunUsage): boolean => true,
+  ): readonly (readonly [bid: Bid, share: number])[] {
     const wantedBy = ({ wanted, allotted, part }: Bid): number => (mayHave(part) ? wanted - allotted : 0);
     const maxCompared = Math.max(permits, MAX_COMPARED);
-    const teams = this.#teams.first(maxCompared).map((team) => ({ team, bids: this.#bids.get(team)?.first(maxCompared) ?? [] }));
+    const teams = this.#teams
+      .first(maxCompared)
+      .map((team) => ({ team, bids: this.#bids.get(team)?.first(maxCompared) ?? [] }));
     const claims = teams.map(({ team, bids }) => ({
       held: team.held,
       wanted: bids.reduce((sum, bid) => sum + wantedBy(bid), 0),

@@ -116,7 +116,9 @@ export class QueueLimiter {
     const facts = this.#facts({ slots, nowMs });
     const hasForeignMessages = (this.#waiting ?? 0) > this.#inFlight + facts.recentlyEnded + MAX_FOREIGN_MESSAGES;
     const mayGo = !hasForeignMessages && this.#mayExpedite(part, { slots, nowMs });
-    const ahead = mayGo ? Math.min(count, this.#expedited.allowanceFor(part.inFlight === 1, this.#usableSlots(slots), nowMs)) : 0;
+    const ahead = mayGo
+      ? Math.min(count, this.#expedited.allowanceFor(part.inFlight === 1, this.#usableSlots(slots), nowMs))
+      : 0;
     this.#expedited.add(part, ahead, nowMs);
     this.#durations.moveAhead(part, ahead);
     this.#durations.begin(this.#usableSlots(slots), nowMs);
@@ -158,22 +160,29 @@ export class QueueLimiter {
     if (this.#held === 0) return [];
     const allocated: Bid[] = [];
     const capacity = (): number => publishCapacityOf(this.#facts({ slots, nowMs })) - this.#allotted;
-    const open = priorities.flatMap((priority) => this.#schedulers.get(priority) ?? []).filter((scheduler) => !scheduler.isEmpty);
+    const open = priorities
+      .flatMap((priority) => this.#schedulers.get(priority) ?? [])
+      .filter((scheduler) => !scheduler.isEmpty);
     if (this.lines !== undefined) return this.#allocateKeyed(open, this.lines, { slots, nowMs });
     for (const scheduler of open) {
       const permits = capacity();
       if (permits <= 0) break;
-      for (const [bid, permitCount] of scheduler.distribute(permits)) allocated.push(this.#reserve(bid, permitCount, nowMs));
+      for (const [bid, permitCount] of scheduler.distribute(permits))
+        allocated.push(this.#reserve(bid, permitCount, nowMs));
     }
     // Narrow runs need not wait until a wide one frees capacity. While nobody takes messages, as when all workers have
     // long tasks, only a fixed number may exceed the limit, however many runs there are.
     const maxCount = maxExpeditedMessages(slots);
-    const places = Math.min(this.#expedited.allowanceFor(true, this.#usableSlots(slots), nowMs) - this.#allotted, capacity() + maxCount);
+    const places = Math.min(
+      this.#expedited.allowanceFor(true, this.#usableSlots(slots), nowMs) - this.#allotted,
+      capacity() + maxCount,
+    );
     const urgent = places > 0 ? open.find(({ isEmpty }) => !isEmpty) : undefined;
     const mayGoAhead = (part: RunUsage): boolean =>
       this.#expedited.allowanceFor(part.inFlight === 0, this.#usableSlots(slots), nowMs) > 0 &&
       this.#mayExpedite(part, { slots, nowMs });
-    for (const [bid, permitCount] of urgent?.distribute(places, mayGoAhead) ?? []) allocated.push(this.#reserve(bid, permitCount, nowMs));
+    for (const [bid, permitCount] of urgent?.distribute(places, mayGoAhead) ?? [])
+      allocated.push(this.#reserve(bid, permitCount, nowMs));
     return allocated;
   }
 
@@ -206,7 +215,9 @@ export class QueueLimiter {
     };
     const known = { ...keyedFacts, unsorted: keyedFacts.unsorted + this.#grantedSince + this.#grantedBefore };
     // A wide run without keys gains nothing from round-robin by key, and would block all other tasks without a key.
-    distribute(keyedPublishCapacityOf(facts, keyedFacts.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known));
+    distribute(
+      keyedPublishCapacityOf(facts, keyedFacts.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known),
+    );
     const normalLimit = (now.slots ?? 0) + allowedUnclaimed(facts);
     const hasLittle = (part: RunUsage): boolean => heldBy(part) < normalLimit;
     distribute(Math.max(publishCapacityOf(facts), keyedPublishCapacityOf(facts, known)), hasLittle);

@@ -48,7 +48,10 @@ export async function findHits(
 }
 
 /** The lookups for a call: the key of the whole call, then the key of each item. */
-export function lookupsOf({ key, items = [] }: Pick<CallWithKey, 'key' | 'items'>, wants: EntryRequirements): readonly CacheLookup[] {
+export function lookupsOf(
+  { key, items = [] }: Pick<CallWithKey, 'key' | 'items'>,
+  wants: EntryRequirements,
+): readonly CacheLookup[] {
   return [key, ...items].map((each) => ({ key: each, wants }));
 }
 
@@ -96,7 +99,11 @@ async function listOf(
   return isLongerThan(result, maxBytes) ? undefined : { result, entries };
 }
 
-function hitOf({ at, step, member, policy }: CachedTask, { result, entries }: Found, { images }: EntryRequirements): Hit {
+function hitOf(
+  { at, step, member, policy }: CachedTask,
+  { result, entries }: Found,
+  { images }: EntryRequirements,
+): Hit {
   const otherImage = entries.map(({ origin }) => otherImageOf(origin, images)).find((each) => each !== undefined);
   return { at, step, member, policy, result, otherImage, workflow: entries.at(-1)?.origin.workflow ?? '' };
 }

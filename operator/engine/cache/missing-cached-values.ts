@@ -35,7 +35,8 @@ export function missingValuesIn({ view, identity }: CachingRun, seen: readonly O
 function missingFolderOf(seen: Observation): string | undefined {
   if (seen.seen !== 'Failed') return undefined;
   const { type, message } = readError(seen.failure.exc);
-  const isMissing = type === 'ValueUnavailable' && (message.includes(missingValueMessage) || message.includes('was changed there'));
+  const isMissing =
+    type === 'ValueUnavailable' && (message.includes(missingValueMessage) || message.includes('was changed there'));
   // Workers of both runtimes use this wording to name the value.
   const folder = isMissing ? folderOf(/ is in (\S+), and /.exec(message)?.[1] ?? '') : '';
   return isCacheFolder(folder) ? folder : undefined;

@@ -28,7 +28,10 @@ export function entriesOf(
 }
 
 /** Stores entries in batches that are small enough for Redis to serve other clients in between. */
-export async function storeEntries(store: CacheStore, all: readonly NewEntry[]): Promise<CacheWriteResult & { stored: number }> {
+export async function storeEntries(
+  store: CacheStore,
+  all: readonly NewEntry[],
+): Promise<CacheWriteResult & { stored: number }> {
   // If a redelivered message produced two results, the run retains the first, and so does the cache.
   const entries = [...Map.groupBy(all, ({ key }) => key).values()].flatMap(([first]) => first ?? []);
   let [refused, evicted] = [0, 0];

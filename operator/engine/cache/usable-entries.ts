@@ -34,7 +34,11 @@ export interface EntryRequirements {
 /** How many large values are checked for existence concurrently. */
 const valueCheckConcurrency = 32;
 
-export function entryRequirementsOf(run: CachingRun, { at, step, member, policy }: CachedTask, { cache }: CachePorts): EntryRequirements {
+export function entryRequirementsOf(
+  run: CachingRun,
+  { at, step, member, policy }: CachedTask,
+  { cache }: CachePorts,
+): EntryRequirements {
   const { view } = run;
   const route = run.routeOf(at);
   const images = cache.images?.wanted(route?.taskQueue) ?? [];

@@ -27,7 +27,14 @@ import type { RunPorts } from '../ports/run-ports.ts';
 import type { TextFetcher } from '../run/text-fetcher.ts';
 import { AppResultStoreRoutes } from './app-result-store.ts';
 import type { ClientIdRegistry, HoldingRun } from './client-id-registry.ts';
-import { finalResultBatchSize, failureText, batchesThatFit, requestCopies, storeFinalResults, type ClientIdResult } from './store-final-results.ts';
+import {
+  finalResultBatchSize,
+  failureText,
+  batchesThatFit,
+  requestCopies,
+  storeFinalResults,
+  type ClientIdResult,
+} from './store-final-results.ts';
 
 type EndingRun = HoldingRun & {
   readonly plan: Plan;

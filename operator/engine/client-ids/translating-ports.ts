@@ -24,7 +24,8 @@ function translatingResults(ports: RunPorts, ids: ClientIdRegistry): ResultStore
       }),
     // No translation is needed: workers name the step by its encoded id there.
     openParts: async (encodedIds) => (await results.openParts?.(encodedIds)) ?? [],
-    preview: (encodedIds) => underEitherId(encodedIds, ids, { look: (part) => results.preview(part), headOf: ({ head }) => head }),
+    preview: (encodedIds) =>
+      underEitherId(encodedIds, ids, { look: (part) => results.preview(part), headOf: ({ head }) => head }),
     subscribe: (listener) => subscribeTranslating(listener, ports, ids),
   };
 }
@@ -63,7 +64,11 @@ const narrowAfterMs = 60_000;
  * Subscribes to results. A client id may be any string, so while one is in use the subscription covers all results,
  * including those of plain tasks.
  */
-function subscribeTranslating(listener: ResultListener, { results, clock }: RunPorts, ids: ClientIdRegistry): ResultSubscription {
+function subscribeTranslating(
+  listener: ResultListener,
+  { results, clock }: RunPorts,
+  ids: ClientIdRegistry,
+): ResultSubscription {
   const translating: ResultListener = {
     missed: () => listener.missed(),
     onResult: (id, text) => {
@@ -116,9 +121,13 @@ function translatingBroker(broker: RunBroker, ids: ClientIdRegistry): RunBroker 
     publish: (entries) => broker.publish(entries),
     subscribeToShutdowns: (listener) => broker.subscribeToShutdowns(listener),
     find: (queue, encodedIds) =>
-      ids.isEmpty ? broker.find(queue, encodedIds) : among(encodedIds, broker.find(queue, new Set([...encodedIds].map(onWire)))),
+      ids.isEmpty
+        ? broker.find(queue, encodedIds)
+        : among(encodedIds, broker.find(queue, new Set([...encodedIds].map(onWire)))),
     withdraw: (queue, encodedIds) =>
-      ids.isEmpty ? broker.withdraw(queue, encodedIds) : among(encodedIds, broker.withdraw(queue, withBoth(encodedIds))),
+      ids.isEmpty
+        ? broker.withdraw(queue, encodedIds)
+        : among(encodedIds, broker.withdraw(queue, withBoth(encodedIds))),
     setAside: async (queue, encodedIds, forMs) => broker.setAside?.(queue, new Set([...encodedIds].map(onWire)), forMs),
     revoke: (encodedIds) => broker.revoke(ids.isEmpty ? encodedIds : withBoth(encodedIds)),
     ask: (encodedIds) => {

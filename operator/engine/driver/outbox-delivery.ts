@@ -24,7 +24,9 @@ export function deliveryOf(message: OutboxMessage, run: LiveRun): OutboxDelivery
   if (slot === undefined) return obsoleteDelivery(message, run);
   // A worker has reported on this message. So it was sent, although the sender could not record that.
   if (slot.state !== 'Published') return 'Drop';
-  return message.isWithheld || isCancelledOrAborted(run.plan, run.view.state, slot.place) || isPaused(run) ? 'Keep' : 'Send';
+  return message.isWithheld || isCancelledOrAborted(run.plan, run.view.state, slot.place) || isPaused(run)
+    ? 'Keep'
+    : 'Send';
 }
 
 /**

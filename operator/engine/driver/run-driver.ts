@@ -268,7 +268,8 @@ export class RunDriver {
     if (this.#storedRound !== round) {
       const concluded = await concludeRun(this.run, this.#options.ports);
       if (concluded === 'Waits') return;
-      if (concluded !== 'Stored') return this.#restoreAfterLoss(recoveredWithout(this.run, new Set([concluded.runAgain])));
+      if (concluded !== 'Stored')
+        return this.#restoreAfterLoss(recoveredWithout(this.run, new Set([concluded.runAgain])));
     }
     this.#storedRound = round;
     const isConcluded = stage === 'Ended' && !this.run.mayTryAgain;

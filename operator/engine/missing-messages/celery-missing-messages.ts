@@ -4,7 +4,11 @@
 import { entries } from '#core/base/json-span.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
-import { classifyMissingMessage, type MessageHolder, type WorkerCensus } from '#core/workflow/decide/missing-message.ts';
+import {
+  classifyMissingMessage,
+  type MessageHolder,
+  type WorkerCensus,
+} from '#core/workflow/decide/missing-message.ts';
 import { readSlot, slotStateAt, ticksAt, tickMs } from '#core/workflow/state/slots.ts';
 import type { TaskHolders } from '#io/brokers/task-holders.ts';
 import type { BrokerQueries } from './broker-queries.ts';
@@ -170,14 +174,21 @@ export class CeleryMissingMessages {
     return this.#workers;
   }
 
-  async #judged(certain: readonly Outstanding[], workers: WorkerCensus, nowMs: number): Promise<readonly MissingMessage[]> {
+  async #judged(
+    certain: readonly Outstanding[],
+    workers: WorkerCensus,
+    nowMs: number,
+  ): Promise<readonly MissingMessage[]> {
     const metas = certain.length === 0 ? [] : await this.#ports.results.read(certain.map(({ messageId }) => messageId));
     return certain.flatMap((each, index) => {
       const holder = this.#sightings.get(each.id)?.holder ?? this.#starterOf(each, metas[index], nowMs);
       const { slots } = each.driver.run.view.state;
       const notStartedAtMs = Math.max(sentAfterMs(each, nowMs), this.#sightings.get(each.id)?.waitedAtMs ?? 0);
       const wasLost = readSlot(slots, each.slot).lost > 0;
-      const fate = classifyMissingMessage({ holder, notStartedAtMs, wasLost }, this.#whoMayHaveIt(each, workers, nowMs));
+      const fate = classifyMissingMessage(
+        { holder, notStartedAtMs, wasLost },
+        this.#whoMayHaveIt(each, workers, nowMs),
+      );
       return fate === 'Unknown' ? [] : [{ outstanding: each, fate, nodename: holder?.nodename }];
     });
   }
@@ -189,7 +200,9 @@ export class CeleryMissingMessages {
    */
   #whoMayHaveIt({ id }: Outstanding, workers: WorkerCensus, nowMs: number): WorkerCensus {
     const sinceMs = this.#sightings.get(id)?.missingSinceMs ?? nowMs;
-    return nowMs - sinceMs <= shutdownGraceMs ? workers : { ...workers, leftAtMs: new Map(), unheardUntilMs: undefined };
+    return nowMs - sinceMs <= shutdownGraceMs
+      ? workers
+      : { ...workers, leftAtMs: new Map(), unheardUntilMs: undefined };
   }
 
   /**
@@ -199,7 +212,8 @@ export class CeleryMissingMessages {
   #starterOf(each: Outstanding, meta: string | undefined, nowMs: number): MessageHolder | undefined {
     const { slots } = each.driver.run.view.state;
     const receivedAtMs = nowMs - ageMsOf(each);
-    if (slotStateAt(slots, each.slot) !== 'Running' || receivedAtMs < (this.#subscribedSinceMs ?? Infinity)) return undefined;
+    if (slotStateAt(slots, each.slot) !== 'Running' || receivedAtMs < (this.#subscribedSinceMs ?? Infinity))
+      return undefined;
     const nodename = meta === undefined ? undefined : startedBy(meta);
     if (nodename === undefined) return undefined;
     return { nodename, atMs: Math.max(receivedAtMs - maxStartedDelayMs, sentAfterMs(each, nowMs)) };

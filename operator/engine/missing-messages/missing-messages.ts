@@ -43,18 +43,26 @@ export class MissingMessages {
    * no result. `replaced` are the steps that wait for their replacement. Throws what the broker and the result store
    * throw.
    */
-  async findAmong(unreported: readonly Outstanding[], replaced: readonly Outstanding[]): Promise<readonly MissingMessage[]> {
+  async findAmong(
+    unreported: readonly Outstanding[],
+    replaced: readonly Outstanding[],
+  ): Promise<readonly MissingMessage[]> {
     const stalled = await this.#replacements.findAmong(replaced);
     const ofReplacements = new Set(stalled.flatMap(({ sought }) => sought));
     const watched = await this.#missingFromWatchedQueues(unreported);
     const missingAtCelery = await this.#celery.findAmong([...unreported, ...ofReplacements]);
     const missing = [...watched, ...missingAtCelery.filter(({ outstanding }) => !ofReplacements.has(outstanding))];
     const uncheckable = unreported.filter(isUncheckable);
-    const resultless = await this.#markedAsResultless([...missing.map(({ outstanding }) => outstanding), ...uncheckable]);
+    const resultless = await this.#markedAsResultless([
+      ...missing.map(({ outstanding }) => outstanding),
+      ...uncheckable,
+    ]);
     return [
       ...(await this.#replacements.lost(stalled, missingAtCelery)),
       ...missing.map((each) => (resultless.has(each.outstanding) ? { ...each, fate: 'NoResult' as const } : each)),
-      ...uncheckable.filter((each) => resultless.has(each)).map((outstanding) => ({ outstanding, fate: 'NoResult' as const })),
+      ...uncheckable
+        .filter((each) => resultless.has(each))
+        .map((outstanding) => ({ outstanding, fate: 'NoResult' as const })),
     ];
   }
 

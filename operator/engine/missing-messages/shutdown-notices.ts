@@ -37,7 +37,9 @@ export class ShutdownNotices {
       left: (nodename) => this.#leftAtMs.set(nodename, clock.nowMs()),
       missed: () => {
         const isFirst = this.#subscribedSinceMs === undefined;
-        this.#subscribedSinceMs = isFirst ? Math.max(calledAtMs - clockToleranceMs, clock.nowMs() - subscribeToleranceMs) : clock.nowMs();
+        this.#subscribedSinceMs = isFirst
+          ? Math.max(calledAtMs - clockToleranceMs, clock.nowMs() - subscribeToleranceMs)
+          : clock.nowMs();
       },
     });
   }

@@ -54,14 +54,18 @@ export class StalledReplacements {
    * The replacements of which no task can be found. Their parts are read once more, because one may have ended while the
    * queues were searched. Throws what the result store throws.
    */
-  async lost(stalled: readonly StalledReplacement[], missing: readonly MissingMessage[]): Promise<readonly MissingMessage[]> {
+  async lost(
+    stalled: readonly StalledReplacement[],
+    missing: readonly MissingMessage[],
+  ): Promise<readonly MissingMessage[]> {
     const found = new Map(missing.map((each) => [each.outstanding, each]));
     const vanished = stalled.filter(({ sought }) => sought.every((each) => found.has(each)));
     const read = await this.#read(vanished.map(({ step }) => step));
     const lost: MissingMessage[] = [];
     for (const [index, { step, awaited, hasFailed }] of vanished.entries()) {
       const [fields, snapshot, part] = [read[index], this.#snapshots.get(step.id), found.get(awaited)];
-      if (fields === undefined || snapshot === undefined || part === undefined || !areSame(snapshot.fields, fields)) continue;
+      if (fields === undefined || snapshot === undefined || part === undefined || !areSame(snapshot.fields, fields))
+        continue;
       const [still] = await this.#stalled(step, fields);
       if (still?.awaited.id !== awaited.id) continue;
       lost.push({ ...part, outstanding: step, fate: hasFailed ? 'NoResult' : part.fate, partId: awaited.messageId });

@@ -10,5 +10,7 @@ export async function readAttemptEvents(
   { results }: Pick<RunPorts, 'results'>,
   ids: readonly string[],
 ): Promise<readonly (AttemptEvent | undefined)[]> {
-  return ids.length === 0 ? [] : (await results.read(ids.map((id) => latestAttemptEventIdOf(id) ?? id))).map(decodeAttemptEvent);
+  return ids.length === 0
+    ? []
+    : (await results.read(ids.map((id) => latestAttemptEventIdOf(id) ?? id))).map(decodeAttemptEvent);
 }

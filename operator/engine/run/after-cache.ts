@@ -6,7 +6,11 @@ import { isPassAccepted, type PassOutcome } from './pass.ts';
  * Adjusts the outcome of a run's pass by what the result cache found: the run is rewritten if a cache hit has lost its
  * value, and gets another pass if lookups remain.
  */
-export function withCacheFindings(run: Parameters<typeof recoveredWithout>[0], cache: RunCache, outcome: PassOutcome): PassOutcome {
+export function withCacheFindings(
+  run: Parameters<typeof recoveredWithout>[0],
+  cache: RunCache,
+  outcome: PassOutcome,
+): PassOutcome {
   const { runAgain, hasMore } = cache.takeFindings();
   if (!isPassAccepted(outcome)) return outcome;
   const recovered = runAgain.size === 0 ? undefined : recoveredWithout(run, runAgain);

@@ -223,14 +223,20 @@ export class LiveRun {
   }
 
   /** `withHits` is `seen` plus the cache hits. The hits are looked up again if the write fails. */
-  async #decide(fence: number, seen: readonly Observation[], size: PassSize, withHits: typeof seen): Promise<PassOutcome> {
+  async #decide(
+    fence: number,
+    seen: readonly Observation[],
+    size: PassSize,
+    withHits: typeof seen,
+  ): Promise<PassOutcome> {
     this.taskReports.recordAll(seen, this.#memory.state);
     const routes = this.#routes.newCache();
     const decidedAtTicks = this.nowTicks;
     const decision = this.#memory.decide(withHits, this.key.run48, routes.retryOf, this.#groupsOf);
     this.#memory.applyDecision(decision);
     this.inbox.defer(decision.deferred);
-    const routeOf = (slot: number): Route | undefined => this.#routes.findForEndedAttempt(this.plan, decision, slot, routes);
+    const routeOf = (slot: number): Route | undefined =>
+      this.#routes.findForEndedAttempt(this.plan, decision, slot, routes);
     this.#inFlight.releaseEnded(decision, (slot) => routeOf(slot)?.queue);
     const { maxParallel } = this.settings;
     const due = dueAttemptsOf(this.#sendable, { routes, suspended: isPaused(this), maxParallel });
@@ -250,7 +256,8 @@ export class LiveRun {
       outcome = await this.#write({ fence, rev: this.rev, ...changes }, seen);
       this.clientIdResults.onRecorded(changes.records);
       const { before } = decision;
-      if (isPassAccepted(outcome)) this.reported.report(this, { before, decidedAtTicks, ...changes, ...planned }, routeOf);
+      if (isPassAccepted(outcome))
+        this.reported.report(this, { before, decidedAtTicks, ...changes, ...planned }, routeOf);
     }
     if (planned.runAgain.size === 0 || !isPassAccepted(outcome)) return outcome;
     return { did: 'Lost', recovered: recoveredWithout(this, planned.runAgain) };

@@ -18,7 +18,9 @@ export type PassOutcome =
   | { readonly did: 'Lost'; readonly recovered: RecoveredRun | undefined; readonly isOfCache?: true };
 
 /** True when the pass was not refused and found no data loss, so that the run may continue from it. */
-export function isPassAccepted(outcome: PassOutcome): outcome is Extract<PassOutcome, { readonly did: 'Nothing' | 'Something' }> {
+export function isPassAccepted(
+  outcome: PassOutcome,
+): outcome is Extract<PassOutcome, { readonly did: 'Nothing' | 'Something' }> {
   return outcome.did === 'Nothing' || outcome.did === 'Something';
 }
 

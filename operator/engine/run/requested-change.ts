@@ -33,7 +33,10 @@ export function requestedChange(
  */
 export function requestedItemRound(settings: RunSettings, memory: RunStateCache): PassOutcome | undefined {
   if (settings.retryItems !== true || !mayTryAgain(settings, memory.view, memory.head)) return undefined;
-  const run = retryItemsRound(memory.view, memory.remembered, { nowTicks: memory.nowTicks, retried: settings.retryFailed });
+  const run = retryItemsRound(memory.view, memory.remembered, {
+    nowTicks: memory.nowTicks,
+    retried: settings.retryFailed,
+  });
   return { did: 'Lost', recovered: run && { run, sentAgain: 0, runAgain: 0, isAsked: true } };
 }
 

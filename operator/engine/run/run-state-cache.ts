@@ -125,7 +125,14 @@ export class RunStateCache {
   /** The run as acknowledged, with what was decided since. */
   get known(): StoredRun {
     const { slots, maps } = this.#state;
-    return { head: this.#head, slots, maps, kept: this.texts.all, ledger: this.#backlogCounts, outbox: this.outbox.texts };
+    return {
+      head: this.#head,
+      slots,
+      maps,
+      kept: this.texts.all,
+      ledger: this.#backlogCounts,
+      outbox: this.outbox.texts,
+    };
   }
 
   adopt(stored: StoredRun): void {

@@ -74,9 +74,12 @@ export class Cancellation {
 
   async #stop(running: readonly Outstanding[]): Promise<number | undefined> {
     const nowMs = this.#ports.clock.nowMs();
-    const revokedAtMs = new Map(running.map(({ messageId }) => [messageId, this.#revokedAtMs?.get(messageId) ?? nowMs]));
+    const revokedAtMs = new Map(
+      running.map(({ messageId }) => [messageId, this.#revokedAtMs?.get(messageId) ?? nowMs]),
+    );
     this.#revokedAtMs = revokedAtMs;
-    const remainingGraceMs = ({ messageId }: Outstanding): number => (revokedAtMs.get(messageId) ?? nowMs) + stopGraceMs - nowMs;
+    const remainingGraceMs = ({ messageId }: Outstanding): number =>
+      (revokedAtMs.get(messageId) ?? nowMs) + stopGraceMs - nowMs;
     for (const each of running.filter((task) => remainingGraceMs(task) <= 0)) {
       this.#end(each, 'Unstoppable', `it was asked to stop and had not ${limits.stopGraceSeconds} s later`);
     }

@@ -34,7 +34,10 @@ export async function withdraw(
  * Like `withdraw`, but also returns the messages whose fate is unknown. Messages that were not sent yet need no request
  * to a broker.
  */
-export async function tryWithdraw(outstanding: readonly Outstanding[], { broker, log }: BrokerPorts): Promise<WithdrawalOutcome> {
+export async function tryWithdraw(
+  outstanding: readonly Outstanding[],
+  { broker, log }: BrokerPorts,
+): Promise<WithdrawalOutcome> {
   const { withheld: withdrawn, leaving: unanswered, sent: inBroker } = withhold(outstanding);
   for (const [queue, sent] of byQueue(inBroker)) {
     try {

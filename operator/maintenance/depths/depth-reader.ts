@@ -17,7 +17,10 @@ export interface DepthRequest extends DepthsRequest {
 /** Reads everything or rejects, so that a reading is never incomplete. */
 export type DepthReader = (connection: OpenConnection, request: DepthRequest) => Promise<DepthReading>;
 
-export const readFromBroker: DepthReader = async ({ broker, results, settings }, { queues, podUids, held: heldByEngine }) => {
+export const readFromBroker: DepthReader = async (
+  { broker, results, settings },
+  { queues, podUids, held: heldByEngine },
+) => {
   const [depths, held] = await Promise.all([
     broker.readDepths({ queues, podUids }),
     heldByEngine === undefined

@@ -1,7 +1,13 @@
 // A snapshot of one connection's queues and workers (waiting, held, in-flight and dead messages, and worker leases),
 // and functions that diff two snapshots, so that only the affected TaskQueues and WorkerPools are reconciled.
 import { isNextSoon } from '#core/scaling/starting-soon.ts';
-import type { UnknownTaskReport, KeyQueuesDepth, StoredRules, InFlightCount, WorkerLease } from '#io/brokers/broker-depths.ts';
+import type {
+  UnknownTaskReport,
+  KeyQueuesDepth,
+  StoredRules,
+  InFlightCount,
+  WorkerLease,
+} from '#io/brokers/broker-depths.ts';
 import type { ScheduleReading } from '#io/brokers/schedule.ts';
 
 /** The latest observation of one connection's queues, keyed by their names on the wire. */
@@ -103,7 +109,12 @@ export function changedPods(before: DepthReading | undefined, after: DepthReadin
     if (known?.busy !== busy || known.slots !== slots || known.room !== room) return true;
     return known.done?.running !== done?.running || known.isLoading !== isLoading;
   });
-  const [wasCordoned = new Map<string, number>(), isCordoned = new Map<string, number>()] = [before?.resting, after.resting];
-  const toggled = [...wasCordoned.keys(), ...isCordoned.keys()].filter((podUid) => wasCordoned.has(podUid) !== isCordoned.has(podUid));
+  const [wasCordoned = new Map<string, number>(), isCordoned = new Map<string, number>()] = [
+    before?.resting,
+    after.resting,
+  ];
+  const toggled = [...wasCordoned.keys(), ...isCordoned.keys()].filter(
+    (podUid) => wasCordoned.has(podUid) !== isCordoned.has(podUid),
+  );
   return new Set([...changed.map(({ podUid }) => podUid), ...past.keys(), ...toggled]);
 }

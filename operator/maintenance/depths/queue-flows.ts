@@ -2,7 +2,13 @@
 // status of TaskQueues. The estimates are withheld while external workers consume from the queue, because their tasks
 // are not counted.
 import { defined } from '#core/base/defined.ts';
-import { recordFlowReading, ratesOf, takenRateOf, oldestWaitingSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
+import {
+  recordFlowReading,
+  ratesOf,
+  takenRateOf,
+  oldestWaitingSince,
+  type QueueFlow,
+} from '#core/traffic/queue-flow.ts';
 import { connectionKeyOf, type ConnectionRef } from '../../connections/connection-state.ts';
 import type { Depths } from './depths.ts';
 import type { DepthReading } from './depth-reading.ts';

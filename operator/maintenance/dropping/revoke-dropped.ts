@@ -78,7 +78,10 @@ class DropResultWriter {
 
   constructor(queue: string, dropContext: DropContext) {
     [this.#queue, this.#dropContext] = [queue, dropContext];
-    this.#chords = new RedisChordCounter(dropContext.connection.results, dropContext.connection.settings.resultKeyPrefix);
+    this.#chords = new RedisChordCounter(
+      dropContext.connection.results,
+      dropContext.connection.settings.resultKeyPrefix,
+    );
   }
 
   async store(metas: readonly ResultMeta[]): Promise<void> {

@@ -92,7 +92,10 @@ export class AttemptAggregator {
     if (!wasRead) for (const namespace of this.#allowed) this.#withoutWorkers.add(namespace);
   }
 
-  async #aggregate(users: readonly OpenConnection[], due: Omit<AggregationPassContext, 'namespaceOf' | 'open'>): Promise<boolean> {
+  async #aggregate(
+    users: readonly OpenConnection[],
+    due: Omit<AggregationPassContext, 'namespaceOf' | 'open'>,
+  ): Promise<boolean> {
     const { telemetry } = this.#options;
     const { hasMore, ended, costs, gaps } = await runAggregationPass(this.#passes, {
       ...due,
@@ -119,7 +122,9 @@ export class AttemptAggregator {
       const workers = await this.#workersOf(namespace, users);
       if (workers.some((worker) => this.#judge(namespace, users, worker) !== undefined)) swept.push(namespace);
       const reporting = new Set(workers.map(({ podUid }) => podUid));
-      const notReporting = this.#options.observed.leasesOf(namespace, users).filter(({ podUid }) => !reporting.has(podUid));
+      const notReporting = this.#options.observed
+        .leasesOf(namespace, users)
+        .filter(({ podUid }) => !reporting.has(podUid));
       const detector = this.#nonReporting.get(namespace) ?? new NonReportingWorkers();
       this.#nonReporting.set(namespace, detector);
       const sinceMs = detector.check(notReporting, nowMs);

@@ -54,7 +54,8 @@ export class CostWriter {
     try {
       const costs = await (await open()).runs(remaining.map(({ run }) => run));
       for (let run = remaining.at(-1); run !== undefined; remaining.pop(), run = remaining.at(-1))
-        if (!(await this.#writeStatus(run, costs.get(run.run) ?? run.cost, readAtMs))) runCosts.markOutdated(namespace, run);
+        if (!(await this.#writeStatus(run, costs.get(run.run) ?? run.cost, readAtMs)))
+          runCosts.markOutdated(namespace, run);
     } catch (error) {
       log.debug({ namespace, err: error }, 'the cost of runs could not be shown; trying again');
       for (const run of remaining) runCosts.markOutdated(namespace, run);

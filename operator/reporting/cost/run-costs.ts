@@ -1,7 +1,14 @@
 // The operator's in-memory view of what each run has cost, by run id. It adds the cost to status writes that happen
 // anyway, and tracks the Workflows whose `status.cost` is outdated, for `cost-writer.ts` to update.
 import type { Plan } from '#core/canvas/plan.ts';
-import { isCostWorthShowing, mayShowCost, costNumbersOf, runCostFromStatus, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
+import {
+  isCostWorthShowing,
+  mayShowCost,
+  costNumbersOf,
+  runCostFromStatus,
+  showRunCost,
+  type RunCost,
+} from '#core/cost/run-cost.ts';
 import { shapeOf } from '#core/history/run-shape.ts';
 import type { CostReport, StatusCost } from '#core/resources/cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
@@ -91,7 +98,11 @@ export class RunCosts {
    * Returns the cost for `next`, a status that is being written anyway. If that status ends the run and the cost is not
    * settled, `CostWriter` settles it later.
    */
-  statusCostOf({ metadata, status = {} }: Workflow, next: WorkflowStatus, facts?: EngineRunFacts): StatusCost | undefined {
+  statusCostOf(
+    { metadata, status = {} }: Workflow,
+    next: WorkflowStatus,
+    facts?: EngineRunFacts,
+  ): StatusCost | undefined {
     const { namespace } = metadata;
     const known = status.run === undefined ? undefined : this.get(namespace, status.run);
     const numbers = numbersOf(known, status);

@@ -3,7 +3,13 @@
 import { createHash } from 'node:crypto';
 import type { Log } from '#core/base/log.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import { comparablePastTimes, expectedSeconds, pastTimesOf, lastMilestoneOf, type PastTimes } from '#core/history/expected-end.ts';
+import {
+  comparablePastTimes,
+  expectedSeconds,
+  pastTimesOf,
+  lastMilestoneOf,
+  type PastTimes,
+} from '#core/history/expected-end.ts';
 import { pastDetails, pastSummary, type EndedRun } from '#core/history/past-run.ts';
 import { shapeOf } from '#core/history/run-shape.ts';
 import { stepTimesOf } from '#core/history/step-times.ts';
@@ -107,7 +113,11 @@ export class RunHistory {
     const isRunning = view.evaluation.stage === 'Running' && view.state.cancelled === '' && !settings.suspended;
     if (past.length === 0 || !isRunning || identity.round > 0) return undefined;
     const reached = lastMilestoneOf(view, new TaskTimes(view.plan, view.state, []), ends);
-    const seconds = expectedSeconds(comparablePastTimes(view, past), reached, (this.#options.nowMs() - begunAtMs) / 1_000);
+    const seconds = expectedSeconds(
+      comparablePastTimes(view, past),
+      reached,
+      (this.#options.nowMs() - begunAtMs) / 1_000,
+    );
     if (seconds === undefined) return undefined;
     const atMs = Math.floor(begunAtMs / 1_000 + seconds) * 1_000;
     return atMs > this.#options.nowMs() ? new Date(atMs).toISOString().replace(/\.\d+Z$/, 'Z') : undefined;
@@ -203,7 +213,8 @@ export class RunHistory {
     if (location === undefined) return undefined;
     const key = `${connectionKeyOf(ref)} ${shape}`;
     const reading =
-      this.#pendingReads.get(key) ?? this.#options.store.times(location, shape).finally(() => this.#pendingReads.delete(key));
+      this.#pendingReads.get(key) ??
+      this.#options.store.times(location, shape).finally(() => this.#pendingReads.delete(key));
     this.#pendingReads.set(key, reading);
     return reading;
   }

@@ -53,7 +53,9 @@ export class CanvasRunRegistry {
         const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
         this.#connections.get(connectionKeyOf(ref))?.wake();
       }),
-      options.reflectors.workflows.subscribe(({ key }) => this.#connectionByRun.get(key)?.handOvers.onRunChanged(nameOf(key).name)),
+      options.reflectors.workflows.subscribe(({ key }) =>
+        this.#connectionByRun.get(key)?.handOvers.onRunChanged(nameOf(key).name),
+      ),
     ];
   }
 
@@ -94,7 +96,10 @@ export class CanvasRunRegistry {
 
   /** Whether a live run that was sent to this queue, and is not in the engine, was promised a Workflow. */
   hasPromisedRecords({ metadata: { namespace, name }, spec }: TaskQueue): boolean {
-    return this.#connections.get(connectionKeyOf({ namespace, name: spec.connection }))?.audit?.hasPromisedRuns(name) === true;
+    return (
+      this.#connections.get(connectionKeyOf({ namespace, name: spec.connection }))?.audit?.hasPromisedRuns(name) ===
+      true
+    );
   }
 
   smallCounts(): readonly SmallRunCounts[] {
@@ -244,7 +249,8 @@ export class CanvasRunRegistry {
   async #change(read: StoredCanvasRun, change: (run: StoredCanvasRun) => StoredCanvasRun | undefined): Promise<void> {
     const connectionRuns = this.#connectionByRun.get(keyOf(read));
     const isMade = await connectionRuns?.shelf.change(read.metadata.name, (run) => {
-      const next = run?.metadata.uid !== read.metadata.uid || connectionRuns.handOvers.isFrozen(run) ? undefined : change(run);
+      const next =
+        run?.metadata.uid !== read.metadata.uid || connectionRuns.handOvers.isFrozen(run) ? undefined : change(run);
       return next && { is: 'Change', run: next };
     });
     if (isMade !== true) throw new KubeError('Conflict', `the run ${keyOf(read)} has changed meanwhile`);
@@ -256,7 +262,9 @@ export class CanvasRunRegistry {
     if (origin === undefined) return false;
     const ref = { namespace: object.metadata.namespace, name: origin.connection };
     const connectionRuns = connectionTagIn(origin.uid) === connectionTagOf(ref) ? this.#connect(ref) : undefined;
-    return connectionRuns !== undefined && !(connectionRuns.isLoaded && connectionRuns.search.isDone(object.metadata.uid));
+    return (
+      connectionRuns !== undefined && !(connectionRuns.isLoaded && connectionRuns.search.isDone(object.metadata.uid))
+    );
   }
 
   #connect(ref: ConnectionRef): ConnectionRuns {

@@ -18,7 +18,10 @@ interface RequestContext extends Pick<CanvasRunOptions, 'client' | 'reflectors'>
 }
 
 /** Handles the pending requests. If one run has several, a call handles only the first. */
-export async function handleRunRequests(requests: readonly PendingRunRequest[], context: RequestContext): Promise<void> {
+export async function handleRunRequests(
+  requests: readonly PendingRunRequest[],
+  context: RequestContext,
+): Promise<void> {
   const firsts = new Map(requests.toReversed().map((each) => [each.name, each]));
   const outcomes = await Promise.allSettled([...firsts.values()].map((each) => handleRequest(each, context)));
   for (const each of outcomes) if (each.status === 'rejected') throw each.reason;
@@ -48,7 +51,10 @@ async function handleRequest({ name, request }: PendingRunRequest, context: Requ
 }
 
 /** Applies the request to the run's Workflow, if the run was promoted after the request was made. */
-async function applyToWorkflow({ name, request }: PendingRunRequest, { namespace, reflectors, client }: RequestContext): Promise<void> {
+async function applyToWorkflow(
+  { name, request }: PendingRunRequest,
+  { namespace, reflectors, client }: RequestContext,
+): Promise<void> {
   const workflow = reflectors.workflows.get(`${namespace}/${name}`);
   if (workflow?.status?.runUid === undefined || request === 'Workflow') return;
   const patch = specPatchForRequest(workflow, request);

@@ -102,7 +102,8 @@ export class PromotionPolicy {
 
   #promotePromised(audit: RunAudit, reserveQuota: ReserveQuota): void {
     for (const [queue, names] of audit.owed)
-      for (const name of names) if (!this.#promoting.has(name) && reserveQuota(queue, 1)) this.#promote(name, queue, audit);
+      for (const name of names)
+        if (!this.#promoting.has(name) && reserveQuota(queue, 1)) this.#promote(name, queue, audit);
   }
 
   /** After a failure the audit finds the run again. */
@@ -136,7 +137,9 @@ export class PromotionPolicy {
     if (queue === undefined) return Infinity;
     const coming = [...this.#liveRuns.runs.values()].filter(({ objectless }) => objectless.isWanted === true);
     const all = [...coming, ...workflows.expected.list(), ...workflows.group(namespace)];
-    const ofQueue = all.filter((each) => isLive(each) && each.metadata.namespace === namespace && queueOf(each) === name);
+    const ofQueue = all.filter(
+      (each) => isLive(each) && each.metadata.namespace === namespace && queueOf(each) === name,
+    );
     const live = [...new Map(ofQueue.map((each) => [each.metadata.name, each])).values()];
     const promoting = [...this.#promoting.values()].filter((each) => each === name).length;
     return remainingWorkflowQuota(queue, { live: live.length, running: live.filter(isRunning).length }) - promoting;

@@ -43,7 +43,10 @@ export function withRefusal(run: StoredCanvasRun, why: string): StoredCanvasRun 
 }
 
 /** The spec patch that carries out a cancel or retry request. Undefined if there is nothing to do. */
-export function specPatchForRequest(workflow: Workflow, request: Exclude<CanvasRunRequest, 'Workflow'>): object | undefined {
+export function specPatchForRequest(
+  workflow: Workflow,
+  request: Exclude<CanvasRunRequest, 'Workflow'>,
+): object | undefined {
   const { cancel, retryFailed } = settingsOf(workflow);
   if (request === 'Cancel') return isLive(workflow) && !cancel ? { cancel: true } : undefined;
   const again = { cancel: false, retryFailed: retryFailed + 1 };

@@ -21,7 +21,10 @@ export function isRunning(workflow: Workflow): boolean {
  * How many more runs of the queue may get a Workflow that nobody requested. The limit protects etcd, and never delays a
  * canvas.
  */
-export function remainingWorkflowQuota({ spec: { canvases = {} } }: TaskQueue, { live, running }: LiveWorkflowCounts): number {
+export function remainingWorkflowQuota(
+  { spec: { canvases = {} } }: TaskQueue,
+  { live, running }: LiveWorkflowCounts,
+): number {
   const { maxRunning, workflowAfter } = canvases;
   if (maxRunning !== undefined) return Math.min(maxRunning - running, limits.runningCanvases - live);
   return (workflowAfter === undefined ? canvasDefaults.maxRunning : canvasDefaults.maxRunningObjectless) - live;

@@ -93,7 +93,8 @@ export class CanvasIntake {
       return { requeueAfterMs: 0 };
     }
     this.#blockedUntilMs.delete(key);
-    if (waiting.length < batchSize || !isStillLimited(this.#reachedLimits.get(key), capacity)) this.#reachedLimits.delete(key);
+    if (waiting.length < batchSize || !isStillLimited(this.#reachedLimits.get(key), capacity))
+      this.#reachedLimits.delete(key);
     if (waiting.length === 0) return this.#awaitMessage(pass, capacity);
     if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
     return { requeueAfterMs: createsWorkflows(queue, capacity) ? 0 : delayAfterBatchMs(waiting.length) };
@@ -102,7 +103,8 @@ export class CanvasIntake {
   #awaitMessage(pass: IntakePass, capacity: CanvasQueueCapacity): Requeue | undefined {
     const { queue, ports, inner } = pass;
     inner.markEmpty();
-    if (!createsWorkflows(queue, capacity)) ports.canvases.onMessage?.(wireNameOf(queue), () => this.#wake(keyOf(queue)));
+    if (!createsWorkflows(queue, capacity))
+      ports.canvases.onMessage?.(wireNameOf(queue), () => this.#wake(keyOf(queue)));
     return this.#pollIfNotEmpty(pass);
   }
 
@@ -117,7 +119,11 @@ export class CanvasIntake {
     return requeueAfterMs === undefined ? this.#pollIfNotEmpty(pass) : { requeueAfterMs };
   }
 
-  async #take(waiting: readonly WaitingMessage[], pass: IntakePass, capacity: CanvasQueueCapacity): Promise<readonly TakeOutcome[]> {
+  async #take(
+    waiting: readonly WaitingMessage[],
+    pass: IntakePass,
+    capacity: CanvasQueueCapacity,
+  ): Promise<readonly TakeOutcome[]> {
     if (waiting.length === 0) return [];
     const { queue, ports, inner } = pass;
     const left = { places: Math.min(capacity.places, waiting.length), isEngineFull: capacity.engineRuns <= 0 };

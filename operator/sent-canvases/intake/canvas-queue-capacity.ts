@@ -70,7 +70,10 @@ export function capacityOf(queue: TaskQueue, loads: QueueRunCounts, kind: 'Any' 
   };
 }
 
-function engineCapacityOf({ objects, objectless }: QueueRunCounts, limitFactor: number): Pick<CanvasQueueCapacity, 'engineRuns' | 'bound'> {
+function engineCapacityOf(
+  { objects, objectless }: QueueRunCounts,
+  limitFactor: number,
+): Pick<CanvasQueueCapacity, 'engineRuns' | 'bound'> {
   const engineRuns = limitFactor * limits.runningCanvases - objects.live - objectless.live;
   if (engineRuns <= 0) return { engineRuns: 0, bound: 'TooManyRuns' };
   const exceedsByteLimit =
@@ -82,7 +85,11 @@ function engineCapacityOf({ objects, objectless }: QueueRunCounts, limitFactor: 
 /**
  * How many more Workflows may be created. An explicit `maxRunning` limits the runs themselves, so each may have one.
  */
-function workflowQuotaOf(queue: TaskQueue, { objects, objectless, owesRecords }: QueueRunCounts, lacksMemory: boolean): number {
+function workflowQuotaOf(
+  queue: TaskQueue,
+  { objects, objectless, owesRecords }: QueueRunCounts,
+  lacksMemory: boolean,
+): number {
   if (queue.spec.canvases?.maxRunning !== undefined) return Infinity;
   // Runs that were promised a Workflow come first. A small run also starts while a Workflow would wait for memory.
   if (objectless.owed > 0 || owesRecords || lacksMemory) return 0;

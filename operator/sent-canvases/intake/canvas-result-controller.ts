@@ -92,7 +92,8 @@ export class CanvasResultController implements Controller {
     await this.#cancelIfRevoked(workflow, canvas);
     if (isNewCanvasRun(workflow)) return undefined;
     const text = this.#skipsStoring(key, workflow) ? undefined : await this.#resultTextOf(workflow, canvas, ports);
-    const requeue = text === undefined ? undefined : await this.#storeResult(workflow, { id: canvas.taskId, text }, ports);
+    const requeue =
+      text === undefined ? undefined : await this.#storeResult(workflow, { id: canvas.taskId, text }, ports);
     if (requeue === undefined && !isLive(workflow)) await this.#deps.objectless.settle(workflow);
     return requeue;
   }
@@ -145,7 +146,8 @@ export class CanvasResultController implements Controller {
 
   async #resultTextOf(workflow: Workflow, { taskId }: SentCanvas, ports: CanvasPorts): Promise<string | undefined> {
     const { status = {} } = workflow;
-    if (isLive(workflow)) return encodeCanvasProgress(taskId, { status, total: status.total ?? this.#totalOf(workflow) });
+    if (isLive(workflow))
+      return encodeCanvasProgress(taskId, { status, total: status.total ?? this.#totalOf(workflow) });
     const ageMs = this.#deps.nowMs() - Date.parse(status.finishedAt ?? '');
     if (ageMs > outcomeAgeLimitMs(workflow)) return undefined;
     const stored = await this.#resultOf(workflow);

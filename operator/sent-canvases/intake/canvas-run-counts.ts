@@ -85,7 +85,11 @@ export class CanvasRunCounts {
     this.#deleting.set(key, 'Again');
     while (!isBusy && this.#deleting.get(key) === 'Again' && !term.aborted) {
       this.#deleting.set(key, 'Once');
-      await pruneFinishedWorkflows(queue, reflectors.workflows.group(queue.metadata.namespace).filter(belongsToQueue), this.#deps).catch(
+      await pruneFinishedWorkflows(
+        queue,
+        reflectors.workflows.group(queue.metadata.namespace).filter(belongsToQueue),
+        this.#deps,
+      ).catch(
         (error: unknown) =>
           term.aborted || log.warn({ taskQueue: key, err: error }, 'could not delete ended Workflows'),
       );

@@ -2,7 +2,12 @@
 // despite the limit, because a parent that waits for its child would otherwise deadlock the queue. The search is
 // throttled in time and memory.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { CANVAS_BATCH_SIZE, type CanvasBroker, type FoundMessage, type PrefetchedMessages } from '#io/brokers/canvas-broker.ts';
+import {
+  CANVAS_BATCH_SIZE,
+  type CanvasBroker,
+  type FoundMessage,
+  type PrefetchedMessages,
+} from '#io/brokers/canvas-broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
@@ -154,7 +159,11 @@ export class ChildCanvasSearch {
   }
 }
 
-function stateAfter(hasRead: boolean, hasMemory: boolean, isNearDeliveryLimit: boolean): 'More' | 'Done' | 'Stopped' | 'Worn' {
+function stateAfter(
+  hasRead: boolean,
+  hasMemory: boolean,
+  isNearDeliveryLimit: boolean,
+): 'More' | 'Done' | 'Stopped' | 'Worn' {
   if (isNearDeliveryLimit) return 'Worn';
   if (hasRead) return 'More';
   return hasMemory ? 'Done' : 'Stopped';

@@ -60,7 +60,9 @@ export class DeclaredTaskOptions {
   #shouldWait({ undeclared }: HasUndeclaredTasks): boolean {
     const nowMs = this.#nowMs();
     for (const task of undeclared) if (!this.#waitingSinceMs.has(task)) this.#waitingSinceMs.set(task, nowMs);
-    const shouldWait = undeclared.some((task) => nowMs - (this.#waitingSinceMs.get(task) ?? nowMs) < workerReplyTimeoutMs);
+    const shouldWait = undeclared.some(
+      (task) => nowMs - (this.#waitingSinceMs.get(task) ?? nowMs) < workerReplyTimeoutMs,
+    );
     for (const task of this.#waitingSinceMs.keys()) {
       if (this.#waitingSinceMs.size <= maxTrackedTasks) break;
       this.#waitingSinceMs.delete(task);

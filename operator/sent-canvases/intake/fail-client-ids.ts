@@ -48,8 +48,15 @@ export async function failClientIdsOfMessage(
 /**
  * Stores the outcome of a Workflow, as its client gets it, under the client ids of its tasks that have no result yet.
  */
-export async function failClientIdsOfWorkflow(workflow: Workflow, endText: string, context: FailIdsContext): Promise<void> {
-  const [planned, stored] = [await planWithOffloadedCanvas(withOutlinedSpec(workflow), context.deps), decodeResultMeta(endText)];
+export async function failClientIdsOfWorkflow(
+  workflow: Workflow,
+  endText: string,
+  context: FailIdsContext,
+): Promise<void> {
+  const [planned, stored] = [
+    await planWithOffloadedCanvas(withOutlinedSpec(workflow), context.deps),
+    decodeResultMeta(endText),
+  ];
   if (!planned.ok || !stored.ok) return;
   const { plan } = planned.value;
   const status = stored.value.status === 'REVOKED' ? 'REVOKED' : 'FAILURE';
@@ -64,7 +71,11 @@ export async function failClientIdsOfWorkflow(workflow: Workflow, endText: strin
   await failClientIds({ ids: [...ids], queues }, { ...end, expiry: plan.resultExpiry }, context);
 }
 
-async function failClientIds({ ids, queues }: IdsInCanvas, end: ExpiringOutcome, context: FailIdsContext): Promise<void> {
+async function failClientIds(
+  { ids, queues }: IdsInCanvas,
+  end: ExpiringOutcome,
+  context: FailIdsContext,
+): Promise<void> {
   const { results, connection } = context.ports;
   const queue = ids.length === 0 ? undefined : queueForResultCopies(queues, context);
   // A result that is meant for the app's own result backend must not expire before a pool has copied it there.
@@ -87,7 +98,10 @@ async function failClientIds({ ids, queues }: IdsInCanvas, end: ExpiringOutcome,
 /**
  * A queue whose pool can write to the app's own result backend. Any such queue, if the canvas names none that exists.
  */
-function queueForResultCopies(named: readonly string[], { ports, deps: { reflectors } }: FailIdsContext): string | undefined {
+function queueForResultCopies(
+  named: readonly string[],
+  { ports, deps: { reflectors } }: FailIdsContext,
+): string | undefined {
   const { ref } = ports.connection;
   const withOwnResults = queuesWithOwnResults(reflectors.workerPools.group(ref.namespace));
   const all = queuesOf(reflectors, ref);

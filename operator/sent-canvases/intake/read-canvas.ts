@@ -147,7 +147,8 @@ function readDecoded(message: Result<TaskMessage, DecodeError>, text: string, fa
   if (!message.ok) return { is: 'Unreadable', error: message.error };
   const { id, argsText } = message.value;
   try {
-    const read = argsText.length > limits.sentCanvasBytes ? tooLongFailure : translateMessage(message.value, text, facts);
+    const read =
+      argsText.length > limits.sentCanvasBytes ? tooLongFailure : translateMessage(message.value, text, facts);
     return 'wanted' in read ? { is: 'Workflow', id, ...read } : { is: 'End', id, end: read };
   } catch (error) {
     const why = error instanceof RangeError ? 'it is nested too deeply or too large' : String(error);
@@ -155,7 +156,11 @@ function readDecoded(message: Result<TaskMessage, DecodeError>, text: string, fa
   }
 }
 
-function translateMessage(message: TaskMessage, text: string, { queue, queues: all, declared, ...context }: CanvasParseContext) {
+function translateMessage(
+  message: TaskMessage,
+  text: string,
+  { queue, queues: all, declared, ...context }: CanvasParseContext,
+) {
   const queues = new CeleryQueues(all);
   const tasks = new Set<string>();
   const optionsOf = (task: string) =>
@@ -199,7 +204,8 @@ function embedCanvas({ canvas, translation: { spec } }: Extract<CanvasVerdict, {
 
 /** Rejects a message that is too large to parse. `id` is empty if the message has none. */
 export function rejectOversized(id: string, by: 'Length' | 'Memory' = 'Length'): ParsedCanvas {
-  if (id !== '') return { is: 'End', id, end: by === 'Length' ? tooLongFailure : { ...tooManyPartsFailure, given: noIds } };
+  if (id !== '')
+    return { is: 'End', id, end: by === 'Length' ? tooLongFailure : { ...tooManyPartsFailure, given: noIds } };
   return { is: 'Unreadable', error: { code: 'TooLarge', message: 'the message is too large, and has no id' } };
 }
 

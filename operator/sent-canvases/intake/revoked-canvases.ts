@@ -54,7 +54,8 @@ export class RevokedCanvases {
       .subscribeToRevokes((ids, terminates) => onRevoked(ids, { atMs: this.#deps.nowMs(), terminates }))
       .then(
         // Celery's workers remember what was revoked while no operator was subscribed.
-        () => ports.canvases.revokedBefore(onEarlierRevokes).catch(warn('canvases that were revoked before may still run')),
+        () =>
+          ports.canvases.revokedBefore(onEarlierRevokes).catch(warn('canvases that were revoked before may still run')),
         warn('Celery clients cannot revoke canvases, because the account may not hear remote control'),
       );
   }

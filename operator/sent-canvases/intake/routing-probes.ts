@@ -91,6 +91,8 @@ function obstacleOf({ pool, stuck, hasReadyPod }: UnreportedPool): string | unde
 
 function describeTimeout({ atMs, readySinceMs }: StartedProbe, nowMs: number): string | undefined {
   if (readySinceMs !== undefined)
-    return nowMs - readySinceMs < workerReplyTimeoutMs ? undefined : `has not answered for ${formatDuration(workerReplyTimeoutMs)}`;
+    return nowMs - readySinceMs < workerReplyTimeoutMs
+      ? undefined
+      : `has not answered for ${formatDuration(workerReplyTimeoutMs)}`;
   return nowMs - atMs < podStartTimeoutMs ? undefined : `has had no ready pod for ${formatDuration(podStartTimeoutMs)}`;
 }

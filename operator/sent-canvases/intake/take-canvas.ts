@@ -23,7 +23,13 @@ import type { ControllerDeps } from '../../controllers/controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { asChildCanvas, largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
 import { failClientIdsOfMessage } from './fail-client-ids.ts';
-import { canvasFailure, resultExpiryIn, objectTooLargeFailure, type CanvasRejection, type ParsedCanvas } from './read-canvas.ts';
+import {
+  canvasFailure,
+  resultExpiryIn,
+  objectTooLargeFailure,
+  type CanvasRejection,
+  type ParsedCanvas,
+} from './read-canvas.ts';
 import { readWithRoutes } from './read-with-routes.ts';
 import { parentRunsOf } from './parent-runs.ts';
 import { withTemplate } from './with-template.ts';
@@ -90,7 +96,12 @@ export async function takeCanvases(
   return Promise.all(taking);
 }
 
-async function reportRejection(id: string, end: CanvasRejection, context: StoreContext, ports: CanvasPorts): Promise<void> {
+async function reportRejection(
+  id: string,
+  end: CanvasRejection,
+  context: StoreContext,
+  ports: CanvasPorts,
+): Promise<void> {
   await failClientIdsOfMessage(context.text, end, { ports, deps: context.deps });
   await storeRejection(id, end, ports, resultExpiryIn(context.text));
   if (end.status === 'FAILURE') warnOfRefusal(id, end, context);
@@ -142,7 +153,9 @@ async function storeRun(read: Accepted, context: StoreContext): Promise<StoreRes
   const { wanted, notes, apart, small } = reading;
   // A message may be read again after its run has already started and ended as a CanvasRun.
   if (isWanted && apart === undefined)
-    return (await deps.objectless.hasRunNamed(queue, wanted.metadata.name)) ? undefined : createWorkflow(reading, context);
+    return (await deps.objectless.hasRunNamed(queue, wanted.metadata.name))
+      ? undefined
+      : createWorkflow(reading, context);
   if (hasWorkflow(keyOf(wanted), deps)) return checkExistingWorkflow(reading.id, context);
   const run = { wanted, notes, apart, bytes: text.length, small, isWanted, isOwed: isPromised && !isWanted };
   if (!(await deps.objectless.add(queue, { ...run, isEngineFull: left.isEngineFull }))) return 'NoRoom';
@@ -210,7 +223,8 @@ function warnOfRefusal(
 
 /** Records the text and returns true, unless it was seen before or there are too many of its kind. */
 function recordIfNew(noted: Set<string>, kind: string, text: string): boolean {
-  if (noted.has(kind + text) || [...noted].filter((each) => each.startsWith(kind)).length >= maxWarningsPerKind) return false;
+  if (noted.has(kind + text) || [...noted].filter((each) => each.startsWith(kind)).length >= maxWarningsPerKind)
+    return false;
   noted.add(kind + text);
   return true;
 }

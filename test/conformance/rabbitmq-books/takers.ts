@@ -8,7 +8,11 @@ import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { attemptKey } from '#io/brokers/message-text.ts';
 import { callOf } from '#io/brokers/rabbitmq/in-flight/call-identity.ts';
-import { InFlightRecorder, type TaggedMessage, type Verdict } from '#io/brokers/rabbitmq/in-flight/in-flight-recorder.ts';
+import {
+  InFlightRecorder,
+  type TaggedMessage,
+  type Verdict,
+} from '#io/brokers/rabbitmq/in-flight/in-flight-recorder.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { unpackProgram } from '../../released/program-archive.ts';
 import { boundToParent } from '../../support/bound-process.ts';

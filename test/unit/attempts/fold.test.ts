@@ -33,7 +33,10 @@ const begun: AttemptEvent = {
 };
 const returned: AttemptEvent = { ...begun, attempt: 'Returned', endedAtMs: 3_000 };
 
-function follow(first: Partial<AttemptEventBatch>, ...later: readonly Partial<AttemptEventBatch>[]): TrackedWorkerUpdate {
+function follow(
+  first: Partial<AttemptEventBatch>,
+  ...later: readonly Partial<AttemptEventBatch>[]
+): TrackedWorkerUpdate {
   const batchOf = (more: Partial<AttemptEventBatch>, serial: number): AttemptEventBatch => {
     return { atMs: 20_000, worker: 'w@p', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial, notes: [], ...more };
   };

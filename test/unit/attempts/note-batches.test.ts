@@ -12,7 +12,9 @@ test('an idle worker writes nothing, and a busy one only its roll call', () => {
   const [batches, running] = [new AttemptEventBatcher(writer), new Map([[1, noted('a')]])];
   expect(batches.make([], running, 1)).toEqual([]);
   expect(batches.make([], new Map(), eventTimes.snapshotIntervalMs)).toEqual([]);
-  expect(batches.make([], running, eventTimes.snapshotIntervalMs)).toMatchObject([{ serial: 1, running: [{ id: 'a' }] }]);
+  expect(batches.make([], running, eventTimes.snapshotIntervalMs)).toMatchObject([
+    { serial: 1, running: [{ id: 'a' }] },
+  ]);
 });
 
 test('a loss is told once, also by a worker that has become idle', () => {
@@ -24,7 +26,11 @@ test('a loss is told once, also by a worker that has become idle', () => {
 
 test('a storm of one error leaves room for the traceback of another', () => {
   const storm = Array.from({ length: 100 }, (_, at) => noted(String(at)));
-  const [{ tracebacks = {} } = {}] = new AttemptEventBatcher(writer).make([...storm, noted('rare', 'F()')], new Map(), 1);
+  const [{ tracebacks = {} } = {}] = new AttemptEventBatcher(writer).make(
+    [...storm, noted('rare', 'F()')],
+    new Map(),
+    1,
+  );
   expect(Object.keys(tracebacks)).toHaveLength(eventLimits.tracebacksOfKind + 1);
   expect(tracebacks).toHaveProperty('rare');
 });

@@ -58,7 +58,11 @@ describe('a message whose worker went', () => {
     { why: 'did one and the other', raw: stopped(died(stopped(sent()))), want: { wasInterrupted: true, deaths: 1 } },
     { why: 'was told by its task to put it back', raw: putBack(sent()), want: { wasInterrupted: false, deaths: 0 } },
     { why: 'put it back after a death', raw: putBack(died(sent())), want: { wasInterrupted: true, deaths: 1 } },
-    { why: 'was an older one', raw: older.handedBack(older.handedBack(sent())), want: { wasInterrupted: true, deaths: 2 } },
+    {
+      why: 'was an older one',
+      raw: older.handedBack(older.handedBack(sent())),
+      want: { wasInterrupted: true, deaths: 2 },
+    },
     {
       why: 'was an older one after a stop',
       raw: older.handedBack(stopped(sent())),

@@ -24,7 +24,9 @@ async function failingWith(status: number, code: string): Promise<string> {
 }
 
 test.each(Object.entries(cases.domains))('S3 and STS of %s are below %s', (region, domain) => {
-  expect(parseObjectStoreLocation(`s3://bucket?region=${region}`)).toMatchObject({ value: { host: `s3.${region}.${domain}` } });
+  expect(parseObjectStoreLocation(`s3://bucket?region=${region}`)).toMatchObject({
+    value: { host: `s3.${region}.${domain}` },
+  });
   const env = { AWS_ROLE_ARN: 'role', AWS_WEB_IDENTITY_TOKEN_FILE: 'token', AWS_REGION: region };
   expect(identitySourceOf(env)?.url).toBe(`https://sts.${region}.${domain}`);
 });

@@ -353,7 +353,11 @@ function deviceTimeOf({ accelerator }: World, tasks: Tasks, seconds: readonly nu
   const [meter, pool] = [new DeviceMeter(), { spec: { accelerator } } as WorkerPool];
   const pods = [{ metadata: { name: 'pod', uid: 'u' }, spec: { nodeName: 'node' } }];
   for (const second of seconds)
-    meter.sample(pool, { pods, leases: [{ podUid: 'u', slots: 1, busy: runningAt(tasks, second).length }] }, at(second));
+    meter.sample(
+      pool,
+      { pods, leases: [{ podUid: 'u', slots: 1, busy: runningAt(tasks, second).length }] },
+      at(second),
+    );
   return meter.sample(pool, { pods: [] }, at(seconds.length)) as DeviceTime;
 }
 

@@ -21,7 +21,11 @@ function openCosts(hasPods = true) {
     return object;
   };
   const lastCost = (more: WorkflowStatus = {}, facts = {}, workflow = begin()) =>
-    costs.statusCostOf(workflow, { finishedAt: 'now', duration: '9s', ...more }, { plan: noop, heardTasks: 0, ...facts });
+    costs.statusCostOf(
+      workflow,
+      { finishedAt: 'now', duration: '9s', ...more },
+      { plan: noop, heardTasks: 0, ...facts },
+    );
   return {
     ...{ costs, begin, lastCost },
     pass: (ms: number) => (nowMs += ms),
@@ -45,7 +49,9 @@ test('the last status is settled if no numbers can follow', () => {
 test('a further round is not settled, and numbers wait for the last notes', () => {
   const { costs, begin, lastCost, chargeLast } = openCosts(false);
   const run = begin();
-  expect(costs.statusCostOf({ ...run, status: { ...run.status, cost: { settled: true } } }, {})).toEqual({ settled: false });
+  expect(costs.statusCostOf({ ...run, status: { ...run.status, cost: { settled: true } } }, {})).toEqual({
+    settled: false,
+  });
   chargeLast();
   expect(lastCost({}, {}, run)).toMatchObject({ ...numbers, settled: false });
   expect(lastCost()).toEqual({ settled: false });

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
 import { problemOf } from '../../../dashboard/page/connection/problem.ts';
 import { stateStyleOf } from '../../../dashboard/page/text/state-styles.ts';
-import { formatTimeAgo, formatTimeUntil, formatTimeSpan, parseTimestamp } from '../../../dashboard/page/text/format-time.ts';
+import {
+  formatTimeAgo,
+  formatTimeUntil,
+  formatTimeSpan,
+  parseTimestamp,
+} from '../../../dashboard/page/text/format-time.ts';
 import { formatLogLine } from '../../../dashboard/page/workflow/pod-log.ts';
 
 test('spans and moments are said in words', () => {
@@ -14,7 +19,11 @@ test('spans and moments are said in words', () => {
   ]);
   expect([500, 12_000, 3_600_000].map(formatTimeAgo)).toEqual(['just now', '12 s ago', '1 h ago']);
   expect([-5, 240_000].map(formatTimeUntil)).toEqual(['any moment', 'in 4 min']);
-  expect([parseTimestamp(undefined), parseTimestamp('soon'), parseTimestamp('1970-01-01T00:00:01Z')]).toEqual([undefined, undefined, 1_000]);
+  expect([parseTimestamp(undefined), parseTimestamp('soon'), parseTimestamp('1970-01-01T00:00:01Z')]).toEqual([
+    undefined,
+    undefined,
+    1_000,
+  ]);
 });
 
 test('a state that is no end and no step is a reason why something waits for a person', () => {

@@ -118,7 +118,8 @@ describe('no expression takes more work than it may', () => {
       stepState: () => '',
       run: { name: '', namespace: '', uid: '' },
     };
-    for (let time = 0; time < 3; time += 1) expect(evaluateCondition(condition, scope)).toEqual({ ok: true, value: true });
+    for (let time = 0; time < 3; time += 1)
+      expect(evaluateCondition(condition, scope)).toEqual({ ok: true, value: true });
   });
 });
 

@@ -23,7 +23,11 @@ function aRun(spec: object, became: Readonly<Record<string, readonly Became[]>>)
 describe('when a run will end', () => {
   const run = (seconds: number, load: number): PastTimes => ({ seconds, ends: { 1: load } });
 
-  const rows: readonly [string, readonly PastTimes[], { reached?: ReachedMilestone; now: number; end: number | undefined }][] = [
+  const rows: readonly [
+    string,
+    readonly PastTimes[],
+    { reached?: ReachedMilestone; now: number; end: number | undefined },
+  ][] = [
     ['nothing is known of earlier runs', [], { now: 5, end: undefined }],
     ['it has just begun: after the middle time', [run(60, 10), run(90, 10), run(70, 10)], { now: 0, end: 70 }],
     ['its first step took longer', [run(60, 10)], { reached: { step: 1, seconds: 40 }, now: 41, end: 90 }],

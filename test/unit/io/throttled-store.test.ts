@@ -22,7 +22,9 @@ test.each([
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
-  const place = parseObjectStoreLocation(`s3://bucket?endpoint=http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const place = parseObjectStoreLocation(
+    `s3://bucket?endpoint=http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+  );
   if (!place.ok) throw new Error(place.error);
   const store = new S3ValueStore({ address: { ...place.value, accessKey: 'a', secretKey: 'b' } });
   const upload = store.put({ run: 'run', digest }, Buffer.from('[]'));

@@ -17,7 +17,11 @@ const cpu = silent('cpu');
 const gpu = silent('gpu', { accelerator: { count: 1 } });
 
 /** A canvas that waits asks again and again. */
-function waitUntil(inquiries: RoutingProbes, pools: readonly UnreportedPool[], [fromMs, untilMs]: [number, number]): void {
+function waitUntil(
+  inquiries: RoutingProbes,
+  pools: readonly UnreportedPool[],
+  [fromMs, untilMs]: [number, number],
+): void {
   for (let nowMs = fromMs; nowMs < untilMs; nowMs += 10_000) inquiries.next(pools, nowMs);
 }
 
@@ -50,7 +54,9 @@ test('a ready pod that does not answer holds canvases back once', () => {
   const inquiries = new RoutingProbes();
   const ready = silent('cpu', {}, { hasReadyPod: true });
   expect(inquiries.next([ready], 0)).toHaveProperty('waitsFor');
-  expect(inquiries.next([ready], workerReplyTimeoutMs)).toEqual({ failures: [expect.stringContaining('has not answered')] });
+  expect(inquiries.next([ready], workerReplyTimeoutMs)).toEqual({
+    failures: [expect.stringContaining('has not answered')],
+  });
   expect(inquiries.next([cpu], workerReplyTimeoutMs + 1)).toHaveProperty('failures');
 });
 

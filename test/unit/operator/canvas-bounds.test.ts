@@ -14,7 +14,14 @@ const queueWith = (canvases: object): TaskQueue => ({
   spec: { ...canvasFacts.queue.spec, canvases },
 });
 
-test.each<{ why: string; canvases?: object; load?: Partial<RunCounts>; owesRecords?: true; kind?: 'Inner'; room: object }>([
+test.each<{
+  why: string;
+  canvases?: object;
+  load?: Partial<RunCounts>;
+  owesRecords?: true;
+  kind?: 'Inner';
+  room: object;
+}>([
   { why: 'owed runs get places first', owesRecords: true, room: { bound: undefined, places: 0 } },
   { why: 'a written bound counts all runs', canvases: { maxRunning: 2 }, load: { running: 2 }, room: { runs: 0 } },
   { why: 'a full engine leaves small runs', load: { live: 10_000 }, room: { bound: 'TooManyRuns', runs: Infinity } },
@@ -67,7 +74,11 @@ test('the searches of all queues stay within their share of memory, and their qu
     for (let pass = 0; pass < 100; pass += 1) await search.next(canvasFacts.queue, 1);
   }
   expect([...all.values()].map(({ handedOut }) => handedOut.bytes)).toEqual([500, 250, 130]);
-  const hold = { bound: 'MaxRunning', isSearchIncomplete: all.get('a')?.isSearchIncomplete === true, handedOut: 50 } as const;
+  const hold = {
+    bound: 'MaxRunning',
+    isSearchIncomplete: all.get('a')?.isSearchIncomplete === true,
+    handedOut: 50,
+  } as const;
   expect(judgeTakesCanvases({ canvases: { maxRunning: 1 } }, hold, 50)?.message).toContain('may wait for ever');
 });
 

@@ -3,7 +3,10 @@ import { statusOf } from '#core/celery/result-meta.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
-import { CanvasResultController, type CanvasResultDeps } from '../../../operator/sent-canvases/intake/canvas-result-controller.ts';
+import {
+  CanvasResultController,
+  type CanvasResultDeps,
+} from '../../../operator/sent-canvases/intake/canvas-result-controller.ts';
 
 const id = 'of-the-client';
 const key = `team/${workflowNameOf(id)}`;

@@ -26,7 +26,11 @@ test.each(['get', 'list'] as const)('in the answer of the data API to %s, only d
   const answerOf = async (more: object): Promise<unknown> => {
     const request = { url: new URL('https://data-api'), accept: '' } as ApiRequest;
     const target = { verb, namespace: 'n', name: verb === 'get' ? 'a' : undefined };
-    const { body } = await handleResourceRequest(request, target as never, { ...served, ...more } as unknown as ServedResource);
+    const { body } = await handleResourceRequest(
+      request,
+      target as never,
+      { ...served, ...more } as unknown as ServedResource,
+    );
     return 'items' in body ? (body.items as unknown[])[0] : body;
   };
   expect(await answerOf({})).toEqual({

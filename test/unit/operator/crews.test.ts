@@ -84,7 +84,10 @@ test('a task that one pool does not know asks for a pod of another, until that o
   expect(pools.map((pool) => mayKnowUnknownTask(pool, { ref, asked }, deps))).toEqual([false, true]);
   const grown = world({ pods: one }, { ...atZero, pods: { p9: ['t9', 'others:1'] } });
   const refused = [...asked, { queue: 'default', task: 'x', podUid: 'p9', atMs: 1 }];
-  expect(grown.pools.map((pool) => mayKnowUnknownTask(pool, { ref, asked: refused }, grown.deps))).toEqual([false, false]);
+  expect(grown.pools.map((pool) => mayKnowUnknownTask(pool, { ref, asked: refused }, grown.deps))).toEqual([
+    false,
+    false,
+  ]);
 });
 
 test('however many tasks are not known, the pools of a queue are looked at once', () => {
@@ -95,6 +98,9 @@ test('however many tasks are not known, the pools of a queue are looked at once'
   let looks = 0;
   const workerPools = { group: () => (looks += 1) > 0 && pools };
   const reflectors = { ...deps.reflectors, workerPools } as unknown as Reflectors;
-  expect(pools.map((pool) => mayKnowUnknownTask(pool, { ref, asked }, { ...deps, reflectors }))).toEqual([false, false]);
+  expect(pools.map((pool) => mayKnowUnknownTask(pool, { ref, asked }, { ...deps, reflectors }))).toEqual([
+    false,
+    false,
+  ]);
   expect(looks).toBe(2);
 });

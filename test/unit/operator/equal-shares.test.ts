@@ -47,7 +47,12 @@ function shareOfFirstTeam(slots: number, taskMsOf: Readonly<Record<string, numbe
     const { run, ms, untilMs } = running.shift()!;
     nowMs = untilMs;
     claim();
-    window.recordEnded(run, queue, 1, [...waiting, ...running].filter((each) => each.run === run && each.isAhead).length);
+    window.recordEnded(
+      run,
+      queue,
+      1,
+      [...waiting, ...running].filter((each) => each.run === run && each.isAhead).length,
+    );
     if (ended >= warmUp) spentMs.all += ms;
     if (ended >= warmUp && run.startsWith('a')) spentMs.own += ms;
   }

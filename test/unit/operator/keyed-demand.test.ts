@@ -109,7 +109,9 @@ describe('the demand of a queue with rules by key', () => {
 
   test('counts expected tasks as those of one key', () => {
     const own = poolOf('a');
-    expect([...findQueueCapacities(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([{ elsewhere: 0, most: 1 }]);
+    expect([...findQueueCapacities(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([
+      { elsewhere: 0, most: 1 },
+    ]);
   });
 });
 

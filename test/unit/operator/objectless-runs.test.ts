@@ -93,7 +93,12 @@ test('a change of a run outlives an older backup of the store', async () => {
 test('runs that are abandoned while the connection is closed leave the store when it is open again', async () => {
   const store = new MemoryObjectlessStore();
   await add(await operate(store), 'a');
-  const shelf = new LiveCanvasRuns({ nowMs: () => 0, newRevision: randomUUID, isLeading: () => true, onChange: () => 0 });
+  const shelf = new LiveCanvasRuns({
+    nowMs: () => 0,
+    newRevision: randomUUID,
+    isLeading: () => true,
+    onChange: () => 0,
+  });
   shelf.store = store;
   await shelf.sync();
   opened.pop()?.close();

@@ -40,17 +40,21 @@ function work(at: number, more: Partial<ExpectedWork> = {}): ExpectedWork {
 function live(seconds: number, at: (second: number) => Second, more: object = {}) {
   const autoscaling = { minReplicas: 0, maxReplicas: 4, scaleDownDelay: '30s', startAhead: '3m', ...more };
   const [sizes, outcomes]: [string[], PredictionOutcome[]] = [[], []];
-  const telemetry = { ...noTelemetry, predictionEnded: (_pool: unknown, outcome: PredictionOutcome) => outcomes.push(outcome) };
+  const telemetry = {
+    ...noTelemetry,
+    predictionEnded: (_pool: unknown, outcome: PredictionOutcome) => outcomes.push(outcome),
+  };
   let [now, replicas, podSeconds]: [Second, number, number] = [{}, 0, 0];
   let shown: AheadStatus | undefined;
   let recheckAtMs: number | undefined;
   const forecasts = { of: () => ({ expected: now.expected ?? [], ending: now.ending ?? [] }) };
-  const heldPods = { note: () => undefined };
+  const heldPods = { setHolds: () => undefined };
   let scaling = new PoolAutoscaler();
   let ahead = new StartAheadScaler({ forecasts, telemetry, heldPods }, scaling);
   for (let second = 0; second < seconds; second += 1) {
     now = at(second);
-    if (now.isNew === true) ahead = new StartAheadScaler({ forecasts, telemetry, heldPods }, (scaling = new PoolAutoscaler()));
+    if (now.isNew === true)
+      ahead = new StartAheadScaler({ forecasts, telemetry, heldPods }, (scaling = new PoolAutoscaler()));
     const pool = { metadata: {}, spec: { concurrency: 1, autoscaling }, status: { ahead: shown } } as WorkerPool;
     const facts = { pool, spec: scalingSpecOf(pool), seen: seenIn(now, replicas), startMs: 60_000, taskMs: undefined };
     const verdict = ahead.decide({ ...facts, nowMs: second * 1_000 });

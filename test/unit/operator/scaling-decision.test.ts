@@ -4,7 +4,12 @@ import { buildDecisions, type Decisions } from '#operator/controllers/worker-poo
 
 function passOf(replicas: number, reason = 'Demand'): PoolReconcileResult {
   const seen = { demand: { waiting: replicas }, currentReplicas: 0 };
-  return { replicas, verdict: { replicas, reason }, spec: { kind: 'Fixed', replicas }, seen } as unknown as PoolReconcileResult;
+  return {
+    replicas,
+    verdict: { replicas, reason },
+    spec: { kind: 'Fixed', replicas },
+    seen,
+  } as unknown as PoolReconcileResult;
 }
 
 function after(sizes: readonly number[]): Decisions | undefined {

@@ -15,5 +15,7 @@ test.each([
   const queue = { name: 'mail', connection: { broker: { traits: redisTraits } }, contents: { waiting } };
   const searched = { queue, taskQueue: { spec, status }, search: { names: new NameCounts() } };
   const choice = { isSearch: true, needsMarks: false, needsNames: true, within: () => undefined };
-  expect(await searchGapsOf(searched as never, choice)).toEqual(says === undefined ? [] : [expect.stringContaining(says)]);
+  expect(await searchGapsOf(searched as never, choice)).toEqual(
+    says === undefined ? [] : [expect.stringContaining(says)],
+  );
 });

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { judgeSettingsSafe, withoutStaleSettingsSafe, withoutServedQueues } from '#operator/conditions/settings-safe.ts';
+import {
+  judgeSettingsSafe,
+  withoutStaleSettingsSafe,
+  withoutServedQueues,
+} from '#operator/conditions/settings-safe.ts';
 
 test.each([
   { why: 'nobody has told', concerns: undefined, want: undefined },

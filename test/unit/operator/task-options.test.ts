@@ -1,6 +1,10 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { DeclaredTasksReply } from '#io/brokers/declared-tasks.ts';
-import { workerReplyTimeoutMs, DeclaredTaskOptions, type ReadWithOptions } from '#operator/sent-canvases/intake/declared-task-options.ts';
+import {
+  workerReplyTimeoutMs,
+  DeclaredTaskOptions,
+  type ReadWithOptions,
+} from '#operator/sent-canvases/intake/declared-task-options.ts';
 
 /** What was read: the tasks that the workers had not named. */
 type Reading = ReadWithOptions<{ readonly undeclared: readonly string[] }> | undefined;

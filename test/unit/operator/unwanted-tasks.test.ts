@@ -26,7 +26,7 @@ async function watch(
   const pod = { metadata: { name: 'w-1', uid: 'u', ...(podDeletedAt && { deletionTimestamp: podDeletedAt }) } };
   const broker = {
     heldIds: () => Promise.resolve(takenBack > 0 ? [] : held),
-    takeBack: () => Promise.resolve((takenBack += 1)),
+    requeueFromUnresponsive: () => Promise.resolve((takenBack += 1)),
     revoke: (ids: ReadonlySet<string>) => Promise.resolve(void revoked.push([...ids])),
   };
   const unwanted = new DeletedNamespaces();

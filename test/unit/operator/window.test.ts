@@ -25,7 +25,11 @@ function openWorld(slots: number | undefined): World {
   return world;
 }
 
-function want(window: Backpressure, run: string, ...counts: readonly (readonly [priority: number, count: number])[]): void {
+function want(
+  window: Backpressure,
+  run: string,
+  ...counts: readonly (readonly [priority: number, count: number])[]
+): void {
   window.request(run, new Map([[queue, new Map(counts)]]));
 }
 

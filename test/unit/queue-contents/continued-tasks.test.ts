@@ -14,7 +14,8 @@ test.each([
   });
   const fields = [{ key: 'workflow', operator: 'In', values: ['wide'] }] as const;
   const list = (after?: string) => tasks.list({ namespace: 'ml', labels: [], fields, limit: 500, after });
-  const place = (pass: number): string => encodeTaskCursor({ namespace: 'ml', name: 'wide', pass, step: 1, member: 499 });
+  const place = (pass: number): string =>
+    encodeTaskCursor({ namespace: 'ml', name: 'wide', pass, step: 1, member: 499 });
   await expect(list(place(1))).rejects.toMatchObject({ code });
   expect((await list()).warnings).toHaveLength(1);
   expect((await list(place(2))).warnings).toHaveLength(1);

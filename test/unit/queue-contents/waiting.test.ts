@@ -35,7 +35,11 @@ test('dropped tasks are no part of the rate at which workers take tasks', () => 
   const flowOf = (dropped: number): QueueFlow => {
     let flow = recordFlowReading(undefined, { atMs: 0, waiting: 9_000, taken: 0 });
     for (let taken = 1; taken <= 400; taken += 1)
-      flow = recordFlowReading(flow, { atMs: taken * 250, waiting: 9_000 - taken - (taken > 300 ? dropped : 0), taken });
+      flow = recordFlowReading(flow, {
+        atMs: taken * 250,
+        waiting: 9_000 - taken - (taken > 300 ? dropped : 0),
+        taken,
+      });
     return flow;
   };
   expect(ratesOf(flowOf(5_000))?.out).toBeGreaterThan(80);

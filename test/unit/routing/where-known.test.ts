@@ -34,4 +34,6 @@ test.each([
   },
   { why: 'no pool serves the queue', crews: [], forMs: long, want: 'Nowhere' },
   { why: 'and nothing is known of who refused', crews: [crew('a', '1')], forMs: long, want: 'Elsewhere' },
-])('a task that workers do not know: $why', ({ crews, forMs, want }) => expect(taskAvailabilityOf(crews, forMs)).toBe(want));
+])('a task that workers do not know: $why', ({ crews, forMs, want }) =>
+  expect(taskAvailabilityOf(crews, forMs)).toBe(want),
+);

@@ -123,7 +123,10 @@ describe('the number of pods', () => {
   test('outlasts its work by a second though the spec asks for no delay', () => {
     const hasty = { ...spec, scaleDownDelayMs: 0 };
     const idle = { demand: demand(0), replicas: 4 };
-    expect(decideReplicas(hasty, idle, wantedUntil(4, now - 999), now)).toMatchObject({ replicas: 4, recheckAtMs: now + 1 });
+    expect(decideReplicas(hasty, idle, wantedUntil(4, now - 999), now)).toMatchObject({
+      replicas: 4,
+      recheckAtMs: now + 1,
+    });
     expect(decideReplicas(hasty, idle, wantedUntil(4, now - 1_000), now)).toMatchObject({ replicas: 0 });
   });
 

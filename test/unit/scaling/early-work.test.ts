@@ -20,6 +20,9 @@ test.each([
   { shares: { b: 0 }, left: [104, 1], why: 'a queue without a sample is work' },
 ])('of early messages $left count: $why', ({ shares, left }) => {
   const load = { waiting: 100, held: 0, inFlight: new Map([['pool', 4]]) };
-  const loads = withoutEarlyMessages(new Map(['a', 'b'].map((queue) => [queue, load])), new Map(Object.entries(shares)));
+  const loads = withoutEarlyMessages(
+    new Map(['a', 'b'].map((queue) => [queue, load])),
+    new Map(Object.entries(shares)),
+  );
   expect([...loads.values()].map(({ waiting, inFlight }) => waiting + (inFlight.get('pool') ?? 0))).toEqual(left);
 });

@@ -1,5 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { mergeNamespaceGroups, assignNamespaces, rebalancePartitions, withoutOperators, type NamespaceDemand } from '#core/partitions/assign-namespaces.ts';
+import {
+  mergeNamespaceGroups,
+  assignNamespaces,
+  rebalancePartitions,
+  withoutOperators,
+  type NamespaceDemand,
+} from '#core/partitions/assign-namespaces.ts';
 import { parsePartitions, encodePartitions } from '#core/partitions/partitions-codec.ts';
 import { completeMoves, type Partitions } from '#core/partitions/partitions.ts';
 

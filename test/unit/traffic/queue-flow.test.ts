@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { recordFlowReading, ratesOf, formatRate, oldestWaitingSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
+import {
+  recordFlowReading,
+  ratesOf,
+  formatRate,
+  oldestWaitingSince,
+  type QueueFlow,
+} from '#core/traffic/queue-flow.ts';
 
 const readEveryMs = 250;
 

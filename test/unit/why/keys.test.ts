@@ -196,7 +196,9 @@ describe('the busiest keys', () => {
     ['unreadable tasks', backlogOf([count('?', 9)]), 'cannot read the key of 9 of its tasks'],
     ['the bound on RabbitMQ', { ...backlogOf([]), beyondMaxParked: 7 }, 'is reached, so 7 tasks wait in RabbitMQ'],
   ])('show %s', (_, backlog, words) => {
-    expect(keyRuleWarnings(waits(0), backlog).map(({ sentence }) => sentence)).toEqual([expect.stringContaining(words)]);
+    expect(keyRuleWarnings(waits(0), backlog).map(({ sentence }) => sentence)).toEqual([
+      expect.stringContaining(words),
+    ]);
   });
 
   test('may have some tasks without a key among them', () => {

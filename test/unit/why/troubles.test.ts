@@ -179,10 +179,10 @@ describe('one cause is one finding', () => {
 test('a command goes where the call went, without a secret', () => {
   const options = { namespace: 'ml', token: 'secret', server: 'https://me:secret@k8s', asGroup: ['a', 'b c'] };
   const why = { sentence: '', command: 'kubectl get tq', others: [{ sentence: '', command: 'helm install a b' }] };
-  expect(flattenWhy(withClusterFlags({ options, cluster: { context: 'prod' } }, why)).map(({ command }) => command)).toEqual(
-    [
-      "kubectl get tq --context=prod --server=https://k8s --as-group=a --as-group='b c'",
-      "helm install a b --kube-context=prod --kube-apiserver=https://k8s --kube-as-group=a --kube-as-group='b c'",
-    ],
-  );
+  expect(
+    flattenWhy(withClusterFlags({ options, cluster: { context: 'prod' } }, why)).map(({ command }) => command),
+  ).toEqual([
+    "kubectl get tq --context=prod --server=https://k8s --as-group=a --as-group='b c'",
+    "helm install a b --kube-context=prod --kube-apiserver=https://k8s --kube-as-group=a --kube-as-group='b c'",
+  ]);
 });

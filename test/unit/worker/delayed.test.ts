@@ -82,7 +82,7 @@ describe('messages that wait for their eta', () => {
     let most = 0;
     let inHands = 0;
     const lease = {
-      took: (tags: readonly string[]) => {
+      claimed: (tags: readonly string[]) => {
         inHands += tags.length;
         most = Math.max(most, worker.delayed.held.length);
       },
@@ -104,7 +104,13 @@ describe('messages that wait for their eta', () => {
         ...systemClock,
         newId: () => `n${(last += 1)}`,
       },
-      { queues: ['q'], concurrency: 2, hostname: 'w@h', trackStarted: false, delayed: { most: 3, maxTextLength: 9_999 } },
+      {
+        queues: ['q'],
+        concurrency: 2,
+        hostname: 'w@h',
+        trackStarted: false,
+        delayed: { most: 3, maxTextLength: 9_999 },
+      },
     );
     const ids = Array.from({ length: 1_540 }, (_each, index) =>
       index < 30 ? `eta${index}` : index < 1_530 ? `far${index}` : `now${index}`,
@@ -151,7 +157,7 @@ describe('messages that wait for their eta', () => {
         threads: inline,
         inline,
       },
-      ...{ lease: { took: nothing, released: nothing }, newId: () => 'n', ...systemClock },
+      ...{ lease: { claimed: nothing, released: nothing }, newId: () => 'n', ...systemClock },
       tasks: new Map([...tasks].map(([name, { info }]) => [name, { ...info, inline: true }])),
       chords: {} as ConstructorParameters<typeof TaskWorker>[0]['chords'],
       log: { debug: nothing, info: nothing, warn: nothing, error: nothing },
@@ -200,7 +206,7 @@ describe('messages that wait for their eta', () => {
         nesting: () => Promise.resolve(undefined),
         finish: () => Promise.resolve(),
       },
-      ...{ lease: { took: nothing, released: nothing }, tasks: new Map(), newId: () => 'n', ...systemClock },
+      ...{ lease: { claimed: nothing, released: nothing }, tasks: new Map(), newId: () => 'n', ...systemClock },
       log: { debug: nothing, info: nothing, warn: nothing, error: nothing },
     };
     const worker = new TaskWorker(ports, { queues: ['q'], concurrency: 1, hostname: 'w@h', trackStarted: false });

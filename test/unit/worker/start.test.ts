@@ -35,7 +35,7 @@ async function started(schedule?: WorkerSchedule) {
   const inline = new InlineRunner(new Map());
   const nothing = (): void => undefined;
   const log = { debug: nothing, info: nothing, warn: nothing, error: nothing };
-  const lease = { took: nothing, released: nothing };
+  const lease = { claimed: nothing, released: nothing };
   const chords = {
     expect: () => Promise.resolve(),
     report: () => Promise.resolve(undefined),

@@ -64,7 +64,7 @@ class Pods {
     const ports = { consumer, results: this.results, threads: inline, inline, log: silent, ...systemClock };
     const chords = {} as ConstructorParameters<typeof TaskWorker>[0]['chords'];
     const reportCapacity = (tasks: number | undefined): void => void this.rooms.push(tasks);
-    const lease = { took: () => undefined, released: () => undefined, reportCapacity };
+    const lease = { claimed: () => undefined, released: () => undefined, reportCapacity };
     const infos = new Map([...tasks].map(([name, { info }]) => [name, { ...info, inline: true }]));
     const newId = (): string => `n${(this.#ids += 1)}`;
     const settings = { queues: ['q'], concurrency: this.#concurrency, hostname: 'w@h', trackStarted: false };

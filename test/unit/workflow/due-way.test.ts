@@ -52,7 +52,9 @@ test.each([
   const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), changes), maps };
   const { due, dueCounts } = evaluate(ofCase, state, { nowTicks: 1, judge: () => 'Holds' });
   expect(due).toEqual(members.map((_, at) => base + at));
-  expect([...dueCounts].map(([way, count]) => ({ count, ...stepOfRoutingClass(routingRepresentativesOf(ofCase), way) }))).toEqual([
+  expect(
+    [...dueCounts].map(([way, count]) => ({ count, ...stepOfRoutingClass(routingRepresentativesOf(ofCase), way) })),
+  ).toEqual([
     { step: 1, escalated: false, count: 3 },
     { step: 1, escalated: true, count: 2 },
   ]);

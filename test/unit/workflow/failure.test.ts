@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
-import { decodeFailure, encodeFailure, engineFailure, isEngineFailure, readError } from '#core/workflow/state/failure.ts';
+import {
+  decodeFailure,
+  encodeFailure,
+  engineFailure,
+  isEngineFailure,
+  readError,
+} from '#core/workflow/state/failure.ts';
 
 const long = 'x'.repeat(20_000);
 const ofWorker = {

@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { classifyMissingMessage, type UnheldMessage, type MissingMessageVerdict } from '#core/workflow/decide/missing-message.ts';
+import {
+  classifyMissingMessage,
+  type UnheldMessage,
+  type MissingMessageVerdict,
+} from '#core/workflow/decide/missing-message.ts';
 
 interface Row {
   readonly why: string;
@@ -71,8 +75,8 @@ describe('a message that is nowhere any more', () => {
   test.each(rows)('$fate when $why', ({ absent, started = {}, left = {}, unheardUntil, sameSince = 99, fate }) => {
     const [startedAtMs, leftAtMs] = [new Map(Object.entries(started)), new Map(Object.entries(left))];
     const seen = { holder: undefined, notStartedAtMs: 0, wasLost: false, ...absent };
-    expect(classifyMissingMessage(seen, { startedAtMs, leftAtMs, unheardUntilMs: unheardUntil, sameSinceMs: sameSince })).toBe(
-      fate,
-    );
+    expect(
+      classifyMissingMessage(seen, { startedAtMs, leftAtMs, unheardUntilMs: unheardUntil, sameSinceMs: sameSince }),
+    ).toBe(fate);
   });
 });

@@ -11,7 +11,12 @@ import { aRunView, type Became } from '../../support/run-view.ts';
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
 const failure = { ...engineFailure('NoResult', 'none'), worker: 'gpu@gpu-5d8f-x2x8k' };
 
-function shown(spec: object, became: Record<string, readonly Became[]>, workers: WorkersBySlot = new Map(), before = {}) {
+function shown(
+  spec: object,
+  became: Record<string, readonly Became[]>,
+  workers: WorkersBySlot = new Map(),
+  before = {},
+) {
   const view = aRunView(spec, became);
   const source = { view, workers, queueOf: (slot: number) => `queue-of-${slot}` };
   return withTaskLocations(summarise(identity, view, new Map()), source, before);

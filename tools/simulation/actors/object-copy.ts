@@ -40,7 +40,7 @@ export class ObjectCopy<T extends KubeObject> {
     for (const object of this.list()) listener({ key: keyOf(object), object });
   }
 
-  retell(namespaces: ReadonlySet<string>): void {
+  replay(namespaces: ReadonlySet<string>): void {
     for (const object of this.list().filter((each) => namespaces.has(namespaceOf(each))))
       for (const listener of this.#listeners) listener({ key: keyOf(object), object });
   }

@@ -43,7 +43,11 @@ async function given({ results, values }: Around, message: TaskMessage): Promise
 }
 
 function gone(id: string): Performed {
-  const text = JSON.stringify({ exc_type: 'ValueUnavailable', exc_message: [missingResultsMessage], exc_module: 'arpeggio' });
+  const text = JSON.stringify({
+    exc_type: 'ValueUnavailable',
+    exc_message: [missingResultsMessage],
+    exc_module: 'arpeggio',
+  });
   return { id, status: 'FAILURE', text };
 }
 

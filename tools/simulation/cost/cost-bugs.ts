@@ -27,7 +27,7 @@ export const costBugs: Readonly<Record<string, PlantedBug>> = {
 
 function bookedAgain(): () => void {
   const begun = new WeakSet<CostAggregator>();
-  return replaced(CostAggregator.prototype, 'surroundingsOf', (real) => {
+  return replaced(CostAggregator.prototype, 'contextOf', (real) => {
     return function (this: CostAggregator, namespace, kept, isBusy) {
       const accounts = kept.accounts.bind(kept);
       kept.accounts = async (pods) => {

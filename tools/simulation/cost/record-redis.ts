@@ -69,7 +69,8 @@ export class RecordRedis implements Server {
     const [keys, args] = [words.slice(0, Number(count)), words.slice(Number(count))];
     // Nobody in a world looks at the charts.
     if (keys[0]?.startsWith('arp:trend:') === true) return 1;
-    if (source !== writeAttemptEventsScript) return keys.length === 4 ? this.#take(keys, args) : this.#finish(keys, args);
+    if (source !== writeAttemptEventsScript)
+      return keys.length === 4 ? this.#take(keys, args) : this.#finish(keys, args);
     if (args[0] !== '') this.#list(keys[0]!).unshift(args[0]!);
     return null;
   }

@@ -87,7 +87,14 @@ function worlds(
   const swarm = (drawn: Swarm): Swarm => ({
     ...drawn,
     ...{ keys, workflows: 0, taskMs: 2_000, faultsEndMs: 20_000, hasLease: false },
-    pool: drawn.pool && { ...drawn.pool, ...size, limits, pollIntervalMs: 1_000, scaleDownDelayMs: 0, idleTimeoutMs: 0 },
+    pool: drawn.pool && {
+      ...drawn.pool,
+      ...size,
+      limits,
+      pollIntervalMs: 1_000,
+      scaleDownDelayMs: 0,
+      idleTimeoutMs: 0,
+    },
   });
   return { kinds: [], keys: true, swarm };
 }

@@ -59,7 +59,7 @@ export const poolBugs: Readonly<Record<string, PlantedBug>> = {
       kinds: [],
       pools: true,
       swarm: besideRelease,
-      spoil: () => replaced(UnknownTasks.prototype, 'placeOf', () => () => 'Nowhere'),
+      spoil: () => replaced(UnknownTasks.prototype, 'availabilityOf', () => () => 'Nowhere'),
     },
   },
   oldDepths: {

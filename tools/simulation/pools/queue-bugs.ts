@@ -29,7 +29,7 @@ export const queueBugs: Readonly<Record<string, PlantedBug>> = {
     within: 50,
     options: {
       ...{ kinds: [], pools: true, swarm: limitedBy({ rateLimit: '1/s' }) },
-      spoil: () => replaced(MemoryTraffic.prototype, 'noteStart', () => () => undefined),
+      spoil: () => replaced(MemoryTraffic.prototype, 'recordStart', () => () => undefined),
     },
   },
   podsForThrottled: {

@@ -18,7 +18,7 @@ export const canvasBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       canvasesSent: true,
       kinds: [],
-      spoil: () => replaced(RunningTimes.prototype, 'look', () => (runs) => [...runs]),
+      spoil: () => replaced(RunningTimes.prototype, 'sample', () => (runs) => [...runs]),
     },
   },
   givenIdsStayOpen: {

@@ -51,7 +51,15 @@ export class StepSettler {
     const { timeline, results: redis } = this.#around;
     const [{ actor }, { task, retries }, id] = [this.#worker, message, latestAttemptEventIdOf(stepIdOf(message)) ?? ''];
     const beganAtMs = Math.floor(epochMs + timeline.nowMs);
-    const note: AttemptEvent = { attempt: 'Begun', id: message.id, task, queue, worker: actor.name, retries, beganAtMs };
+    const note: AttemptEvent = {
+      attempt: 'Begun',
+      id: message.id,
+      task,
+      queue,
+      worker: actor.name,
+      retries,
+      beganAtMs,
+    };
     const expireIn = (ms: number): (() => void) =>
       timeline.in(ms, redis.actor, 'a note expires', () => redis.change(({ results }) => results.texts.delete(id)));
     let keep: (() => void) | undefined;

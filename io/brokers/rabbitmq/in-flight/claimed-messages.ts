@@ -6,7 +6,12 @@ import type { Publication, Settlement } from '../../broker.ts';
 import { attemptKey, endsWithResult } from '../../message-text.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from '../amqp-transport.ts';
 import { callOf, type Call } from './call-identity.ts';
-import { InFlightRecorder, overSeconds, type InFlightRecorderOptions, type TaggedMessage } from './in-flight-recorder.ts';
+import {
+  InFlightRecorder,
+  overSeconds,
+  type InFlightRecorderOptions,
+  type TaggedMessage,
+} from './in-flight-recorder.ts';
 import { RecentAcks } from './recent-acks.ts';
 
 export interface ClaimedMessage extends TaggedMessage {
@@ -57,7 +62,8 @@ export class ClaimedMessages {
     return this.find(tag).filter((claimed) => {
       const attempt = attemptKey(claimed.text);
       const same = publications.filter(({ text }) => attemptKey(text) === attempt);
-      for (const each of same) if (claimed.isParked === true && each.queue === claimed.queue) this.requeuedInRedis.add(each);
+      for (const each of same)
+        if (claimed.isParked === true && each.queue === claimed.queue) this.requeuedInRedis.add(each);
       return same.length > 0;
     });
   }

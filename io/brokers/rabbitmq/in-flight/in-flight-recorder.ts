@@ -115,11 +115,17 @@ export class InFlightRecorder {
   async finish(finished: readonly FinishedMessage[]): Promise<void> {
     if (finished.length === 0) return;
     const messages = finished.map(({ tag, call, overSeconds, leavesBook }) => ({ tag, call, overSeconds, leavesBook }));
-    await withBrokerErrors(finish.run(this.#client, this.#recordKeys, [this.#finishWorkerJson, JSON.stringify({ messages })]));
+    await withBrokerErrors(
+      finish.run(this.#client, this.#recordKeys, [this.#finishWorkerJson, JSON.stringify({ messages })]),
+    );
   }
 
   async #record(requested: readonly VerdictRequest[]): Promise<readonly RecordedMessage[]> {
-    const replies = await this.#runScript<VerdictReply>(take, { messages: requested.map(requestOf), nowMs: Date.now() }, requested);
+    const replies = await this.#runScript<VerdictReply>(
+      take,
+      { messages: requested.map(requestOf), nowMs: Date.now() },
+      requested,
+    );
     return Promise.all(requested.map((each, at) => this.#resolveVerdict(each, replies[at] ?? { verdict: 'Run' })));
   }
 

@@ -56,7 +56,10 @@ export class OperatorParking {
   }
 
   /** The depths of the per-key queues, including the messages that are still in RabbitMQ. */
-  keyQueueDepthsOf({ lines = new Map() }: BrokerDepths, counts: ReadonlyMap<string, QueueCounts>): Map<string, KeyQueuesDepth> {
+  keyQueueDepthsOf(
+    { lines = new Map() }: BrokerDepths,
+    counts: ReadonlyMap<string, QueueCounts>,
+  ): Map<string, KeyQueuesDepth> {
     const withRabbit = ([queue, depth]: readonly [string, KeyQueuesDepth]): [string, KeyQueuesDepth] => {
       const [waiting, parker] = [counts.get(queue)?.waiting ?? 0, this.#parkers.get(queue)?.parker];
       const needsWorker = waiting > 0 && parker?.isFailing === true && !parker.hasEnded;
@@ -92,7 +95,8 @@ export class OperatorParking {
    */
   async #findMaxPriority(queue: string): Promise<number | undefined> {
     const { client, prefix, transport } = this.#options;
-    const hasDeclaration = (await withBrokerErrors(client.hexists(new BrokerKeys(prefix).queueDeclarations, queue))) === 1;
+    const hasDeclaration =
+      (await withBrokerErrors(client.hexists(new BrokerKeys(prefix).queueDeclarations, queue))) === 1;
     if (hasDeclaration || !(await transport.waiting([queue])).has(queue)) return undefined;
     const difference = await transport.compare({ queue });
     return Number(/^x-max-priority .* and '(\d+)'/.exec(difference ?? '')?.[1] ?? 0) || undefined;

@@ -130,7 +130,10 @@ export class ParkingBuffer {
     return again.length === 0 ? state : this.#park(tap, again, presence);
   }
 
-  async #runScript(part: readonly BufferedMessage[], presence: ParkerPresence): Promise<ParkingState & { answers?: readonly ParkReply[] }> {
+  async #runScript(
+    part: readonly BufferedMessage[],
+    presence: ParkerPresence,
+  ): Promise<ParkingState & { answers?: readonly ParkReply[] }> {
     const { client, queue, parker } = this.#options;
     const messages = part.map(({ call, id, sending, delivery, isAgain, knownCopies, knowsLoss }) => {
       return { call, id, sending, priority: delivery.priority, isAgain, knownCopies, knowsLoss };

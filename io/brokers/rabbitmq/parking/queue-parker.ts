@@ -118,7 +118,8 @@ export class QueueParker {
     const isHoldingTooLong = (): boolean => processTimers.nowMs() - this.#messages.oldestSinceMs > MAX_HOLD_MS;
     let state = await this.#messages.checkQueue(this.#presence);
     if (this.#continueIfNeeded(state) && !this.isFailing) await this.#awaitOthers();
-    while (this.#shouldContinue && isOpen() && !isHoldingTooLong() && this.#continueIfNeeded(state)) state = await this.#step(tap, state);
+    while (this.#shouldContinue && isOpen() && !isHoldingTooLong() && this.#continueIfNeeded(state))
+      state = await this.#step(tap, state);
   }
 
   /**
@@ -176,7 +177,8 @@ export class QueueParker {
 
   #add(deliveries: readonly AmqpDelivery[]): void {
     // The maximum decays, so one large message is forgotten after a few hundred small ones.
-    for (const { text } of deliveries) this.#largestMessageBytes = Math.max(text.length, this.#largestMessageBytes * 0.99);
+    for (const { text } of deliveries)
+      this.#largestMessageBytes = Math.max(text.length, this.#largestMessageBytes * 0.99);
     this.#messages.add(deliveries);
   }
 

@@ -33,7 +33,8 @@ export class WorkerParking {
   update(parking: readonly KeyedQueueParking[]): void {
     if (this.#isClosed || parking.length + this.#keyedQueues.length === 0) return;
     const keyed = parking.map(({ queue }) => queue);
-    const isSame = keyed.length === this.#keyedQueues.length && keyed.every((queue) => this.#keyedQueues.includes(queue));
+    const isSame =
+      keyed.length === this.#keyedQueues.length && keyed.every((queue) => this.#keyedQueues.includes(queue));
     this.#keyedQueues = keyed;
     if (!isSame) this.takeFrom(this.#queues);
     for (const { queue, listens } of parking) {

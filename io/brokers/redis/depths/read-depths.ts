@@ -110,7 +110,12 @@ function parseStoredRules(rules: FlatReply, failed: FlatReply): ReadonlyMap<stri
   for (const [queue, text, waitMs] of tuplesOf(rules, 3))
     stored.set(String(queue), { text: String(text), nextInMs: Number(waitMs) });
   for (const [queue, maxDeadLetters] of tuplesOf(failed, 2))
-    stored.set(String(queue), { text: '', nextInMs: 0, ...stored.get(String(queue)), keptFailures: Number(maxDeadLetters) });
+    stored.set(String(queue), {
+      text: '',
+      nextInMs: 0,
+      ...stored.get(String(queue)),
+      keptFailures: Number(maxDeadLetters),
+    });
   return stored;
 }
 

@@ -29,7 +29,9 @@ export function dropNamed({ client, prefix }: RedisLocation, name: string): Drop
 /** Returns some unfinished drops that started at least `forSeconds` ago. */
 export async function findUnfinishedDrops(location: RedisLocation, forSeconds: number): Promise<readonly Drop[]> {
   const { client, prefix } = location;
-  const found = await withBrokerErrors(client.zrange(new BrokerKeys(prefix).drops, '0', String(MAX_DROPS - 1), 'WITHSCORES'));
+  const found = await withBrokerErrors(
+    client.zrange(new BrokerKeys(prefix).drops, '0', String(MAX_DROPS - 1), 'WITHSCORES'),
+  );
   if (found.length === 0) return [];
   const [now] = await withBrokerErrors(client.time());
   const names = found.filter((_each, at) => at % 2 === 0 && Number(found[at + 1]) <= Number(now) - forSeconds);

@@ -71,7 +71,9 @@ async function scanExchanges(options: QueueListsOptions, { names, mostCalls }: S
   const pattern = `${start.replaceAll(/[\\*?[\]]/g, String.raw`\$&`)}*`;
   const endsAtMs = performance.now() + 10_000;
   for (let [cursor, calls] = ['0', 0]; calls < mostCalls && performance.now() < endsAtMs; calls += 1) {
-    const [next, keys] = await withBrokerErrors(options.client.scan(cursor, 'MATCH', pattern, 'COUNT', SCAN_BATCH_SIZE));
+    const [next, keys] = await withBrokerErrors(
+      options.client.scan(cursor, 'MATCH', pattern, 'COUNT', SCAN_BATCH_SIZE),
+    );
     const exchanges = keys.map((key) => key.slice(start.length)).filter((name) => !notForTasks.test(name));
     await collectBound(options, exchanges, names);
     if (next === '0') return true;

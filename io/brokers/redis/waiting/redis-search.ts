@@ -9,7 +9,13 @@ import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import type { ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { scheduleFunctionsLua, searchParkedLua, searchQueueLua, searchScheduleLua } from '../../lua-scripts.ts';
-import type { FoundMessage, WaitingSearchOptions, SearchPosition, SearchStep, WaitingSearch } from '../../waiting-search.ts';
+import type {
+  FoundMessage,
+  WaitingSearchOptions,
+  SearchPosition,
+  SearchStep,
+  WaitingSearch,
+} from '../../waiting-search.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
 import { dropNamed } from './drops.ts';
 
@@ -57,7 +63,11 @@ export class RedisSearch implements WaitingSearch {
   /** The lists that were read to their end in this stage. */
   #done: readonly string[];
 
-  constructor(queue: SearchedQueue, options: WaitingSearchOptions, { stage, done, trails }: SearchPosition = startPosition) {
+  constructor(
+    queue: SearchedQueue,
+    options: WaitingSearchOptions,
+    { stage, done, trails }: SearchPosition = startPosition,
+  ) {
     [this.#queue, this.#options, this.#stage, this.#done] = [queue, options, stage, done];
     this.#progress = new Map(trails.map(({ list, cursor, names }) => [list, { cursor, names: new NameCounts(names) }]));
   }
@@ -81,7 +91,8 @@ export class RedisSearch implements WaitingSearch {
     if (look === undefined) return { found: [], looked: 0, stayed: 0 };
     const wanted = summariesOf(look).filter((line) => this.#options.matches(parseSummary(line)));
     if (wanted.length === 0) return this.#advance(list, look);
-    if (list !== schedule && list !== parked) this.#progressOf(list).cursor = [look[2], this.#progressOf(list).cursor[1]];
+    if (list !== schedule && list !== parked)
+      this.#progressOf(list).cursor = [look[2], this.#progressOf(list).cursor[1]];
     return this.#fetch(list, { wanted: wanted.slice(0, room), room, look });
   }
 
@@ -176,7 +187,11 @@ function summariesOf([, , , , lines]: Page): readonly string[] {
 
 function parseSummary(line: string): Parameters<WaitingSearchOptions['matches']>[0] {
   const [first, second] = [line.indexOf('\t'), line.lastIndexOf('\t')];
-  return { mark: line.slice(0, first), task: unescapeJson(line.slice(first + 1, second)), id: unescapeJson(line.slice(second + 1)) };
+  return {
+    mark: line.slice(0, first),
+    task: unescapeJson(line.slice(first + 1, second)),
+    id: unescapeJson(line.slice(second + 1)),
+  };
 }
 
 function unescapeJson(escaped: string): string {

@@ -74,7 +74,11 @@ export class RunRetention {
    */
   async indexPastRuns(nowMs: number): Promise<void> {
     const { client, prefix, owner } = this.#options;
-    const past = await client.zrangebyscore(historyKeys(prefix, owner).ended, nowMs - endedRunTtlSeconds * 1_000, '+inf');
+    const past = await client.zrangebyscore(
+      historyKeys(prefix, owner).ended,
+      nowMs - endedRunTtlSeconds * 1_000,
+      '+inf',
+    );
     const ttlsMs = await this.stateTtlsMs(past);
     for (const batch of batchesOf(past.filter((_, at) => ttlsMs[at] !== 0)))
       await Promise.all(batch.map((uid) => client.hsetnx(this.#index, uid, '')));
@@ -113,7 +117,8 @@ export class RunRetention {
       const hasValues = (await client.sismember(prefix + valueRunsKey, uid)) === 1;
       const ttlsMs = await this.#ttlsMs((hasValues ? ids : readable).map((id) => this.#resultPrefix + id));
       resultsMs = ttlsMs.reduce((longest, each) => Math.max(longest, each), 0);
-      if (!(await this.#deleteResults(run, [...ids.flatMap((id) => latestAttemptEventIdOf(id) ?? []), ...duplicates]))) return;
+      if (!(await this.#deleteResults(run, [...ids.flatMap((id) => latestAttemptEventIdOf(id) ?? []), ...duplicates])))
+        return;
     }
     await this.#runIfUnchanged(scripts.deleteRun, uid, run, [resultsMs === Infinity ? '' : resultsMs]);
   }

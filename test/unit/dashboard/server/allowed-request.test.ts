@@ -61,6 +61,8 @@ describe('of an object, only its spec is changed', () => {
   });
 
   test('labels of dead letters are commands, and pass', () => {
-    expect(patchViolationOf('PATCH', `${data}/deadletters/a`, '{"metadata":{"labels":{"send":"again"}}}')).toBeUndefined();
+    expect(
+      patchViolationOf('PATCH', `${data}/deadletters/a`, '{"metadata":{"labels":{"send":"again"}}}'),
+    ).toBeUndefined();
   });
 });

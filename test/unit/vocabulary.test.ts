@@ -1,0 +1,75 @@
+// Keeps retired words out of the product's file names and exported names. `docs/glossary.md` has the terms to use.
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { ROOT } from '../../scripts/command.ts';
+
+const replacements: Readonly<Record<string, string>> = {
+  'at once': 'batch size or concurrency',
+  'bells?': 'wake-up list',
+  'books?': 'in-flight record or ledger',
+  'couriers?': 'publisher',
+  'crews?': 'worker group',
+  'doors?': 'gateway or handler',
+  'folds?': 'aggregate or collapse',
+  'guess(es)?': 'prediction',
+  'hand back': 'requeue',
+  'hears?|heard|news': 'subscribe, receive or event',
+  'key lines?': 'per-key queue',
+  '^(most|least|longest)': 'max or min',
+  'looks?(?! up)': 'poll, check or reconcile',
+  'mends?|mended|mending|tends?': 'repair or maintain',
+  'notes?|noted': 'event, warning or record',
+  objectless: 'CanvasRun',
+  'places?': 'permit, position, path, location or context',
+  resting: 'cordoned',
+  'rooms?': 'capacity or budget',
+  'shelf|shelved': 'store or list',
+  'survivors?': 'primary call',
+  'tells?|told': 'notify or report',
+  'turns?': 'pass, round-robin, semaphore or rate limiter',
+  'wish(es|ed)?': 'declaration',
+};
+
+/** The advice for a name in any casing. Undefined if it has no retired word. */
+function adviceFor(name: string): string | undefined {
+  const words = name
+    .replaceAll(/([a-z\d])([A-Z])/g, '$1 $2')
+    .replaceAll(/[^a-z\d]+/gi, ' ')
+    .trim()
+    .toLowerCase();
+  return Object.entries(replacements).find(([retired]) => new RegExp(`\\b(?:${retired})\\b`).test(words))?.[1];
+}
+
+const exported = /^export (?:abstract |async )?(?:class|const|function\*?|interface|type) (\w+)/gm;
+const publicInPython = /^(?:class |def |(?=[A-Z][A-Z_]+ = ))([A-Za-z]\w*)/gm;
+
+function namesIn(path: string): readonly string[] {
+  const text = readFileSync(join(ROOT, path), 'utf8');
+  const names = [...text.matchAll(path.endsWith('.py') ? publicInPython : exported)].map(([, name]) => name!);
+  return [...path.replace(/\.\w+$/, '').split('/'), ...names];
+}
+
+/** Names that were there before the check. Remove a line when you rename one, and never add any. */
+const older = readFileSync(new URL('older-names.txt', import.meta.url), 'utf8')
+  .trim()
+  .split('\n');
+
+test('no new file name or exported name has a retired word', () => {
+  const folders = '{core,io,operator,worker-image,cli,sdk,dashboard,python/arpeggio_*}';
+  const paths = globSync(`${folders}/**/*.{ts,tsx,lua,py}`, { cwd: ROOT, exclude: ['**/node_modules'] });
+  const found = [...new Set(paths.flatMap(namesIn))].filter((name) => adviceFor(name) !== undefined);
+  const added = found.filter((name) => !older.includes(name));
+  expect(added.map((name) => `${name}: say ${adviceFor(name)}`)).toEqual([]);
+  expect(older.filter((name) => !found.includes(name))).toEqual([]);
+});
+
+test.each([
+  ['ringBell', 'wake-up list'],
+  ['MOST_TRIES', 'max or min'],
+  ['live-shelf', 'store or list'],
+  ['lookUpQueue', undefined],
+  ['replacement', undefined],
+])('the advice for %s is %s', (name, advice) => {
+  expect(adviceFor(name)).toBe(advice);
+});
