@@ -1,4 +1,7 @@
-"""The queue for canvases: whether a TaskQueue reads it, and how a canvas gets there."""
+"""Sends a canvas to the operator as one `arpeggio.run` message, on the queue that `install` names.
+
+`Sender` first checks here that a TaskQueue consumes that queue. This package never creates the queue.
+"""
 
 from __future__ import annotations
 
@@ -18,10 +21,10 @@ from .unsupported import UnsupportedCanvas
 
 RUN_TASK = 'arpeggio.run'
 CANVASES_WORD = 4
-# `core/celery/result-expiry.ts`. Not a setting of the run, which an older operator would refuse.
+# See `core/celery/result-expiry.ts`. This is a header because an older operator would reject an unknown run setting.
 EXPIRES_HEADER = 'arpeggio_result_expires'
 CHECK_INTERVAL_SECONDS = 5
-# `sentCanvasBytes` in `core/base/limits.ts`. The operator reads no longer message, so it could not end its ids.
+# `sentCanvasBytes` in `core/base/limits.ts`. The operator cannot read a larger message, so it could not fail its ids.
 MAX_MIB = 47
 
 
@@ -30,7 +33,7 @@ class RunMessage(NamedTuple):
 
     id: str
     body: str
-    # Those of `Producer.publish`.
+    # The options of `Producer.publish`.
     options: Options
 
     @property
@@ -46,7 +49,7 @@ class CanvasQueue:
         self._asked_at = -math.inf
 
     def require_reader(self, producer: Any) -> None:
-        """A canvas in a queue that nobody reads would stay PENDING for ever."""
+        """Raises UnsupportedCanvas if no TaskQueue consumes the queue: the canvas would stay PENDING forever."""
         if time.monotonic() - self._asked_at >= CHECK_INTERVAL_SECONDS:
             with self._app.producer_or_acquire(producer) as acquired:
                 connection = acquired.connection
@@ -54,7 +57,7 @@ class CanvasQueue:
                     self._fault = self._fault_of(connection)
                     self._asked_at = time.monotonic()
                 except (*connection.connection_errors, *connection.channel_errors):
-                    pass  # The last answer stands. Publishing waits for the broker as the app's settings say.
+                    pass  # Keep the last result. Publishing waits for the broker as the app's settings say.
         if self._fault:
             raise UnsupportedCanvas(self._fault)
 
@@ -71,7 +74,7 @@ class CanvasQueue:
             return takes_canvases(client.hget(QUEUE_RULES_KEY, self._name))
 
     def _exists(self, connection: Connection) -> bool:
-        """The operator makes the queue, and this package never does."""
+        """Declares the queue passively: only the operator creates it."""
         connection.connect()
         try:
             with connection.channel() as channel:
@@ -81,13 +84,13 @@ class CanvasQueue:
         return True
 
     def _expiry(self) -> str:
-        """The seconds for which the app keeps results, and those for failures. 0 is for ever."""
+        """How many seconds the app keeps results, and how many it keeps failures. 0 means forever."""
         backend = self._app.backend
         seconds = backend.prepare_expires(None, int)
         return f'{seconds or 0} {getattr(backend, "failure_expires", seconds) or 0}'
 
     def message_for(self, canvas: object, settings: Mapping[str, Any], more_headers: Options) -> RunMessage:
-        """Receivers of signals do not see this message: for the app it is no task."""
+        """Builds the `arpeggio.run` message. It triggers no Celery signal, because it is not a task of the app."""
         run_id, kwargs = str(uuid4()), {**settings, 'as_celery': True}
         headers, properties, body, _ = self._app.amqp.as_task_v2(
             run_id, RUN_TASK, [canvas], kwargs, ignore_result=True, argsrepr='(...)', kwargsrepr='{...}'
@@ -122,5 +125,5 @@ def publish_json(app: Celery, text: str, options: Options, of_call: Options) -> 
             retry_policy={**conf.task_publish_retry_policy, **(of_call.get('retry_policy') or {})},
             **options,
         )
-        # Only now: asking for the channel connects, without the retries of `publish`.
+        # This comes after `publish`, because accessing the channel would connect without retries.
         keep_client(producer.channel)

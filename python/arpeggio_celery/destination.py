@@ -1,4 +1,7 @@
-"""The queue in which a message ends, from the options that the app's router gave it."""
+"""Resolves the options that the app's router returned for a task to the one queue that will receive its message.
+
+The sender of canvases and the launcher (`app_routes.py`) both use it. It sends nothing.
+"""
 
 from __future__ import annotations
 

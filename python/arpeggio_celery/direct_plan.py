@@ -1,7 +1,7 @@
-"""Decides whether workers can drive a canvas, and numbers its tasks as the operator's plan will.
+"""Decides whether workers can drive a canvas without the operator, and numbers its tasks as the operator's plan will.
 
-The rules are those of `stages.ts` and `choose-driver.ts` in `core/sent-canvases/`. A canvas that the operator might
-refuse or correct is left to it, so that the caller gets the same answer in both ways.
+`Sender` calls `plan_of`. The rules are those of `stages.ts` and `choose-driver.ts` in `core/sent-canvases/`. A canvas
+that the operator might reject or correct goes to the operator, so that the caller gets the same result either way.
 """
 
 from __future__ import annotations
@@ -16,9 +16,9 @@ from .far_future import wait_of
 from .steps import Call, Group, Steps, calls_in
 
 MAX_DELAY = timedelta(days=365)
-# AMQP has ids and the names of headers in short strings.
+# AMQP encodes ids and header names as short strings.
 MAX_NAME_BYTES = 255
-# The operator gives its own ids the version 8.
+# The ids that the operator generates are UUIDs of version 8.
 ENCODED_ID = re.compile('[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}')
 # The operator reads other tasks of Celery and Arpeggio as parts of a canvas.
 BUILT_IN_TASKS = ('celery.map', 'celery.starmap', 'celery.accumulate')
@@ -38,7 +38,7 @@ OPTION_TYPES: dict[str, tuple[type, ...]] = {
 
 
 class Plan(NamedTuple):
-    # Each is a call, or a group whose members are one call each.
+    # Each stage is one call, or a group whose members are one call each.
     stages: Steps
     # The index in the operator's plan of each step, which is a call of a stage or a callback.
     indexes: dict[Call, int]
@@ -52,11 +52,11 @@ def plan_of(steps: Steps, rule: DirectRule, can_count_chords: bool) -> Plan | No
     calls = list(calls_in(steps, with_handlers=True))
     if not all(call.options['queue'] in rule.queues and _is_plain(call) for call in calls):
         return None
-    # A worker calls only the errbacks of its own app in place. The engine delivers the others reliably.
+    # A worker can only call the errbacks of its own app inline. The engine delivers the others reliably.
     apps = {rule.queues[call.options['queue']].get('app') for call in calls}
     if any(call.errbacks for call in calls) and (len(apps) > 1 or None in apps):
         return None
-    # A hook that makes up the id would make up another one in the worker.
+    # A hook that generates the task id would generate a different one in the worker.
     if any(call.options.get('task_id') != call.original.options['task_id'] for call in indexes):
         return None
     ids = {call.options['task_id'] for call in indexes}
@@ -91,7 +91,7 @@ def _is_one_call(steps: Steps) -> bool:
 
 
 def _indexes_of(steps: Steps) -> dict[Call, int] | None:
-    """Numbers in pre-order the chain that `wire.py` writes. None if it has too many elements."""
+    """Numbers the chain that `wire.py` writes, in pre-order. Returns None if it has too many elements."""
     indexes: dict[Call, int] = {}
     count = 0 if _is_one_call(steps) else 1
     for at, step in enumerate(steps):

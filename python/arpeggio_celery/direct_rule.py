@@ -1,4 +1,8 @@
-"""Reads the rule by which a client may send canvases straight to their tasks (`core/sent-canvases/direct-rule.ts`)."""
+"""Reads from Redis the rule that lets a client send a canvas straight to its tasks' queues, bypassing the operator.
+
+The operator publishes the rule (`core/sent-canvases/direct-rule.ts`), and `DirectSender` caches it. Without a rule,
+every canvas goes to the operator.
+"""
 
 from __future__ import annotations
 
@@ -22,9 +26,9 @@ class DirectRule(NamedTuple):
     uid_tag: str
     # The queues whose workers continue canvases, by their names in the broker.
     queues: Mapping[str, Mapping[str, Any]]
-    # A client of the Redis in which the app expects the results. The script refuses records for another one.
+    # A client of the Redis where the app reads results. The script rejects a run record meant for another Redis.
     results: Any
-    # The lists of the broker, if that is the same Redis with the same account.
+    # The broker's lists, if the broker is that same Redis with the same account.
     lists: RedisLists | None
 
 
@@ -44,7 +48,7 @@ def read_rule(app: Celery, connection: Connection, queue: str) -> DirectRule | N
     else:
         return None
     text = store.hget(prefix + shared.DIRECT_RULE_KEY + queue, 'rule')
-    # An older operator knows no rule, and so leaves it in place when the queue stops taking canvases.
+    # An older operator does not know about rules, so it does not delete one when the queue stops accepting canvases.
     if not text or not takes_canvases(store.hget(prefix + shared.QUEUE_RULES_KEY, queue)):
         return None
     rule = json.loads(text)
@@ -71,6 +75,6 @@ def has_redis_backend(app: Celery) -> bool:
 
 
 def broker_prefix(results_prefix: str, vhost: str) -> str:
-    """What the keys of a broker on RabbitMQ begin with (`booksPrefix` in `core/connection/amqp-broker.ts`)."""
+    """The prefix of the Redis keys for a RabbitMQ broker (`booksPrefix` in `core/connection/amqp-broker.ts`)."""
     escaped = re.sub(r'[%\s*?\[\]\\^\x00-\x1f\x7f-\x9f]', lambda found: quote(found[0], safe=''), vhost)
     return results_prefix + shared.RABBITMQ_BOOKS_PREFIX.format(vhost=escaped)

@@ -1,6 +1,7 @@
-"""Writes a worker-driven run: the signatures that carry it, and the steps of its record.
+"""Builds a worker-driven run: a small canvas whose workers send each next step, as in Celery.
 
-`native-messages.ts` and `run-record.ts` in `core/sent-canvases/` describe both forms.
+`DirectSender` gets two things from here: the signatures of the first steps, which carry all later ones, and the list of
+steps for the run's record in Redis. `native-messages.ts` and `run-record.ts` in `core/sent-canvases/` describe both.
 """
 
 from __future__ import annotations
@@ -17,14 +18,14 @@ from .wire import Written, iso_of
 
 DELIVERY_OPTIONS = ('task_id', 'queue', 'priority', 'countdown', 'eta', 'expires', 'time_limit', 'soft_time_limit')
 HEADER_OPTIONS = ('shadow', 'argsrepr', 'kwargsrepr')
-# Workers work these out for the later steps.
+# Workers compute these options for the later steps.
 FIRST_STEP_OPTIONS = ('root_id', 'parent_id', 'group_id', 'group_index')
-# These belong to the caller's process, or are set anew when a worker sends the step.
+# These options belong to the caller's process, or are set again when a worker sends the step.
 NOT_ORIGINAL = {'producer', 'publisher', 'router', 'result_cls', 'add_to_parent', 'task_id', *FIRST_STEP_OPTIONS}
 
 
 def new_uid(tag: str) -> str:
-    """In the form of `newObjectlessUid`."""
+    """Generates the uid of a run, in the format of `newObjectlessUid`."""
     digits = os.urandom(10).hex()
     return f'{digits[:8]}-{digits[8:12]}-8a7e-8{digits[12:15]}-{digits[15:19]}{tag}'
 
@@ -57,7 +58,7 @@ class DirectRun:
         return step
 
     def first_signatures(self) -> list[Written]:
-        """One for each call of the first stage. Their options carry all other steps."""
+        """Returns one signature for each call of the first stage. Their options carry all other steps."""
         first, *rest = self._stages
         follows: Options = {}
         if isinstance(first, Group) and rest:
@@ -75,7 +76,7 @@ class DirectRun:
         return signatures
 
     def _chain_of(self, stages: Steps) -> list[Written]:
-        """In reverse, as Celery keeps a chain. A group and the step after it are one chord."""
+        """Returns the stages in reverse, as Celery stores a chain. A group and the step after it become one chord."""
         chain: list[Written] = []
         for stage in reversed(stages):
             if isinstance(stage, Call):
@@ -105,7 +106,7 @@ class DirectRun:
 
     def _step_headers(self, call: Call) -> Options:
         index, uid = self._indexes[call], self._uid
-        # The id of its first attempt (`encodeTaskId` in `core/base/task-id.ts`).
+        # The id of the step's first attempt (`encodeTaskId` in `core/base/task-id.ts`).
         encoded_id = f'{uid[:13]}-8000-{0x8000 | index >> 6:04x}-{(index & 0x3F) << 10:04x}00000000'
         return {
             shared.KEY_HEADER: f'{uid}/{index}/0',
@@ -127,7 +128,7 @@ def _own_headers(options: Options) -> Options:
 
 
 def _original_of(call: Call) -> Options:
-    """Has the arguments only if a hook has changed them."""
+    """The call as it was before the hooks ran. It includes the arguments only if a hook has changed them."""
     args, kwargs, options = call.original
     original: Options = {'options': {name: value for name, value in options.items() if name not in NOT_ORIGINAL}}
     if args != call.args or kwargs != call.kwargs:

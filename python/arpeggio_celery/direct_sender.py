@@ -1,4 +1,8 @@
-"""Starts a worker-driven run: adds its record, and then sends its first steps. No operator has to run for that."""
+"""Starts a worker-driven run: a small canvas whose workers send each next step, so that no operator has to be running.
+
+`Sender` tries this first, and sends the canvas to the operator if it fails. The run's record is always added to Redis
+before the first steps are published.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,10 @@ class DirectSender:
         self._read_at = -math.inf
 
     def rule(self, producer: Any) -> DirectRule | None:
-        """None also if the rule cannot be read. The operator then gets the canvases."""
+        """Returns the cached rule, or None if there is none or it cannot be read.
+
+        The operator then gets the canvases.
+        """
         if time.monotonic() - self._read_at >= shared.RULE_CACHE_MS / 1000:
             try:
                 with self._app.producer_or_acquire(producer) as acquired:
@@ -48,7 +55,7 @@ class DirectSender:
     def send(
         self, rule: DirectRule, plan: Plan, message: RunMessage, has_client_id: Callable[[Call], bool], of_call: Options
     ) -> bool:
-        """False if the canvas has to go to the operator."""
+        """Returns False if the canvas has to go to the operator."""
         if len(message.body) > shared.MAX_CANVAS_BYTES:
             return False
         uid = new_uid(rule.uid_tag)
@@ -88,7 +95,7 @@ class DirectSender:
             logger.debug('The record of a canvas could not be added: %r', error)
             is_added = False
         if not is_added:
-            self._rule = None  # Until it is read again.
+            self._rule = None  # Stop sending directly until the rule is read again.
         return is_added
 
     def _publish(self, rule: DirectRule, name: str, firsts: list[tuple[str, Options]], of_call: Options) -> None:

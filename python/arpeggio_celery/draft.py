@@ -1,4 +1,8 @@
-"""Takes one call the way that Celery would send it: through the task's `apply_async`, and through the app's router."""
+"""Dry-runs one call of a canvas through the task's `apply_async` and the app's router, to learn its final message.
+
+`Messages` drafts every call before anything is published, so that the app's overrides and routes apply as they would in
+Celery. A draft captures the message and never sends it.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,7 @@ from .effects import Effects, home_of, is_of_app, is_of_celery
 from .steps import Call, Options
 from .unsupported import UnsupportedCanvas
 
-# `send_task` takes these before it asks the router.
+# `send_task` consumes these options before it calls the router.
 NOT_FOR_ROUTER = frozenset((
     'countdown', 'eta', 'task_id', 'producer', 'connection', 'router', 'result_cls', 'expires', 'publisher', 'link',
     'link_error', 'add_to_parent', 'group_id', 'group_index', 'retries', 'reply_to', 'time_limit', 'soft_time_limit',
@@ -23,7 +27,7 @@ NOT_FOR_ROUTER = frozenset((
 
 
 class LaterResult:
-    """Stands for the result of the step before, which does not exist yet. It notices when a hook looks at it."""
+    """A placeholder for the previous step's result, which does not exist yet. It records when a hook reads it."""
 
     is_read = False
 
@@ -46,7 +50,7 @@ class LaterResult:
 
 
 class Draft:
-    """Goes to `apply_async` as the producer. `send_task` notes the message here, and sends nothing."""
+    """Is passed to `apply_async` as the producer. `send_task` then calls `capture` instead of publishing."""
 
     def __init__(self, app: Celery, effects: Effects, call: Call, has_input: bool) -> None:
         self._app = app
@@ -91,7 +95,7 @@ class Draft:
         call = self._call
         args, options = (*self._input, *call.args), {**call.options, 'producer': self}
         if options.get('headers'):
-            # Hooks write into it, and it belongs to the caller's signature or to several steps.
+            # Hooks modify the headers, which belong to the caller's signature or are shared by several steps.
             options['headers'] = dict(options['headers'])
         if task is not None and not is_called_inline:
             try:
@@ -130,13 +134,13 @@ def task_of(call: Call) -> Task | None:
 
 
 def _modules_with_hooks(app: Celery, task: Task | None) -> set[str]:
-    """Where the app has written its own steps on the way from `apply_async` to the message."""
+    """The modules in which the app overrides a method between `apply_async` and the message."""
     owners = (
         [(app, 'send_task')]
         if task is None
         else [(task.app, 'send_task'), (task, 'apply_async'), (task, 'shadow_name')]
     )
-    # Celery's methods call no others of their name, so what lies behind them among the base classes never runs.
+    # Celery's own methods do not call `super()`, so overrides in base classes behind them never run.
     hooked = [(owner, name) for owner, name in owners if not is_of_celery(getattr(owner, name))]
     found = (vars(each).get(name) for owner, name in hooked for each in (owner, *owner.__class__.__mro__))
     return {home_of(each) for each in found if each is not None and is_of_app(each)}

@@ -1,7 +1,9 @@
-"""Runs a hook of the app ahead of its time, and stops it just before its first effect.
+"""Runs an app's hook (a router, an `apply_async` override or a signal receiver) early, and stops it
+before a side effect.
 
-A hook that only shapes the message may run early, twice, or for a step that is never reached. One that takes a lock may
-not. Nothing on a hook says which kind it is, so Python's profiler shows each call of it before that call is made.
+Hooks run for all steps when a canvas is sent. That is safe for a hook that only shapes the message, but not for one
+that takes a lock: it might run early, twice, or for a step that is never reached. Hooks do not declare their kind, so
+`sys.setprofile` inspects each call that a hook makes before it happens.
 """
 
 from __future__ import annotations
@@ -15,7 +17,7 @@ from typing import Any, Callable, Collection
 from .shared_writes import writes_shared_state
 from .unsupported import UnsupportedCanvas
 
-# Only compiled functions can reach a file or a server. Those of these modules do not, and all others are taken to.
+# Only C functions can reach a file or a server. Those of these modules do not, and all others are assumed to.
 COMPUTING = frozenset((
     'builtins', 'sys', 'time', 'datetime', 'zoneinfo', 'math', 'operator', 'itertools', 'functools', 'collections',
     'abc', 'weakref', 'contextvars', 'thread', 'asyncio', 'greenlet', 'gevent', 'warnings', 'typing', 'imp', 'string',
@@ -25,29 +27,29 @@ COMPUTING = frozenset((
 READ_ONLY_CALLS = frozenset(('getpid', 'gethostname', 'urandom', 'fspath', 'getcwd', 'uname', '_path_normpath'))
 PLAIN_OWNERS = frozenset((dict, list, set, frozenset, tuple, str, bytes))
 STARTING_THREADS = frozenset(('start_new_thread', 'start_joinable_thread'))
-# These are stopped at their door. Stopped halfway, they would drop a connection or spoil the caller's transaction.
+# Calls into these clients are stopped on entry. Stopped halfway, they would drop a connection or break a transaction.
 CLIENTS = (
     'redis.', 'valkey.', 'kombu.pools.', 'kombu.connection.', 'kombu.messaging.', 'django.db.transaction.',
     'django.db.models.query.', 'django.db.models.deletion.', 'django.db.backends.utils.', 'django.core.cache.backends.',
     'sqlalchemy.orm.session.', 'sqlalchemy.engine.base.', 'psycopg.', 'pymysql.', 'pymongo.', 'queue.', 'concurrent.',
 )  # fmt: skip
-# A line in a log, a span, an import and a time zone that is loaded change nothing for a task.
+# Logging, tracing, imports and loading a time zone are not side effects that matter to a task.
 ONLOOKERS = (
     'logging.', 'warnings.', 'importlib.', '_frozen_importlib', 'weakref.', 'structlog.', 'loguru.', 'opentelemetry.',
     'sentry_sdk.', 'ddtrace.', 'newrelic.', 'elasticapm.', 'prometheus_client.', 'statsd.', 'datadog.',
     'zoneinfo.', 'pytz.', 'dateutil.tz.', 'tzlocal.',
 )  # fmt: skip
-# A hook that catches everything and tries again for ever must not hang.
+# A hook that catches everything and retries forever must not hang.
 MAX_STOPS = 100
 OWN = ('celery.', 'arpeggio_celery.', 'arpeggio_launcher.')
 
 
 class Stopped(BaseException):
-    """No `except Exception` of the hook catches it."""
+    """Interrupts a hook. It is a BaseException so that the hook's `except Exception` does not catch it."""
 
 
 class Effects:
-    """The hooks of one app. With `are_harmless`, the app vouches for them, and none is watched."""
+    """Runs the hooks of one app. With `are_harmless` (the option `trust_hooks`), they run unwatched."""
 
     def __init__(self, are_harmless: bool) -> None:
         self._are_harmless = are_harmless
@@ -58,7 +60,7 @@ class Effects:
             raise UnsupportedCanvas(self._found[hook])
 
     def run(self, hook: str, action: Callable[[], Any], modules: Collection[str] = ()) -> Any:
-        """Raises UnsupportedCanvas in place of an effect. In `modules`, a write to shared memory is one too."""
+        """Raises UnsupportedCanvas before a side effect. In `modules`, a write to shared state counts as one."""
         if self._are_harmless:
             return action()
         self.require_none_known(hook)
@@ -70,7 +72,7 @@ class Effects:
             return action()
         finally:
             watch.end(tracer)
-            # Also if the hook has caught `Stopped`, or has raised something else for it.
+            # This applies even if the hook has caught `Stopped`, or has raised another exception instead.
             if watch.effect:
                 self._found[hook] = f'{hook} may have an effect that must wait until its step is due ({watch.effect})'
                 raise UnsupportedCanvas(self._found[hook]) from None
@@ -84,7 +86,7 @@ class _Watch:
         self.effect: str | None = None
 
     def see(self, frame: FrameType, event: str, function: Any) -> None:
-        # This runs some hundred times for each step, so what is usual leaves early.
+        # This runs a few hundred times for each step, so the common cases return early.
         if event == 'call':
             module = frame.f_globals.get('__name__')
             if module not in self._modules and not _is_client(module):
@@ -116,7 +118,7 @@ class _Watch:
         while frame is not None and frame is not self._start:
             frame.f_trace = self._on_exception
             frame = frame.f_back
-        sys.settrace(lambda *_: None)  # Without one, the frames' own functions are not called.
+        sys.settrace(lambda *_: None)  # Without a global trace function, `f_trace` is never called.
 
     def _on_exception(self, _frame: FrameType, event: str, _value: Any) -> Any:
         if event == 'exception' and self._stops < MAX_STOPS:
@@ -142,7 +144,10 @@ class _Watch:
         return names
 
     def _is_of_hook(self, innermost: FrameType) -> bool:
-        """The thread also runs finalizers, and other greenlets. A tracer may stand around a hook as well as in it."""
+        """Whether the frame belongs to the hook.
+
+        The thread also runs finalizers and other greenlets, and a tracing library may wrap the hook or be called by it.
+        """
         frame: FrameType | None = innermost
         is_inside = True
         while frame is not None and frame is not self._start:
@@ -155,12 +160,12 @@ class _Watch:
 
 
 def is_of_app(function: Any) -> bool:
-    """Whether it is neither Celery's nor ours. `functools.wraps` copies `__module__`, so that says nothing."""
+    """Whether a function is neither Celery's nor ours. `__module__` cannot tell: `functools.wraps` copies it."""
     return not f'{home_of(function)}.'.startswith(OWN)
 
 
 def is_of_celery(function: Any) -> bool:
-    """Whether it is Celery's own, or what `install` has put around that."""
+    """Whether a function is Celery's own, or a wrapper that `install` has put around one."""
     return home_of(function).startswith(('celery.', 'arpeggio_celery.'))
 
 

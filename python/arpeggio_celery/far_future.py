@@ -1,4 +1,7 @@
-"""The clock of a run ends after 497 days. Celery waits for any time."""
+"""Detects a task whose countdown or eta is too far ahead for a run, whose clock ends after 497 days.
+
+Celery has no such limit, so `Sender` leaves that canvas to Celery.
+"""
 
 from __future__ import annotations
 
@@ -24,5 +27,5 @@ def wait_of(call: Call) -> timedelta:
             return timedelta(seconds=countdown)
         wait: timedelta = maybe_make_aware(maybe_iso8601(eta)) - datetime.now(timezone.utc) if eta else timedelta()
     except (TypeError, ValueError, OverflowError):
-        return timedelta()  # The operator says what is wrong with it.
+        return timedelta()  # The operator reports the invalid value.
     return wait

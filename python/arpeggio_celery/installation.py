@@ -1,4 +1,7 @@
-"""Puts Arpeggio between the caller of a canvas and Celery, and decides which calls stay with Celery."""
+"""Implements `install`, which patches `apply_async` of Celery's signatures so that new canvases go through Arpeggio.
+
+Single tasks, eager calls and the parts of a canvas that Celery is already running stay with Celery.
+"""
 
 from __future__ import annotations
 
@@ -20,9 +23,9 @@ SENDER_ATTRIBUTE = '_arpeggio_sender'
 # Under `arpeggio run` no operator reads the queue for canvases, and Celery runs them.
 EMBEDDED_MARK = 'arpeggio_is_embedded'
 COMPOSITES = (canvas._chain, canvas.group, canvas._chord)
-# These modules apply the parts of a canvas that is under way. It has no marks if its client lacks the package.
+# Calls from these modules continue a running canvas. That has no `arpeggio=False` if its client lacks this package.
 MACHINERY = ('celery.app.', 'celery.backends.', 'celery.worker.', 'arpeggio_celery.', 'arpeggio_launcher.')
-# A signature with one of these is a part of a canvas that Celery already runs.
+# A signature with one of these options is part of a canvas that Celery is already running.
 OF_NATIVE_CANVAS = ('chain', 'chord', 'replaced_task_nesting')
 
 _lock = threading.Lock()
@@ -72,7 +75,7 @@ def _wrap_celery() -> None:
 
     @functools.wraps(apply)
     def apply_unless_drafted(task: Task, *args: Any, **options: Any) -> Any:
-        # Celery's own way follows a draft that was not noted, and the task would run twice.
+        # Without a captured draft the canvas falls back to Celery, and the task would run twice.
         if isinstance(options.get('producer'), Draft):
             raise UnsupportedCanvas(f'apply_async of {task.name} runs the task in the calling process')
         return apply(task, *args, **options)
@@ -112,7 +115,7 @@ def _is_new_canvas(sig: canvas.Signature, of_call: Mapping[str, Any]) -> bool:
 
 
 def _is_from_machinery(frame: FrameType | None) -> bool:
-    """No argument tells these calls from the app's own. Frames of `celery.canvas` only pass a call on."""
+    """Whether Celery or Arpeggio is the caller. No argument shows that. Frames of `celery.canvas` are skipped."""
     while frame is not None and frame.f_globals.get('__name__') == canvas.__name__:
         frame = frame.f_back
     return frame is not None and str(frame.f_globals.get('__name__')).startswith(MACHINERY)

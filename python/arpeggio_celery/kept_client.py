@@ -1,4 +1,7 @@
-"""kombu makes a new client of Redis for each message, which is a tenth of what sending a small canvas costs."""
+"""Makes a kombu channel reuse one Redis client.
+
+kombu creates a new client for each message, which is a tenth of the cost of sending a small canvas.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Gives each call of a canvas its ids and its message, and lets the receivers of Celery's signals see that message."""
+"""Prepares the message of every call in a canvas: assigns task, parent and root ids, and sends
+Celery's publish signals.
+
+`Sender` calls it before anything is published. Signal receivers can change a message as they can in Celery.
+"""
 
 from __future__ import annotations
 
@@ -38,14 +42,15 @@ class Messages:
         self._inherits_priority = app.conf.task_inherit_parent_priority
         self._calls: list[tuple[Call, Origin]] = []
         self._without_id: set[Call] = set()
-        # The headers that receivers gave the first task, and the own headers of the calls that have borrowed them.
+        # The headers that receivers added to the first task, and the original headers of the calls that copy them.
         self._of_first: Options | None = None
         self._unannounced: dict[Call, Options] = {}
 
     def draft(self, steps: Steps) -> None:
         positioned = list(_with_origins(steps, Origin()))
         self._without_id = {call for call, _ in positioned if 'task_id' not in call.options}
-        # First steps come last: if an effect escapes the watch, a fall-back for a later step finds them untouched.
+        # Draft the first steps last. If a later step forces a fallback, undetected side effects of
+        # their hooks have not happened yet.
         for call, origin in sorted(positioned, key=lambda each: not each[1].gives_input):
             call.options.setdefault('task_id', str(uuid4()))
             Draft(self._app, self._effects, call, origin.gives_input).complete(
@@ -116,7 +121,7 @@ class Messages:
                 self._of_first = added if self._of_first is None else self._of_first
 
     def _announce_call(self, call: Call, has_input: bool) -> Options:
-        """Takes over what the receivers change, and returns the headers among it."""
+        """Sends the signals for one call and applies the receivers' changes. Returns the changed headers."""
         options, name = call.options, call.sig.task
         args: list[Any] = [None, *call.args] if has_input else list(call.args)
         stated = {key: options[key] for key in (*OF_MESSAGE, *options.get('stamped_headers', ())) if key in options}
@@ -136,7 +141,7 @@ class Messages:
 
 
 def _with_origins(steps: Steps, origin: Origin) -> Iterator[tuple[Call, Origin]]:
-    """Each call, with whether it gets a result and is an errback. Gives groups their ids, and members their places."""
+    """Yields each call with its origin. Also assigns ids to groups, and indexes to their members."""
     for step in steps:
         after = origin._replace(gives_input=True)
         if isinstance(step, Call):

@@ -1,6 +1,7 @@
-"""Keeps the rest of a native canvas with Celery, whoever sends it: a worker, or a result store of any make.
+"""Keeps the remaining steps of a canvas that runs natively from being sent through Arpeggio halfway.
 
-The rest travels in the messages as signatures. Each gets the option `arpeggio=False` as its message leaves.
+Those steps travel in the message as signatures, and a worker or any result backend may send them later. The patched
+`send_task` adds the option `arpeggio=False` to each of them.
 """
 
 from __future__ import annotations
@@ -11,7 +12,7 @@ from .canvas_queue import RUN_TASK
 from .steps import OWN_OPTION, Options
 
 FOLLOWERS = ('chain', 'chord', 'link', 'link_error')
-# A store that cannot count a header leaves that to this task, which gets the group's id and the body.
+# A result backend that cannot count a chord's header uses this task, which gets the group's id and the body.
 CHORD_UNLOCK = 'celery.chord_unlock'
 
 
@@ -29,7 +30,7 @@ def _marked(found: Any) -> Any:
         return [_marked(each) for each in found]
     if not isinstance(found, dict) or 'task' not in found:
         return found
-    # `clone` and `copy` would build a composite anew, which changes some.
+    # `clone` and `copy` would rebuild a chain, group or chord, which changes some of them.
     twin = dict.__new__(type(found))
     dict.update(twin, found, options={**(found.get('options') or {}), OWN_OPTION: False})
     if hasattr(found, '__dict__'):

@@ -1,6 +1,7 @@
-"""Makes the message of a prepared signature, whose options are final (`core/sent-canvases/native-messages.ts`).
+"""Builds the Celery message of a prepared signature, whose routing and options are already final.
 
-The client sends the first steps of a worker-driven run with it, and the launcher sends the later ones.
+The client uses it for the first steps of a worker-driven run, and the launcher for the later ones.
+`core/sent-canvases/native-messages.ts` describes the format.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ ORIGINAL_OPTION = 'arpeggio_original'
 
 
 def message_of(app: Celery, sig: Mapping[str, Any], options: Mapping[str, Any]) -> tuple[Any, dict[str, Any]]:
-    """The body, and the options of `Producer.publish`. `options` take the place of the signature's own."""
+    """Returns the body, and the options of `Producer.publish`. `options` replace the signature's own."""
     own = options.get('headers') or {}
     headers, properties, body, _ = AMQP.as_task_v2(
         app.amqp,
@@ -42,7 +43,7 @@ def message_of(app: Celery, sig: Mapping[str, Any], options: Mapping[str, Any]) 
         'serializer': 'json',
         'delivery_mode': PERSISTENT,
         'priority': options.get('priority') or 0,
-        # Our headers stand before the app's, for readers that search the text of a message.
+        # Our headers come before the app's, for readers that search the text of a message.
         'headers': {**headers, **own},
         **properties,
     }

@@ -1,4 +1,7 @@
-"""Reads the results of a chain with one command. Celery asks for each step, and does so again while it waits."""
+"""Reads the results of all steps of a chain with one Redis MGET, for `waiting.py`.
+
+Celery sends one GET for each step, and repeats that while it waits.
+"""
 
 from __future__ import annotations
 
@@ -8,13 +11,13 @@ from celery.result import AsyncResult
 
 from .effects import is_of_celery
 
-# The way from a result to the stored bytes. Where the app has its own, only that may be taken.
+# The methods between a result and its stored bytes. If the app overrides one, they must not be bypassed.
 OF_RESULT = ('_get_task_meta', 'maybe_throw')
 OF_BACKEND = ('get_task_meta', '_get_task_meta_for', 'get', 'mget')
 
 
 def read_together(results: Sequence[Any]) -> bool:
-    """Gives those that have ended their result, as a look at each would. False if Celery must look by itself."""
+    """Fills the cache of each result that is ready. Returns False if Celery has to read them itself."""
     backend = results[0].backend
     if type(backend).__module__ != 'celery.backends.redis' or not _is_unchanged(backend, OF_BACKEND):
         return False
@@ -27,7 +30,7 @@ def read_together(results: Sequence[Any]) -> bool:
         texts = backend.mget([backend.get_key_for_task(each.id) for each in unknown]) if unknown else []
         metas = [text and backend.decode_result(text) for text in texts]
     except Exception:
-        return False  # Celery's own look tries again as the app's settings say, and raises what the app expects.
+        return False  # Celery's own read retries as the app's settings say, and raises what the app expects.
     for each, meta in zip(unknown, metas):
         each._maybe_set_cache(meta)
     return True

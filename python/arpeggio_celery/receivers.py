@@ -1,4 +1,7 @@
-"""Tells the receivers of `before_task_publish` and `after_task_publish` of a message that the operator will send."""
+"""Calls the receivers of `before_task_publish` and `after_task_publish` for a message that is published later.
+
+`Messages` uses it when a canvas is sent. The app's receivers are stopped before any side effect (`effects.py`).
+"""
 
 from __future__ import annotations
 
@@ -28,7 +31,7 @@ class Receivers:
         return any(is_of_app(each) for signal in both if signal.receivers for each in signal._live_receivers(task))
 
     def notify(self, task: str, properties: Options, **message: Any) -> None:
-        """Both signals at once, and to all receivers even if one is stopped: a tracer must end the span it began."""
+        """Sends both signals to all receivers, even if one is stopped: a tracer must end the span that it began."""
         only_before = {'properties': properties, 'declare': [], 'retry_policy': {}}
         calls = [
             (_name_of(receiver), functools.partial(receiver, signal=signal, sender=task, **message, **more))

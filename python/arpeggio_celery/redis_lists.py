@@ -1,4 +1,7 @@
-"""Writes messages as kombu's Redis transport does. Passing kombu by saves a tenth of what a step costs."""
+"""Encodes messages and names their Redis lists as kombu's Redis transport does, so that they can be pushed directly.
+
+The client and the launcher use it for the steps of worker-driven runs. Bypassing kombu saves a tenth of a step's cost.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,7 @@ class RedisLists:
 
 
 def envelope_of(body: str, options: Mapping[str, Any]) -> str:
-    """The item of a list. `body` is JSON, and `options` are those of `Producer.publish`."""
+    """Returns the message as it is stored in a list. `body` is JSON; `options` are those of `Producer.publish`."""
     properties = {
         'correlation_id': options['correlation_id'],
         'reply_to': options['reply_to'],

@@ -1,4 +1,7 @@
-"""The results that Celery returns for a canvas: each step's result has that of the step before as its parent."""
+"""Builds the `AsyncResult` and `GroupResult` objects that Celery would return for a canvas.
+
+As in Celery, the `parent` of each step's result is the result of the previous step.
+"""
 
 from __future__ import annotations
 

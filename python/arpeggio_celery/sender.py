@@ -1,4 +1,8 @@
-"""Sends the canvases of one app, straight to the queues of their tasks or as one message to the operator."""
+"""Sends the canvases of one app: directly to the tasks' queues if workers can drive them, or else to the operator.
+
+The patched `apply_async` (`installation.py`) calls `Sender.send`. That raises UnsupportedCanvas only before anything is
+published, so the caller can still fall back to Celery.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +49,7 @@ class Sender:
         calls = list(calls_in(steps, with_handlers=True))
         if not calls:
             return None
-        # Hooks run only up to their first effect, so Celery can still take over at any point before `publish`.
+        # Hooks are stopped before their first side effect, so falling back to Celery is safe until `publish`.
         self._check_app(of_call)
         for call in calls:
             self._check_call(call)
@@ -107,7 +111,7 @@ class Sender:
 
 
 def _headers_of_run(calls: list[Call]) -> Options:
-    # A tracer hears only of tasks. The run joins the trace that it gave the first one.
+    # A tracer only sees tasks. The run joins the trace that the tracer gave the first task.
     of_first = calls[0].options.get('headers') or {}
     headers = {name: of_first[name] for name in TRACE_HEADERS if name in of_first}
     # The ids of a large canvas would not fit into a header of AMQP, and workers do not drive it.

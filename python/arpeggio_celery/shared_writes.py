@@ -1,4 +1,7 @@
-"""Whether a function writes to an object that outlives its call. The profiler shows no assignment; bytecode does."""
+"""Inspects the bytecode of a function for writes to objects that outlive the call.
+
+`effects.py` needs this to detect side effects of hooks, because the profiler does not report assignments.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +10,7 @@ import functools
 from types import CodeType
 
 CHANGING_METHODS = frozenset(('add', 'append', 'extend', 'insert', 'update', 'setdefault', 'pop', 'remove', 'discard'))
-# How far from the top of the stack the changed object lies.
+# For each opcode, the stack depth of the object that it changes.
 DEPTHS = {'STORE_ATTR': 1, 'DELETE_ATTR': 1, 'STORE_SUBSCR': 2, 'DELETE_SUBSCR': 2}
 
 

@@ -1,6 +1,7 @@
-"""Reads a canvas of any shape as a list of steps, by the rules of Celery 5.7. The caller's signatures stay unchanged.
+"""Normalizes a canvas of any shape into a list of steps, by the rules of Celery 5.7. `Sender` does this first.
 
-A step is a call of one task, or a group whose members are lists of steps. A group with a next step is a chord.
+A step is a call of one task, or a group whose members are lists of steps. A group with a next step is a chord. The
+caller's signatures stay unchanged.
 """
 
 from __future__ import annotations
@@ -12,14 +13,14 @@ from celery.utils.functional import maybe_list
 
 from .unsupported import OptedOut, UnsupportedCanvas
 
-# False leaves the canvas to Celery. A dictionary has settings of the run.
+# The option of `apply_async`. False leaves the canvas to Celery, and a dictionary holds settings of the run.
 OWN_OPTION = 'arpeggio'
 HANDLERS = ('link', 'link_error')
 # These options of a chain or chord are about its last step.
 OF_LAST_STEP = ('task_id', 'group_id', 'group_index')
 NOT_PASSED_ON = frozenset((*HANDLERS, *OF_LAST_STEP, OWN_OPTION, 'chord', 'chain', 'use_link', 'immutable'))
 ONLY_OF_HEADER = frozenset(('countdown', 'eta', 'parent_id'))
-# For the task with which Celery waits for a header.
+# Options of `celery.chord_unlock`, the task with which Celery waits for a header.
 OF_CHORD_UNLOCK = frozenset(('interval', 'max_retries'))
 
 Options = Dict[str, Any]
@@ -107,7 +108,7 @@ class StepReader:
         return [Call(sig, (), {'task': sig.kwargs['task'], 'it': list(sig.kwargs['it'])}, options)]
 
     def _read_chain(self, sig: canvas._chain, given: Given) -> Steps:
-        """In a chain, Celery leaves out an empty group, and takes a group of one for its member."""
+        """In a chain, Celery skips an empty group, and replaces a group of one with its member."""
         steps: Steps = []
         for found in sig.tasks:
             part = self._signature(found)
@@ -146,7 +147,7 @@ class StepReader:
         return [header, *steps]
 
     def _link(self, sig: canvas.Signature, steps: Steps, options: Options) -> None:
-        """Equal handlers in a list run each, unless Celery hands them to the task one by one."""
+        """Attaches callbacks and errbacks. Duplicates each run, except where Celery links them one by one."""
         is_chord = isinstance(sig, canvas._chord)
         ends_in_body = len(steps) > 1 and isinstance(steps[-2], Group)
         callbacks = list(maybe_list(options.get('link')) or ())
@@ -164,7 +165,7 @@ class StepReader:
         for call in calls:
             if not is_once or handler not in call.linked[name]:
                 call.linked[name].append(handler)
-                # The tasks of a group that is a handler are handlers each.
+                # If a handler is a group, each of its tasks is a handler.
                 steps = self.read(handler, Given())
                 is_group = len(steps) == 1 and isinstance(steps[0], Group)
                 found = steps[0].members if is_group and isinstance(steps[0], Group) else [steps]
@@ -186,7 +187,7 @@ def _last_calls(steps: Steps) -> list[Call]:
 
 
 def _merged(own: Options, given: Options) -> Options:
-    """Given options win, except over stamps. None says nothing."""
+    """Merges options. The given ones win, except over stamps. None counts as not set."""
     kept = ('stamped_headers', *own['stamped_headers']) if own.get('stamped_headers') else ()
     merged = {name: value for name, value in own.items() if value is not None}
     merged.update((name, value) for name, value in given.items() if value is not None and name not in kept)

@@ -1,4 +1,4 @@
-"""The ways in which a canvas is left to Celery."""
+"""The exceptions that make a canvas run natively in Celery instead of through Arpeggio."""
 
 
 class UnsupportedCanvas(Exception):

@@ -1,4 +1,8 @@
-"""Makes `AsyncResult.get` cheaper, and closes two gaps that open if a canvas ends as its caller begins to wait."""
+"""A mixin for the `AsyncResult` of a canvas that makes `get` cheaper and fixes two races in Celery.
+
+Both races occur if a canvas ends just as its caller starts to wait: the result is missed, or a failed chord raises the
+wrong exception. `result_tree.py` applies the mixin.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +28,7 @@ class Waiting(AsyncResult):
 
     def get(self, timeout: float | None = None, *args: Any, **options: Any) -> Any:
         self._has_checked_parents, self._header_failed_at = False, None
-        # Celery would look at the parents now. If the result is there too, it needs no subscription.
+        # Celery would read the parents now. If the result is ready too, it needs no subscription.
         if self.parent and not args and options.get('propagate', True) and options.get('follow_parents', True):
             read_together([self, *self._parents()])
         try:
@@ -65,7 +69,10 @@ class Waiting(AsyncResult):
                 return
 
     def _get_with_rechecks(self, timeout: float | None, *args: Any, **options: Any) -> Any:
-        """Celery subscribes and reads on two connections. It misses a result between them, and never reads again."""
+        """Calls `get` in short intervals.
+
+        Celery subscribes and reads on two connections, so it can miss a result between them, and it never reads again.
+        """
         until = time.monotonic() + (math.inf if timeout is None else timeout)
         while timeout is None or timeout > RECHECK_SECONDS:
             began = time.monotonic()
@@ -74,7 +81,7 @@ class Waiting(AsyncResult):
             except TimeoutError:
                 if time.monotonic() - began < RECHECK_SECONDS / 2:
                     raise  # A task has failed with this class.
-            # For older releases of Celery, a timeout of 0 is none.
+            # Older releases of Celery treat a timeout of 0 as no timeout.
             timeout = max(until - time.monotonic(), 0.001)
         return super().get(timeout, *args, **options)
 

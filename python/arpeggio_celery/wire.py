@@ -1,4 +1,7 @@
-"""Writes steps as the serialised signatures that `arpeggio.run` reads. Only tasks have options."""
+"""Serializes the steps of a canvas as Celery signatures, for the body of the `arpeggio.run` message to the operator.
+
+Only tasks have options. Chains, groups and chords have none.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +10,7 @@ from typing import Any, Dict
 
 from .steps import Call, Group, Steps
 
-# About the way to the broker, which the operator chooses for each task.
+# Transport options are dropped, because the operator chooses them for each task.
 OF_TRANSPORT = frozenset((
     'producer', 'publisher', 'router', 'result_cls', 'task_type', 'route_name', 'add_to_parent', 'reply_to', 'retry',
     'retry_policy', 'serializer', 'compression', 'delivery_mode', 'exchange', 'exchange_type', 'routing_key', 'declare',
@@ -20,7 +23,10 @@ Written = Dict[str, Any]
 
 
 def written(steps: Steps) -> Written:
-    """A chain, also for one step: a member that ends in a group must not be taken for an inner group."""
+    """Returns one task or a chain.
+
+    A lone group is wrapped in a chain, so that it is not mistaken for an inner group.
+    """
     parts: list[Written] = []
     for step in reversed(steps):
         if isinstance(step, Call):

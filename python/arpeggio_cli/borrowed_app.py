@@ -1,4 +1,7 @@
-"""Makes a Celery app a worker on the embedded broker for a while, and leaves it as it was."""
+"""Temporarily connects the Celery app under test to the embedded broker and result store, for the pytest fixture.
+
+Every change to the app is undone afterwards.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +35,7 @@ def app_with_tasks(given: Celery | ModuleType | str | None) -> Celery:
 
 @contextlib.contextmanager
 def replaced(owner: object, name: str, value: object) -> Iterator[None]:
-    """Sets an attribute of this very object, or with `ABSENT` takes it away."""
+    """Temporarily sets an instance attribute, or removes it if `value` is `ABSENT`."""
     before = vars(owner).get(name, ABSENT)
     _put(owner, name, value)
     try:

@@ -1,4 +1,7 @@
-"""Notes the calls of an app's tasks, and puts stand-ins in their place."""
+"""Records each call of an app's tasks during a test, and runs the test's stubs instead of the tasks that they replace.
+
+`Run` (`run.py`) exposes the recorded calls.
+"""
 
 from __future__ import annotations
 
@@ -25,9 +28,9 @@ class Call:
     task: str
     args: tuple[Any, ...]
     kwargs: dict[str, Any]
-    #: Where its step stands, such as `spec.chain[1]`. Empty for a task that another task has sent.
+    #: The path of its step, such as `spec.chain[1]`. Empty for a task that another task has sent.
     path: str
-    #: The place of its item, chunk or batch in the innermost map.
+    #: The index of its item, chunk or batch in the innermost map.
     item: int | None
     #: 0 for the first time, and one more for each `retry` of the Workflow. The task's own retries do not count.
     attempt: int
@@ -50,7 +53,7 @@ class Recorder:
 
     @contextlib.contextmanager
     def around_tasks(self) -> Iterator[None]:
-        """It wraps what the tasks are at this moment, so a test may patch them between two moves of the clock."""
+        """Wraps the tasks as they are now, so a test may patch them between two advances of the clock."""
         tasks = self._app.tasks
         with contextlib.ExitStack() as undo:
             for name in [name for name in self.stubs if name not in tasks]:
@@ -59,7 +62,7 @@ class Recorder:
             for name, task in tasks.items():
                 if name.startswith('celery.'):
                     continue
-                # Behind `autoretry_for`, so that it also holds for a stand-in.
+                # Wrap inside `autoretry_for`, so that it also applies to a stub.
                 inner = '_orig_run' if getattr(task.run, '__wrapped__', 0) == vars(task).get('_orig_run') else 'run'
                 undo.enter_context(replaced(task, inner, self._stubbed(name, getattr(task, inner))))
                 undo.enter_context(replaced(task, 'run', self._recording(task, task.run)))
@@ -120,7 +123,7 @@ def time_of(ms: float) -> datetime:
 
 
 def _as_it_is(value: Any) -> Any:
-    """A task may change its lists and dictionaries."""
+    """Copies lists and dictionaries, because the task may modify them."""
     try:
         return copy.deepcopy(value) if isinstance(value, (list, dict)) else value
     except Exception:

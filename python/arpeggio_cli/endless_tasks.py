@@ -1,4 +1,7 @@
-"""Ends a test whose tasks would keep its one thread for ever."""
+"""Fails a test whose tasks would never finish: they requeue or send tasks without end, or wait for another task.
+
+The pytest fixture runs all tasks in the test's own thread, so the test would otherwise hang.
+"""
 
 from __future__ import annotations
 
@@ -10,13 +13,13 @@ from typing import Any, Callable, Iterator
 import pytest
 from celery import signals
 
-# Celery sets no limit for a task with `acks_late`, and no time passes in between.
+# Celery does not limit the requeues of a task with `acks_late`, and no virtual time passes between them.
 MAX_REQUEUES = 100
 DEFAULT_MAX_SENT = 2_000
 
 
 class EndlessTasks:
-    """Watches one move of a run."""
+    """Watches one operation on a run, such as `finish` or `clock.advance`."""
 
     def __init__(self, most_sent: int) -> None:
         self._max_sent = most_sent
@@ -49,7 +52,10 @@ class EndlessTasks:
 
 
 def _without_waiting(wait: Callable[..., Any], *args: Any, **options: Any) -> Any:
-    """Celery calls `on_interval` between two looks at the store, and for a group also after the last one."""
+    """Fails the test at the second poll.
+
+    Celery calls `on_interval` between polls, and for a group after the last one too.
+    """
     checks, own = itertools.count(), options.get('on_interval')
 
     def refuse_second() -> None:

@@ -1,4 +1,7 @@
-"""The process that has the engine for all tests of a session (`cli/pytest/main.ts`)."""
+"""Starts and stops the Node process that runs the workflow engine for the pytest fixture (`cli/pytest/main.ts`).
+
+All tests of a session share one process, and talk to it over a Unix socket.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +37,7 @@ class Engine:
 
     @contextlib.contextmanager
     def linked(self) -> Iterator[None]:
-        """Within this, `arpeggio_local` asks this engine."""
+        """Within this context, `arpeggio_local` sends its requests to this engine."""
         from arpeggio_local.link import SOCKET_VARIABLE
 
         before = os.environ.get(SOCKET_VARIABLE)

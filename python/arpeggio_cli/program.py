@@ -1,4 +1,7 @@
-"""Starts the program that the wheel holds: a Node, and the package that npm would install."""
+"""The entry points of the commands `arpeggio` and `kubectl-arpeggio` in the Python wheel.
+
+The wheel bundles Node and the npm package. Each entry point replaces the Python process with that Node.
+"""
 
 from __future__ import annotations
 
@@ -10,11 +13,11 @@ NODE = os.path.join(FOLDER, 'node')
 
 
 class ProgramUnusable(Exception):
-    """The message says why, and the way out."""
+    """The bundled program cannot run. The message says why, and what to do."""
 
 
 def command_for(script: str) -> list[str]:
-    """The words that run a script of the package."""
+    """Returns the command line that runs a script of the bundled package."""
     if not os.path.exists(NODE):
         raise ProgramUnusable(_without_program())
     if not os.access(NODE, os.X_OK):
@@ -38,7 +41,7 @@ def kubectl_arpeggio() -> None:
 
 
 def _become(name: str, script: str) -> None:
-    """The program takes the place of this process, so it has the terminal, gets the signals and gives the exit code."""
+    """Execs the bundled program, so that it owns the terminal, gets the signals and sets the exit code."""
     try:
         command = command_for(script)
         # A virtualenv that is not activated is still the one that the user means.

@@ -1,4 +1,7 @@
-"""A run of a Workflow in a test. Its tasks run in the test's own thread, whenever the test moves it."""
+"""`Run`, the object through which a test drives and inspects one run of a Workflow. The pytest fixture returns it.
+
+Tasks run in the test's own thread, and only during calls such as `finish` or `clock.advance`.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from .engine import Engine
 
 Duration = Union[str, timedelta]
 
-# These end the test, and not only the task.
+# These exceptions end the test, and not only the task.
 OUTCOMES_OF_TESTS = (KeyboardInterrupt, pytest.fail.Exception, pytest.skip.Exception, pytest.exit.Exception)
 
 
@@ -51,7 +54,7 @@ class Clock:
         self._move = move
 
     def advance(self, duration: Duration) -> None:
-        """Lets so much time pass, such as `'1h30m'`, and everything happen that is due until then."""
+        """Advances the clock by a duration, such as `'1h30m'`, and runs everything that is due until then."""
         __tracebackhide__ = True
         self._move('advance', by=duration_for_engine(duration))
 
@@ -90,7 +93,7 @@ class Run:
         return [call for call in self.calls if call.task == name]
 
     def state_of(self, path: str) -> str:
-        """How the element at a path such as `spec.chain[1]` stands: `Waiting`, `Active`, `Succeeded`, `Skipped`…"""
+        """The state of the element at a path such as `spec.chain[1]`: `Waiting`, `Active`, `Succeeded`, `Skipped`…"""
         if path not in self._states:
             raise WorkflowError(f'no element stands at {path}; there are {", ".join(self._states)}')
         return self._states[path]

@@ -1,4 +1,7 @@
-"""What the fixture `arpeggio` gives. Tests import these names only for annotations, and to catch `WorkflowError`."""
+"""The public API of the pytest fixture `arpeggio`, which runs Workflows in the test's process under a virtual clock.
+
+Tests import these names only for type annotations, and to catch `WorkflowError`.
+"""
 
 from __future__ import annotations
 

@@ -1,1 +1,3 @@
-"""Starts the unmodified Celery worker of an image, and makes it keep the rules of a WorkerPool."""
+"""The launcher: starts the unmodified Celery worker of a user's image, and patches it to work as a
+pod of a WorkerPool.
+"""

@@ -1,6 +1,7 @@
-"""The first steps, whose order matters: some must come before Celery is imported, and before gevent patches Python.
+"""The entry point of the launcher. It checks the image, and then starts a Celery worker or beat, or describes the app.
 
-This module and those that it imports at the top also run on Python 3.6, so that such an image hears what it lacks.
+The order of the steps matters: some must run before Celery is imported, and before gevent patches Python. This module
+and its top-level imports also run on Python 3.6, so that such an image gets a clear error.
 """
 
 import os

@@ -1,4 +1,8 @@
-"""The settings that Celery mixes into the URL of a server. With them a worker would go elsewhere than its operator."""
+"""Compares the app's Celery settings for host, port, account and TLS with the URLs of the connection Secret.
+
+Celery merges these settings into the URL of a server, so a worker could connect to a different server than the
+operator. `app_settings.py` uses this module to clear them.
+"""
 
 from __future__ import annotations
 
@@ -14,13 +18,13 @@ if TYPE_CHECKING:
 URL_SETTINGS = ('broker_url', 'broker_read_url', 'broker_write_url', 'result_backend')
 BROKER_PARTS = ('broker_host', 'broker_port', 'broker_user', 'broker_password', 'broker_vhost')
 RESULTS_PARTS = ('redis_host', 'redis_port', 'redis_username', 'redis_password', 'redis_db')
-# Stands for the connection's way of checking a certificate, which no value of the app equals.
+# A sentinel for the connection's TLS options. No value of the app equals it.
 OF_CONNECTION = object()
 TLS_PORT_OF_RABBITMQ = 5671
 
 
 def of_broker(servers: Servers) -> dict[str, Any]:
-    """What the connection says in place of each setting. None where it says nothing."""
+    """The connection's value for each broker setting, or None if its URL has no such part."""
     url = servers.broker_url
     urls = {name: url for name in URL_SETTINGS if name.startswith('broker')}
     said = {**urls, **dict(zip(BROKER_PARTS, _parts_of(url))), 'broker_use_ssl': _tls_of(url, servers)}
@@ -44,7 +48,7 @@ def settings_to_clear(of_server: dict[str, Any]) -> dict[str, Any]:
 
 
 def is_same_address(own: object, ours: str) -> bool:
-    """An address on localhost is one for the machine of a developer: nobody expects a pod to use it."""
+    """Whether the app's URL names the connection's server. localhost counts too: it is only for development."""
     first = own[0] if isinstance(own, (list, tuple)) and own else own
     try:
         host, port, _, _, path = _parts_of(str(first))
@@ -61,7 +65,7 @@ def fits_broker(transport: object, servers: Servers) -> bool:
     try:
         own, needed = get_transport_cls(transport), get_transport_cls(urlsplit(servers.broker_url).scheme)
         return own is needed or (transport not in TRANSPORT_ALIASES and issubclass(own, needed))
-    except Exception:  # It names nothing that this image has.
+    except Exception:  # The image has no such transport.
         return False
 
 

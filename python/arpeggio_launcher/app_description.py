@@ -1,4 +1,7 @@
-"""What `kubectl arpeggio init` learns about an application. It imports the app as a worker does, and starts none."""
+"""Prints a JSON description of a Celery app (queues, tasks, locks and settings) for `kubectl arpeggio init`.
+
+It imports the app as a worker does, but starts no worker.
+"""
 
 from __future__ import annotations
 
@@ -57,7 +60,7 @@ def describe(app: Celery) -> dict[str, Any]:
         'tasks': routes.tasks,
         'sampleCall': next(filter(None, calls), None),
         'locks': {name: lock for name, lock in locks.items() if lock},
-        # `first` passes by the variable with which the connection overrides the app's own address.
+        # `first` bypasses the environment variable with which the connection overrides the app's own URL.
         'broker': _scheme_of(conf.first('broker_url', 'BROKER_URL')),
         'resultStore': _scheme_of(conf.result_backend),
         'keyPrefix': (conf.broker_transport_options or {}).get('global_keyprefix'),
@@ -74,7 +77,7 @@ def describe(app: Celery) -> dict[str, Any]:
 
 
 def _notices_of(app: Celery) -> dict[str, list[str]]:
-    """What the pool that `init` writes will name. Its connection is not known, and `init` has other words for that."""
+    """The warnings that the generated pool will report, except about addresses, which `init` reports itself."""
     from .address_settings import BROKER_PARTS, RESULTS_PARTS, URL_SETTINGS
     from .app_settings import PREFIX_KEYS, AppSettings
     from .named_settings import notices_of

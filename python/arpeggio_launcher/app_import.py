@@ -1,4 +1,7 @@
-"""Says in one sentence why the application cannot be imported."""
+"""Imports the user's Celery app.
+
+If that fails, the pod exits with `AppNotImportable` and a one-sentence explanation.
+"""
 
 from __future__ import annotations
 

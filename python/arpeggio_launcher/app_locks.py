@@ -1,4 +1,8 @@
-"""Finds the tasks that take a lock of celery-once or celery-singleton, and releases the lock of a merged call."""
+"""Support for tasks that take a lock with celery-once or celery-singleton.
+
+`lock_of` describes such a lock for `kubectl arpeggio init`. `release_singleton_lock` releases the lock of a call that
+`unique` merged into another, and that therefore never runs.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Asks the application's own router where its clients send each task. Nothing is sent."""
+"""Calls the app's own router once for each task, to learn the queue to which clients send it. Nothing is sent.
+
+The operator reads the routes through `inspect registered`. `kubectl arpeggio init` and `arpeggio check` use them too.
+"""
 
 from __future__ import annotations
 
@@ -14,14 +17,14 @@ from arpeggio_celery.destination import NoSingleQueue, queue_of
 
 from .shared_with_operator import ROUTE_ATTRIBUTE
 
-# A router may ask a server for each task. The worker waits so long for all answers before it starts.
+# How long the worker waits for all routes before it starts. A router may query a server for each task.
 MAX_SECONDS = 10
 
 
 class AppRoutes:
     def __init__(self, app: Celery) -> None:
         self._app = app
-        # A table of our own, because the router adds each queue that it meets, and a worker could then take from it.
+        # A separate table, because the router adds each queue that it sees, and the worker could then consume from it.
         self.queues: Mapping[str, Queue] = app.amqp.Queues(app.conf.task_queues)
         self._router = app.amqp.Router(self.queues)
         self._listed = list(self.queues) if app.conf.task_queues else []
@@ -88,7 +91,7 @@ class AppRoutes:
 
 
 class _NoArguments(tuple):  # type: ignore[type-arg]
-    """Empty arguments that notice when a router looks at them. Its answer then holds for some calls only."""
+    """Empty arguments that record when a router reads them. Its route then applies to some calls only."""
 
     is_read = False
 
@@ -115,7 +118,7 @@ class _NoKeywords(Mapping[str, Any]):
     is_read = False
 
     def __bool__(self) -> bool:
-        return True  # Celery would put a plain dictionary in its place.
+        return True  # Celery would replace a falsy value with a plain dictionary.
 
     def __len__(self) -> int:
         self.is_read = True

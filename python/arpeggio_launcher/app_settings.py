@@ -1,6 +1,7 @@
-"""Settings that win over those of the application, also where Django holds them.
+"""Overrides the Celery settings that a pool depends on, such as addresses, acknowledgement and transport options.
 
-`core/celery/settings/app-settings.ts` has the verdict on each setting, and a test compares it with `in_pool`.
+The worker and beat apply them over the app's own settings, including those from Django.
+`core/celery/settings/app-settings.ts` classifies each setting, and a test compares it with `in_pool`.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from .pod import Pod
 from .pod_status import log
 from .servers import Servers, split_urls
 
-# kombu would hand the message of a long task to another worker. The operator returns those of dead workers.
+# The visibility timeout. kombu would redeliver the message of a long task; the operator requeues those of dead workers.
 TEN_YEARS_SECONDS = 315_360_000
 # Without a timeout, Celery would never notice that a master behind Sentinels hangs.
 SENTINEL_TIMEOUT_SECONDS = 15
@@ -31,21 +32,21 @@ class AppSettings:
         self._pod = pod
         self._servers = servers
         self.replaced = {**_for_delivery(pod, servers), **_for_broker(servers)}
-        # Dictionaries of which the application keeps its other entries.
+        # Dictionary settings. The application keeps its other entries in them.
         self.merged: dict[str, dict[str, Any]] = {
             'broker_transport_options': _broker_options(pod, servers, record_name)
         }
         results_options = dict(servers.results_sentinels, global_keyprefix=servers.results_prefix)
-        # What reaches the result store of the connection.
+        # The settings with which Celery connects to the connection's result store.
         self.of_results = {**_for_results(servers), 'result_backend_transport_options': results_options}
         if not pod.keeps_result_store:
             self.replaced.update(_for_results(servers))
             self.merged['result_backend_transport_options'] = results_options
         for key, value in pod.options.get('merge', {}).items():
             self.merged[key] = {**value, **self.merged.get(key, {})}
-        # Prefixes of keys that the application names, and the connection does not.
+        # Key prefixes that the application sets and that differ from the connection's.
         self.other_prefixes: set[str] = set()
-        # What counts in this pool for each replaced setting, also where an option or a variable brings it.
+        # The effective value of each overridden setting, including those set by an option or an environment variable.
         self.in_pool: dict[str, Any] = {
             **_by_other_means(pod, servers),
             **self.replaced,
@@ -53,19 +54,19 @@ class AppSettings:
             **({} if pod.keeps_result_store else address_settings.of_results(servers)),
             **{f'{key}.{name}': value for key, entries in self.merged.items() for name, value in entries.items()},
         }
-        # The names of those for which the application has another value.
+        # The names of the overridden settings for which the application has another value.
         self.differing: set[str] = set()
         # The application's own `task_acks_late`. A worker calls `put` once.
         self.own_acks_late = False
 
     def put_into_app(self, sender: Celery, **_: object) -> None:
-        """Before the modules with tasks are imported, one of which may still say how the app itself acknowledges."""
+        """Runs before the task modules are imported. One of them may still set the app's own `task_acks_late`."""
         later = ('task_acks_late', 'broker_heartbeat')
         self._put(sender.conf, {key: value for key, value in self.replaced.items() if key not in later})
 
     def put(self, conf: Settings, **_: object) -> None:
         self.own_acks_late = bool(conf.task_acks_late)
-        if self._pod.pool_type == 'solo':  # It is silent while it runs a task.
+        if self._pod.pool_type == 'solo':  # It sends no heartbeats while it runs a task.
             self.replaced.pop('broker_heartbeat', None)
             self.in_pool.pop('broker_heartbeat', None)
             self.differing.discard('broker_heartbeat')
@@ -98,7 +99,7 @@ class AppSettings:
         ]
 
     def _record_other_prefixes(self, conf: Settings) -> None:
-        """Clients that use the app's own prefix would wait for ever."""
+        """Warns of a different key prefix: clients that use the app's own would wait forever."""
         for key, secret_key in PREFIX_KEYS.items():
             theirs = (conf.get(key) or {}).get('global_keyprefix') or ''
             ours = self.merged.get(key, {}).get('global_keyprefix')
@@ -115,7 +116,7 @@ def _broker_options(pod: Pod, servers: Servers, record_name: str) -> dict[str, A
         # Otherwise the next task of a chain is lost with a connection that breaks, without an error.
         return {'confirm_publish': True}
     options: dict[str, Any] = {'visibility_timeout': TEN_YEARS_SECONDS, 'global_keyprefix': servers.broker_prefix}
-    options['ack_emulation'] = True  # Without it, kombu would never remove a message from the books.
+    options['ack_emulation'] = True  # Otherwise kombu never removes a message from the in-flight record.
     options.update({f'{key}_key': f'{key}:{record_name}' for key in ('unacked', 'unacked_index', 'unacked_mutex')})
     if pod.secret('prioritySeparator'):
         options['sep'] = pod.secret('prioritySeparator')
@@ -123,13 +124,13 @@ def _broker_options(pod: Pod, servers: Servers, record_name: str) -> dict[str, A
         options['priority_steps'] = [int(step) for step in pod.secret('prioritySteps').strip(' []\n').split(',')]
     if servers.broker_sentinels:
         options.update(servers.broker_sentinels, socket_timeout=SENTINEL_TIMEOUT_SECONDS)
-        # Through Sentinels, Celery up to 5.3 would listen for remote control where nobody speaks.
+        # With Sentinels, Celery up to 5.3 would subscribe to the wrong channel for remote control.
         options['fanout_prefix'] = '/{}.'.format(servers.broker_url.rsplit('/')[-1])
     return options
 
 
 def _by_other_means(pod: Pod, servers: Servers) -> dict[str, Any]:
-    """These stay in the application's settings, and Celery does not get to use them."""
+    """Settings that stay unchanged in the app, but that the pool overrides in other ways."""
     settings = {
         'worker_pool': pod.pool_type,
         'worker_concurrency': pod.slots,
@@ -154,7 +155,7 @@ def _for_delivery(pod: Pod, servers: Servers) -> dict[str, Any]:
         **pod.options.get('set', {}),
         # Tasks go on without the connection. Celery would cancel them, and nobody would run them again.
         'worker_cancel_long_running_tasks_on_connection_loss': False,
-        # Each of these would lower a prefetch count that has no reserve, and leave slots empty.
+        # Each of these would lower the prefetch count, which has no reserve, and leave slots empty.
         'worker_enable_prefetch_count_reduction': False,
         'worker_eta_task_limit': None,
     }

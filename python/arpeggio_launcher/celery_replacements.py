@@ -1,15 +1,16 @@
-"""Everything of Celery, kombu and redis-py that the launcher replaces, and the inner functions that it calls.
+"""Lists every monkey patch that the launcher applies to Celery, kombu and redis-py, and the
+internals that it relies on.
 
-Where several wrappers stand in one line, the first is called first. If a release lacks one of these names, the worker
-does not start, and its pool names it (`CeleryUnsupported`).
-`step_replacements.py` has those that `arpeggio run` needs too.
+`run_worker.py` applies them at startup. If a release lacks one of these names, the worker does not start, and its pool
+reports `CeleryUnsupported`. Of several wrappers in one `wrap`, the first is called first. `step_replacements.py` has
+the patches that `arpeggio run` needs too.
 
-Some attributes of single objects are replaced as well:
-- of each task `run` (`task_wrappers.py`), and its own `__call__` and `before_start`
+Some attributes of individual objects are patched elsewhere:
+- each task's `run` (`task_wrappers.py`), and its own `__call__` and `before_start`
   (`request_placeholders/around_tasks.py`, `unique/primary_calls.py`, `sent_canvases/step_endings.py`)
 - `store_result` of an app's own result store, and `run` of `celery.accumulate` (`second_result_store.py`)
-- of the consumer `on_task_request` and `qos` (`on_rabbitmq/intake.py`), and `timer` while the handler of a task is made
-  (`eta_schedule/early_messages.py`)
+- the consumer's `on_task_request` and `qos` (`on_rabbitmq/intake.py`), and its `timer` while the handler of a task is
+  created (`eta_schedule/early_messages.py`)
 
 Prefer what Celery offers: signals (`run_worker.py`), a bootstep (`consumer_step.py`) or `Task.Request` (`endings/`).
 """
@@ -87,7 +88,7 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
 
 def _in_every_worker(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.bin.celery:find_app', find_app_or_refuse)
-    # Also for tasks that are made before the settings are in force.
+    # This also covers tasks that are defined before the settings are applied.
     yield change('celery.app.task:Task.acks_late', lambda _: parts.pod.acks_late)
     yield wrap('celery.worker.consumer:Consumer.create_task_handler', restore_task_names)
     yield wrap('celery.worker.worker:WorkController._process_task', parts.admission.admit)

@@ -1,7 +1,7 @@
-"""Waits at the start of a pod while a server has a certificate that the pod refuses, and says what to do about it.
+"""Checks the TLS certificates of the broker and the result store when a pod starts, and waits while one is rejected.
 
-The operator makes the same check, but it may know a server by another name (`operatorBroker`). Other errors are left
-to Celery, which waits for a server that is away.
+The pool then reports `CertificateRefused` with advice. The operator makes the same check, but it may know a server by
+another name (`operatorBroker`). Other errors are left to Celery, which waits for an unreachable server.
 """
 
 from __future__ import annotations

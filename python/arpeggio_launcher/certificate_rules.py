@@ -1,4 +1,4 @@
-"""Which server certificates a pod accepts, and what to do about one that it refuses."""
+"""Adjusts TLS verification for the connection's `ca.crt`, and turns a verification error into a message with advice."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ REMEDIES = {
     'too weak': 'give the server a certificate whose chain has stronger keys and signatures',
     'purpose': 'give the server a certificate whose extended key usage includes serverAuth',
 }
-# Also for what the strict check refuses, because `ca.crt` turns that check off.
+# This advice also covers what the strict check rejects, because `ca.crt` turns that check off.
 TRUST_AUTHORITY = 'put its authority into the key ca.crt of the connection, or give the server another certificate'
 
 

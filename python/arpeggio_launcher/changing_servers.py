@@ -1,7 +1,8 @@
-"""Follows the servers of the connection through a fail-over behind one address, a new password and a new authority.
+"""Keeps a worker connected to Redis and RabbitMQ through a failover behind one address, or a rotated password or CA.
 
-A client keeps its account until the server refuses it, and then takes the one that the mounted Secret has by then. So
-the Secret and the server may change in either order. Connections of the application to other places are left alone.
+These methods wrap redis-py and kombu. A client keeps its credentials until the server rejects them, and then rereads
+the mounted Secret, so the Secret and the server may change in either order. The application's connections to other
+servers are not affected.
 """
 
 from __future__ import annotations
@@ -59,7 +60,9 @@ class ChangingServers:
         return connect(connection, *args, **kwargs)
 
     def read_from_redis(self, read: Callable[..., Any], connection: Connection, *args: Any, **kwargs: Any) -> Any:
-        """Turns both refusals into errors of the connection, after which Celery connects again and repeats."""
+        """Turns "read-only replica" and "wrong password" into connection errors, so that Celery
+        reconnects and retries.
+        """
         try:
             return read(connection, *args, **kwargs)
         except (AuthenticationError, ResponseError) as error:
@@ -112,13 +115,13 @@ class ChangingServers:
         return address if is_own else None
 
     def _is_own(self, address: Hashable, client: Any, account: Account) -> bool:
-        """Marks the client, because its account may change."""
+        """Whether the client uses the connection's server and account. Marks it, because its account may change."""
         if address in self._first and account in (self._first[address], self._current[address]):
             client.arpeggio_follows_secret = True
         return address in self._first and hasattr(client, 'arpeggio_follows_secret')
 
     def _read_again(self, address: Hashable) -> None:
-        """A Secret that names another server now says nothing about this one."""
+        """Rereads the account from the Secret. If the Secret now names another server, the old account stays."""
         try:
             self._current[address] = _accounts_of(Servers(self._pod, {}))[address]
         except (KeyError, ValueError):
@@ -150,7 +153,7 @@ def _redis_accounts(url: str, sentinels: dict[str, Any]) -> Accounts:
 
 
 def _rabbitmq_address(client: BrokerConnection) -> Hashable:
-    """kombu fills in the usual port when it connects."""
+    """kombu fills in the default port when it connects."""
     return _host(client.hostname), None if client.port in (5671, 5672) else client.port, client.virtual_host or '/'
 
 

@@ -1,4 +1,7 @@
-"""A member of a native chord that runs again after a death counts once, and the body is still sent."""
+"""Makes a member of a native Celery chord count only once if it runs again after its worker died.
+
+The chord's body is still sent. These functions patch Celery's Redis backend (`celery_replacements.py`).
+"""
 
 from __future__ import annotations
 
@@ -48,7 +51,7 @@ def replace_earlier_report(
         earlier = [each for each in reports if backend.decode(each)[1] == request.id]
         if earlier:
             report = _report_of(backend, request, *args, **kwargs)
-            # In one step, since the last reporter may be reading the results. Celery then adds the same report.
+            # Swap atomically, since the last member may be reading the results. Celery then adds the same report.
             backend.client.pipeline().zrem(key, *earlier).zadd(key, {report: index}).execute()
     return count(backend, request, *args, **kwargs)
 

@@ -1,4 +1,4 @@
-"""Lets a part of the launcher hear of each connection of Celery's consumer, by one of Celery's bootsteps."""
+"""Adds a Celery bootstep that calls back whenever the consumer connects to the broker or disconnects from it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Keeps a message that will never run, in the format of `io/brokers/redis/dead-letters.ts`."""
+"""Writes a message that will never run to the dead-letter list of its queue in Redis.
+
+The list is trimmed to a maximum length. The format is that of `io/brokers/redis/dead-letters.ts`.
+"""
 
 from __future__ import annotations
 
@@ -21,5 +24,5 @@ def keep_dead_letter(in_flight: InFlightRecord, queue: str, reason: str, why: st
 
 
 def message_in(entry: str) -> str:
-    """The first item of an entry of the books, exactly as it was written."""
+    """Extracts the message from an entry of the in-flight record, exactly as it was written."""
     return entry[1 : json.JSONDecoder().raw_decode(entry, 1)[1]]

@@ -1,7 +1,8 @@
-"""Gives each process of the pool prefork devices of its own, if `accelerator.perTask` asks for it.
+"""Assigns separate GPUs to each prefork child through `CUDA_VISIBLE_DEVICES` or AMD's equivalent
+(`accelerator.perTask`).
 
-Libraries look for their devices when a process first uses one. So the variable is set as soon as the process begins,
-before the receivers of the application, which may load a model.
+Libraries discover their devices when a process first uses one. So the variable is set as soon as the process starts,
+before the application's signal receivers, which may load a model.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
-"""Keeps the place of its key, and its uniqueness, for a task that is acknowledged before it has run.
+"""Keeps the `perKey` concurrency permit and the `unique` claim of a task that is acknowledged before it has run.
 
-A place counts while the books have the tag of its message (`io/brokers/keyed-queues/round-robin.lua`). Such a tag moves into a
-set instead, which expires with the lease. Only messages of queues with `perKey` or `unique` get there.
+A permit is held while the in-flight record has the tag of its message (`io/brokers/key-lines/turns.lua`). An early
+acknowledgement removes that tag, so the tag moves into a separate Redis set, which expires with the worker's lease.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 class EarlyAckPermits:
     def __init__(self, client: Redis, key: str) -> None:
-        # The tags that belong into the set once their messages leave the books.
+        # The tags that move into the set when their messages leave the in-flight record.
         self.running: set[str] = set()
         self._client = client
         self._key = key
@@ -27,17 +27,17 @@ class EarlyAckPermits:
         self._is_used = False
 
     def record_keyed(self, tags: Iterable[str], held: set[str]) -> None:
-        """These messages come from the lines of a queue. `held` has the tags of all messages that the worker holds."""
+        """Remembers messages from per-key queues. `held` has the tags of all messages that the worker holds."""
         self._keyed = {*(self._keyed & held), *tags}
 
     def mark_acknowledged(self, tag: str) -> None:
-        """Before the acknowledgement of a task that has not ended."""
+        """Call this before acknowledging a task that has not ended."""
         if tag in self._keyed:
             self._is_used = True
             self.running.add(tag)
 
     def enter_if_running(self, pipe: Pipeline, tag: str) -> None:
-        """`pipe` is the transaction that removes the tag from the books."""
+        """`pipe` is the transaction that removes the tag from the in-flight record."""
         if tag in self.running:
             pipe.sadd(self._key, tag).pexpire(self._key, LEASE_MS)
 
@@ -47,7 +47,7 @@ class EarlyAckPermits:
             self._client.srem(self._key, tag)
 
     def renew(self) -> None:
-        """Also removes the tags that `leave` has missed: Redis was away, or another thread entered one just then."""
+        """Renews the set, and removes tags that `leave` missed because of a Redis error or a concurrent add."""
         if not self._is_used:
             return
         with self._client.pipeline(transaction=False) as pipe:

@@ -1,6 +1,8 @@
-"""Gives errbacks what Celery gives them: a request, the task's own exception and its traceback.
+"""Calls the errbacks of a Workflow with the arguments that Celery gives them: request, original
+exception and traceback.
 
-The operator sends an errback in a carrier or as a task of its own (`core/workflow/publish/errback-message.ts`).
+The operator sends an errback as a task of its own, or inside a carrier: a message that makes an unmodified worker call
+it (`core/workflow/publish/errback-message.ts`). These wrappers rebuild Celery's objects from either form.
 """
 
 from __future__ import annotations
@@ -65,7 +67,7 @@ def _begins_with_failure(args: tuple[Any, ...]) -> bool:
 
 
 def takes_failure(task: Task, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bool:
-    """Celery's rule: a bound task, and one with room for only one more argument, gets the id of the failed task."""
+    """Celery's rule: a bound task, or one that accepts only one more argument, gets just the id of the failed task."""
     header = getattr(task, '__header__', None)
     if header is None or isinstance(header, functools.partial):
         return False

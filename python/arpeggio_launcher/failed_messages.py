@@ -1,6 +1,6 @@
-"""Keeps the message of a failed task as a dead letter, if its TaskQueue asks for that or the task is unknown.
+"""Writes the message of a failed task to the dead letters, if its TaskQueue has `keepFailed` or the task is unknown.
 
-`core/execution/failed-dead-letter.ts` has the same rule. The letter is written before the message is acknowledged.
+The dead letter is written before the message is acknowledged. `core/execution/failed-letter.ts` has the same rule.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ class FailedMessages:
         self._in_flight = in_flight
 
     def keep(self, request: Request, ending: Ending) -> None:
-        """A task that was given up is kept in any queue, like one that has killed too many workers."""
+        """A task that reached the requeue limit is kept for any queue, like one that has killed too many workers."""
         title, fields = f'{request.name}[{request.id}]', request.request_dict
         if ending.why_given_up and shared.MOST_DEATHS_HEADER not in fields:
             self._write(request.message, title, 'Poison', ending.why_given_up)

@@ -1,4 +1,7 @@
-"""Says what to do about a file that the worker may not read or write. Many images were only ever run as root."""
+"""Builds advice for a permission error during the import of the app, such as the Dockerfile line that fixes it.
+
+Pools never run as root, and many images were only ever run as root.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +10,7 @@ import os
 import shlex
 import sys
 
-# These must neither be opened to the worker as a whole, nor be hidden by a volume.
+# Never advise making one of these folders writable, or hiding it behind a volume.
 SYSTEM_FOLDERS = ('/', '/etc', '/home', '/opt', '/run', '/usr', '/usr/local', '/var', '/var/lib', '/var/run')
 MAX_CAUSES = 10
 
@@ -22,7 +25,7 @@ def advice_on_rights(error: BaseException | None) -> str | None:
 
 
 def _advice(path: str) -> str:
-    # The file may be missing, or lie behind a folder that is closed.
+    # The file may be missing, or lie in a folder that the worker cannot enter.
     location = path
     while not os.path.exists(location):
         location = os.path.dirname(location)
@@ -38,12 +41,12 @@ def _advice(path: str) -> str:
 
 
 def _opening(path: str) -> str:
-    """The worker is in the group 0."""
+    """The Dockerfile line that gives access to group 0, to which the worker belongs."""
     return f'"RUN chgrp -R 0 {shlex.quote(path)} && chmod -R g=u {shlex.quote(path)}"'
 
 
 def _holds_code(folder: str) -> bool:
-    """A volume would hide it."""
+    """Whether the folder has Python code, which a volume would hide."""
     below = os.path.join(folder, '')
     has_path = any(os.path.join(os.path.abspath(each), '').startswith(below) for each in [os.curdir, *sys.path])
     return has_path or any(name.endswith('.py') for name in os.listdir(folder))

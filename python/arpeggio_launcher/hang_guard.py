@@ -1,8 +1,8 @@
-"""Ends a worker whose main process hangs altogether: it is stopped, or a C function keeps Python's lock.
+"""A watchdog process that kills a worker whose main process is frozen: it is stopped, or a C function holds the GIL.
 
-No thread of the worker could notice that, so a small process beside it does. It needs no server, only two bytes that it
-shares with the worker. It never ends a worker that has a task: with the pool prefork, the task may go on while the main
-process hangs. It starts before Celery is imported, so it is small and knows nothing of gevent.
+No thread of the worker could detect that. The watchdog needs no server, only two bytes of shared memory. It never kills
+a worker that has a task: with prefork, the task may continue while the main process hangs. It is forked before Celery
+is imported, so it is small and unaffected by gevent.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ class HangGuard:
             os._exit(0)
 
     def arm(self) -> None:
-        """From now on the worker has to show that it lives. Until it is online, it may take any time."""
+        """Starts the watch. Until the worker is online, it may take any amount of time."""
         self._shared[PULSE] = 1
 
     def pulse_for_ever(self, has_task: Callable[[], bool]) -> None:
@@ -60,7 +60,7 @@ class HangGuard:
         seen, checks = 0, 0
         while os.getppid() == worker:
             time.sleep(self._check_seconds)
-            # Looks count, not time: whoever stops the whole container stops this process, too.
+            # Count checks, not time: pausing the whole container pauses this process too.
             checks = checks + 1 if self._shared[PULSE] == seen else 0
             seen = self._shared[PULSE]
             if seen and checks >= MAX_MISSED_CHECKS and not self._shared[HAS_TASK]:

@@ -1,4 +1,7 @@
-"""Says in one sentence what the image lacks."""
+"""Checks at startup that the image has a supported Python and Celery, redis-py, and the library of its pool type.
+
+If not, the pod exits with a one-sentence explanation.
+"""
 
 import sys
 from typing import NoReturn

@@ -1,8 +1,8 @@
-"""The books: the keys in Redis in which one start of a container notes the messages that it holds.
+"""The in-flight record: the Redis keys that list the unacknowledged messages of one start of a worker container.
 
-The name of the books is in a list before the worker takes its first message. So the operator can return exactly what a
-vanished pod had (`io/brokers/redis/unacked-sets.ts`). With Redis as broker, `on_redis/held_messages.py` writes the
-entries, and `app_settings.py` gives kombu these keys. With RabbitMQ, `on_rabbitmq/rabbit_record.py` writes them.
+The record is registered before the worker takes its first message, so the operator can requeue exactly what a dead pod
+held (`io/brokers/redis/celery-books.ts`). With Redis as broker, `on_redis/held_messages.py` writes the entries, and
+`app_settings.py` makes them kombu's unacked keys. With RabbitMQ, `on_rabbitmq/rabbit_record.py` writes them.
 """
 
 from __future__ import annotations
@@ -43,17 +43,17 @@ class InFlightRecord:
         self.index_key = prefix + shared.BOOK_INDEX_KEY + self.name
         self.lease_key = prefix + shared.LEASE_KEY + self.incarnation
         self.cordon_key = prefix + shared.REST_KEY + pod.uid
-        # Grows with each new connection. The server behind it may know less than the one before.
+        # Counts connections. After a reconnect, the server may have lost recent writes.
         self.connections = 0
         _call_on_connection(client, self._count_connection)
         # With Redis as broker: the tags of the messages that the worker really holds.
         self.held: set[str] = set()
-        # The latest tags of tasks that must never run twice, also if Redis forgets their acknowledgement.
+        # The latest tags of tasks that must never run twice, even if Redis loses their acknowledgement.
         self.acknowledged_early: deque[str] = deque(maxlen=MAX_REMEMBERED)
         self.early = EarlyAckPermits(client, prefix + shared.EARLY_TAGS_KEY + self.messages_key)
-        # Tags of ended tasks whose entries are still there. The next report removes them.
+        # Tags of ended tasks whose entries still exist. The next lease renewal removes them.
         self.to_remove: set[str] = set()
-        # The arguments of the HSETNX that makes the books known.
+        # The arguments of the HSETNX that registers this record.
         self.enlisting = (prefix + shared.BOOKS_KEY, self.name, about)
         self._counter = (prefix + shared.STARTS_KEY + pod.uid, start)
         self._forget = client.register_script(FORGET)
@@ -63,7 +63,7 @@ class InFlightRecord:
         pipe.hdel(self.messages_key, tag).zrem(self.index_key, tag)
 
     def forget(self, tag: str) -> None:
-        """Removes an entry now, or with the next report."""
+        """Removes an entry now, or with the next lease renewal if Redis fails."""
         try:
             if tag in self.early.running:
                 with self.client.pipeline() as pipe:
@@ -84,16 +84,16 @@ class InFlightRecord:
         self.client.zadd(self.index_key, {tag: time.time()}, xx=True)
 
     def mark_waiting(self, tag: str) -> None:
-        """A time in the far future says that the task has not begun, so it is no suspect of what happens now."""
+        """Marks the task as not started, with a time far ahead, so that it is no suspect if the worker dies now."""
         self.client.zadd(self.index_key, {tag: time.time() + 1e9}, xx=True)
 
     def register(self, pipe: Pipeline) -> None:
-        """Each report makes the books known again, because Redis may have lost its data."""
+        """Each lease renewal registers the record again, because Redis may have lost its data."""
         pipe.hsetnx(*self.enlisting)
         pipe.setnx(*self._counter)
 
     def close(self) -> None:
-        """Ends the lease. Books that still hold messages stay for the operator."""
+        """Ends the lease. A record that still has messages stays, for the operator to requeue them."""
         with contextlib.suppress(*REDIS_ERRORS), self.client.pipeline() as pipe:
             for tag in list(self.to_remove):
                 self.remove(pipe, tag)
@@ -107,7 +107,7 @@ class InFlightRecord:
 
 
 def _call_on_connection(client: Redis, call: Callable[[], None]) -> None:
-    """The connections that the pool has made so far are dropped: they would connect again without a call."""
+    """Calls `call` on each new connection. Existing ones are dropped, since they would reconnect without it."""
     pool = client.connection_pool
 
     class Counted(pool.connection_class):  # type: ignore[name-defined]
@@ -122,7 +122,7 @@ def _call_on_connection(client: Redis, call: Callable[[], None]) -> None:
 
 
 def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:
-    """Gives this start of the container a number and books. Waits for Redis as long as that takes."""
+    """Numbers this start of the container and registers its record. Waits for Redis indefinitely."""
     client, prefix = servers.connect_to_in_flight_store(), servers.broker_prefix
     about = {
         'node': pod.node_name,

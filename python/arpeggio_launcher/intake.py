@@ -1,4 +1,7 @@
-"""How messages reach the worker. Each broker has its own way; the rest of the launcher asks only this."""
+"""`Intake`, the base class that controls when a worker takes messages from the broker, and how it releases them.
+
+`on_redis/` and `on_rabbitmq/` implement it. The rest of the launcher uses this interface for either broker.
+"""
 
 from __future__ import annotations
 
@@ -24,17 +27,17 @@ class Intake(ABC):
         self.rate_limits = RateLimits(pod, is_shutting_down, self.adjust_capacity)
 
     def is_closed(self) -> bool:
-        """Whether the worker must not ask for messages now. Some pools would do so while they shut down."""
+        """Whether the worker must not fetch messages now. Some pools would fetch while they shut down."""
         is_full = not self.prefetches() and len(state.reserved_requests) >= self._pod.slots
         return self._orders.is_cordoned() or self._isolation.blocks_intake() or is_full or is_shutting_down()
 
     def prefetches(self) -> bool:
-        """A message that waited here for a slot would keep the place of its key, and the next key from its turn."""
+        """Never true with keyed queues: a prefetched message would hold its key's permit, and delay the next key."""
         orders = self._orders
         return self._pod.prefetch > 1 and not (orders.queue_rules and any(map(orders.has_key_rules, self._pod.queues)))
 
     def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
-        """Tasks that wait for a suspect or for their rate have not begun. A new connection brings them again."""
+        """Drops the tasks that wait for a suspect or a rate limit. They are redelivered on the next connection."""
         requests, self._isolation.waiting = self._isolation.waiting, []
         for request in [*requests, *self.rate_limits.take_all()]:
             state.task_ready(request)
@@ -42,14 +45,14 @@ class Intake(ABC):
         return on_close(consumer)
 
     def adjust_capacity(self, consumer: Consumer, change: int) -> None:
-        """Lets the worker hold one message more, or one less, because of a task that waits for its rate."""
+        """Raises or lowers the prefetch count by one, for a task that waits for its rate limit."""
         if change > 0:
             consumer.qos.increment_eventually()
         else:
             consumer.qos.decrement_eventually()
 
     def keep_slots(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
-        """After a lost connection, the tasks that go on have their slots, and all other slots get messages."""
+        """After a lost connection, keeps the slots of the tasks that still run, and lets all other slots be filled."""
         closed = on_close(consumer)
         # Celery before 5.7 forgets these tasks. A thread may end one of them between the two steps.
         in_work = requests_in_work()
@@ -64,7 +67,7 @@ class Intake(ABC):
         """A task that was acknowledged early has ended, so the next one of its key may begin. Any thread calls it."""
 
     def end(self) -> None:  # noqa: B027
-        """The worker has stopped, and its books are about to be closed."""
+        """Called when the worker has stopped, before its in-flight record is closed."""
 
     @abstractmethod
     def abandon(self, request: Request) -> None:
@@ -72,15 +75,15 @@ class Intake(ABC):
 
     @abstractmethod
     def expect_settlement(self, request: Request, returns: bool) -> None:
-        """Celery's loop is about to remove the message, or to return it. A broken connection may drop that call."""
+        """Celery's loop is about to acknowledge or requeue the message. A broken connection may drop that call."""
 
     @abstractmethod
     def may_still_receive(self) -> bool:
-        """Whether a message may be on its way. Until none is, the pod does not count as resting."""
+        """Whether a message may be on its way. Until none is, the pod does not report itself as cordoned."""
 
     @abstractmethod
     def tag_of(self, request: Request) -> str:
-        """The name of the request's message in the books."""
+        """The tag of the request's message in the in-flight record."""
 
     @abstractmethod
     def queue_of(self, request: Request) -> str:
@@ -96,7 +99,7 @@ class Intake(ABC):
 
     @abstractmethod
     def compare_record(self) -> None:
-        """After a new connection, or an answer that was lost: makes the books say what the worker really holds."""
+        """After a reconnect or a lost reply, reconciles the in-flight record with what the worker really holds."""
 
 
 def is_shutting_down() -> bool:

@@ -1,7 +1,7 @@
-"""Keeps a pod from working while a server is unfit, and lets its pool name the cause without a crash loop.
+"""Blocks a pod while a server is misconfigured, and lets its pool report the cause without a crash loop.
 
-The operator hears a pod that is not online only through the last words of its container. So the container ends once,
-and its next start waits.
+The operator can learn about a pod that is not online only from its container's termination message. So the container
+exits once with the cause, and its next start waits until the problem is gone.
 """
 
 from __future__ import annotations
@@ -22,12 +22,12 @@ POLL_SECONDS = 3
 
 
 def refuse_while(pod: Pod, reason: str, find_trouble: Callable[[], str | None]) -> None:
-    """Returns when there is no trouble. The reason becomes that of the pool's condition Ready."""
+    """Returns when the problem is gone. `reason` becomes the reason of the pool's condition Ready."""
     mark = os.path.join(MARKS_FOLDER, f'arpeggio-{pod.uid}-{reason}')
     has_reported = _take(mark)
     trouble, logged = find_trouble(), None
     if trouble and not has_reported:
-        # Without a mark, every start would end.
+        # Exit only if the marker file can be written. Otherwise every start would exit.
         with contextlib.suppress(OSError), open(mark, 'x'):
             atexit.register(os._exit, UNFIT_EXIT_CODE)  # The program of Celery 5.2 forgets the code of its worker.
             refuse(reason, trouble)
@@ -39,7 +39,7 @@ def refuse_while(pod: Pod, reason: str, find_trouble: Callable[[], str | None]) 
 
 
 def _take(mark: str) -> bool:
-    """If the kubelet ends the container that waits, the next one has to tell the cause again."""
+    """Removes the marker: if the kubelet kills the waiting container, the next one has to report the cause again."""
     try:
         os.remove(mark)
     except OSError:

@@ -1,4 +1,8 @@
-"""The report by which the operator knows that this worker lives and what it does. The answer brings the orders."""
+"""Renews the worker's lease in Redis, which shows the operator that the worker is alive and what it is doing.
+
+Celery's heartbeat or a thread of `run_worker.py` triggers each renewal. The same transaction reads the operator's
+instructions (`orders.py`).
+"""
 
 from __future__ import annotations
 
@@ -57,7 +61,10 @@ class Lease:
             self.renew()
 
     def renew_if_loaded(self) -> None:
-        """The operator measures the start of the pod until this report."""
+        """Renews the lease as soon as all pool processes have loaded.
+
+        The operator measures the pod's start until then.
+        """
         if self._was_loading and not self.loading.are_there():
             self.renew()
 
@@ -67,7 +74,7 @@ class Lease:
 
     def _report(self) -> str:
         is_cordon_complete = self.orders.is_cordoned() and not self.intake.may_still_receive()
-        # The books do not hold messages that were acknowledged before their tasks began.
+        # The in-flight record does not have messages that were acknowledged before their tasks began.
         early = [routing_key_of(each, self.pod) for each in list(state.active_requests) if each.acknowledged]
         report = {
             'pool': self.pod.worker_pool,

@@ -1,4 +1,7 @@
-"""Whether processes of the pool prefork still run the receivers of `worker_process_init`, which may load a model."""
+"""Detects whether prefork children are still running `worker_process_init` receivers, which may load a model.
+
+`lease.py` reports this, so that the operator can measure how long a pod takes to start.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ class LoadingProcesses:
     def are_there(self) -> bool:
         """Call it once the worker has started its pool."""
         pool: Any = getattr(getattr(self._worker, 'pool', None), '_pool', None)
-        # Only the pool prefork has this table. It lists a process once that has asked for work.
+        # Only prefork has this table. A process is listed once it has asked for work.
         loaded = getattr(pool, '_fileno_to_inq', None)
         if loaded is None or len(loaded) >= len(pool._pool):
             self._worker = None

@@ -1,6 +1,6 @@
-"""Ends a draining worker whose tasks Redis keeps refusing, so that they run again in a pod with the new password.
+"""Kills a draining worker whose password or CA no longer works with Redis, so that its tasks run again in another pod.
 
-The kubelet no longer updates the Secret of a terminating pod. Celery would try until the pod's grace period ends.
+The kubelet no longer updates the Secret of a terminating pod. Celery would retry until the pod's grace period ends.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Notes in each message the queue from which it came. Its routing key need not be the name of that queue."""
+"""Records in each received message the queue that it came from, because its routing key may differ from that name."""
 
 from __future__ import annotations
 

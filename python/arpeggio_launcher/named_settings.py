@@ -1,6 +1,7 @@
-"""Finds what a pool and `kubectl arpeggio init` name of an app's settings, by the table in `core/celery/settings/`.
+"""Finds the app's Celery settings that a pool overrides, does not know, or would activate by acknowledging late.
 
-Only names leave this module, since a value may hold a password.
+The pool and `kubectl arpeggio init` report them, based on the table in `core/celery/settings/`. Only names leave this
+module, since a value may hold a password.
 """
 
 from __future__ import annotations
@@ -40,7 +41,7 @@ def replaced_in(conf: Settings, in_pool: Mapping[str, Any]) -> set[str]:
 
 
 def notices_of(app: Celery, pod: Pod, replaced: set[str], app_acks_late: bool) -> dict[str, list[str]]:
-    """By the reasons of `core/celery/settings/setting-notices.ts`."""
+    """Returns the names to report, keyed by the reasons of `core/celery/settings/setting-notices.ts`."""
     unknown, is_other_pool = set(_unknown_in(app.conf)), pod.pool_type != pod.pool_in_spec
     if pod.pool_in_spec == 'prefork' and type_of(app.conf.worker_pool) is None:
         unknown.add('worker_pool')
@@ -144,7 +145,7 @@ def _rejects(task: Task, attribute: str, value: bool) -> bool:
 def is_late_in_app(task: Task, app_acks_late: bool) -> bool:
     """Whether the application itself asks for late acknowledgement of this task.
 
-    The pool's value stands in Celery's base class, so Celery has not copied the setting into the others.
+    The pool sets its value on Celery's base class, so Celery has not copied the app's setting into the task classes.
     """
     classes = type(task).__mro__
     is_own = any('acks_late' in vars(owner) for owner in (task, *classes[: classes.index(Task)]))

@@ -1,6 +1,8 @@
-"""Stores the value of a task with one round trip. Celery needs two, because it first looks whether a SUCCESS stands.
+"""Stores a task's successful result in one Redis round trip. Celery needs two, since it first
+checks for a stored SUCCESS.
 
-The same bytes are stored and announced. Whatever is unusual, and any error of Redis, is left to Celery's own code.
+This wrapper of `store_result` stores and publishes the same bytes as Celery. A customized backend, any other state and
+any Redis error fall back to Celery's own code.
 """
 
 from __future__ import annotations
@@ -17,9 +19,9 @@ from . import replacing
 from .redis_errors import REDIS_ERRORS
 from .shared_with_operator import STORE_IF_FREE_LUA
 
-# A script gets a copy of its arguments, and Redis serves nobody else meanwhile.
+# Larger results skip the script: it copies its arguments, and Redis serves nobody else meanwhile.
 MAX_BYTES = 1 << 16
-# The methods that are passed by. A later release may do more in them.
+# The methods that this module bypasses. A later release of Celery may do more in them.
 PASSED_BY = ('_store_result', '_get_task_meta_for', 'get', '_set_with_state', 'set', '_set')
 IS_KNOWN_RELEASE = VERSION[:2] <= (5, 7)
 OWN_MODULES = ('celery.backends.base', 'celery.backends.redis', replacing.__name__)

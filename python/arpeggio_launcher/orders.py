@@ -1,4 +1,8 @@
-"""What the operator wants of this worker, as of the last report."""
+"""The operator's instructions to this worker: whether it is cordoned, the rules of its queues, and
+pending cancellations.
+
+`lease.py` refreshes them from Redis with each lease renewal, and the intake reads them.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,7 @@ class Orders:
         self.queue_rules = {queue.decode(): rule for queue, rule in queue_rules.items()}
 
     def is_cordoned(self) -> bool:
-        """A pod that is about to be removed takes no messages."""
+        """A cordoned pod is about to be removed, and takes no messages."""
         return time.monotonic() < self._cordoned_until
 
     def has_key_rules(self, queue: str) -> bool:

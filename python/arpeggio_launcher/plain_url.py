@@ -1,4 +1,6 @@
-"""One spelling for the URLs that mean the same to the operator (`core/connection/`)."""
+"""Normalizes a Redis or AMQP URL, so that URLs that mean the same to the operator
+(`core/connection/`) do so to Celery.
+"""
 
 from __future__ import annotations
 

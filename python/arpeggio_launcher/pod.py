@@ -1,4 +1,6 @@
-"""What the Deployment tells a pod: its variables, and the keys of the connection Secret."""
+"""The configuration of a worker pod: the `ARPEGGIO_*` variables of its Deployment, and the mounted
+connection Secret.
+"""
 
 from __future__ import annotations
 

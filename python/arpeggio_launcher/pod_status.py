@@ -1,4 +1,7 @@
-"""What the worker tells people and the kubelet: lines of its log, that it is online, and why it ends."""
+"""Reports the worker's status to people and to the kubelet: log lines, readiness, and the reason for an exit.
+
+Readiness and the reason are both written to the container's termination log.
+"""
 
 import contextlib
 import sys

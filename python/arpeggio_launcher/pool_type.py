@@ -1,6 +1,6 @@
-"""Finds the pool that really runs: Celery lets `worker_pool` of the app win over `--pool prefork`.
+"""Determines which Celery pool really runs, since the app's `worker_pool` overrides `--pool prefork`.
 
-The launcher follows it. An app may have chosen threads because it cannot be forked.
+The launcher accepts the app's choice: an app may have chosen threads because it cannot be forked.
 """
 
 from __future__ import annotations
@@ -22,5 +22,5 @@ def type_of(pool: object) -> str | None:
 
 
 def follow_real_type(pod: Pod, options: Mapping[str, Any], **_: object) -> None:
-    """Hears `celeryd_init`. A class of the app, such as one for coroutines, counts as the type of the spec."""
+    """Receives `celeryd_init`. A custom pool class, such as one for coroutines, counts as the type in the spec."""
     pod.pool_type = type_of(options.get('pool') or pod.pool_type) or pod.pool_type

@@ -1,4 +1,4 @@
-"""Makes `ps` show Celery's command in place of the packed launcher."""
+"""Overwrites the process's arguments, so that `ps` shows the Celery command instead of the packed launcher source."""
 
 import contextlib
 import ctypes

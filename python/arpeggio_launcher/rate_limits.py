@@ -1,8 +1,8 @@
-"""Keeps `rate_limit` of tasks so that a task that waits for its rate takes no slot.
+"""Enforces Celery's `rate_limit` so that a task that waits for a token does not occupy a slot.
 
-Celery lets such tasks wait before the intake has seen them, and counts them among the messages that it has prefetched.
-A pool prefetches nothing, so a few of them would stop the worker. Here they wait after the intake, where the books have
-them, and each makes room for one more message. The token buckets are Celery's, so remote control still changes them.
+Celery holds such tasks before the intake sees them, and counts them as prefetched. A pool prefetches nothing, so a few
+of them would block the worker. Here they wait after the intake, where the in-flight record has them, and each lets the
+worker take one more message. The token buckets are Celery's, so remote control still changes them.
 """
 
 from __future__ import annotations
@@ -19,9 +19,9 @@ from celery.worker.worker import WorkController
 from .pod import Pod
 from .running_tasks import is_merged
 
-# Remote control may have raised the rate.
+# The maximum wait between checks, because remote control may have raised the rate.
 RECHECK_SECONDS = 1
-# Stands for a `worker_prefetch_multiplier` of 0, with which Celery holds any number of messages.
+# Replaces a `worker_prefetch_multiplier` of 0, with which Celery holds any number of messages.
 MAX_MULTIPLIER = 1000
 
 
@@ -33,9 +33,9 @@ class RateLimits:
         self._is_shutting_down = is_shutting_down
         self._adjust_capacity = adjust_capacity
         self._is_on = False
-        # For so many waiting tasks the worker takes other messages.
+        # The maximum number of waiting tasks for which the worker takes an extra message.
         self._capacity = 0
-        # By the name of the task, in the order of arrival.
+        # The waiting requests by task name, in the order of arrival.
         self._backlogs: dict[str, deque[Request]] = {}
         self._count = 0
         self._with_token: WeakSet[Request] = WeakSet()
@@ -80,11 +80,11 @@ class RateLimits:
         return self._count < self._capacity
 
     def beyond_capacity(self, is_meant: Callable[[Request], bool]) -> int:
-        """For how many of these waiting tasks the worker takes no other message."""
+        """How many of the selected waiting tasks exceed the capacity, so that the worker takes no extra message."""
         return max(0, sum(map(is_meant, self.waiting())) - self._capacity) if self._count > self._capacity else 0
 
     def take_all(self) -> list[Request]:
-        """For the end of a connection. The next one has a new prefetch count."""
+        """Removes all waiting requests when a connection ends. The next connection has a new prefetch count."""
         requests, self._backlogs, self._count = self.waiting(), {}, 0
         return requests
 

@@ -1,4 +1,4 @@
-"""What a command raises while its Redis is away or refuses it."""
+"""The exceptions that a Redis command raises when the server is unreachable or rejects it."""
 
 try:
     from redis import RedisError

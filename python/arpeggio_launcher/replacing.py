@@ -1,4 +1,4 @@
-"""How something of Celery is replaced. `celery_replacements.py` says what."""
+"""Helpers that declare, verify, apply and undo monkey patches. `celery_replacements.py` lists the patches."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def missing_targets(replacements: Sequence[Replacement]) -> list[str]:
 
 
 def replace_all(replacements: Sequence[Replacement]) -> Callable[[], None]:
-    """Returns how to undo it."""
+    """Applies the patches, and returns a function that undoes them."""
     before = []
     for target, make in replacements:
         if make:

@@ -1,4 +1,7 @@
-"""Mends weaknesses of Celery's result store in Redis."""
+"""Patches Celery's Redis result backend to wait out an outage instead of losing a result or failing a task.
+
+It also works around Celery 5.2 ignoring the key prefix of results. `celery_replacements.py` applies the patches.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +21,7 @@ KEY_PREFIXES = ('task_keyprefix', 'group_keyprefix', 'chord_keyprefix')
 
 
 def count_member_when_back(count: Callable[..., Any], backend: RedisBackend, *args: Any, **kwargs: Any) -> Any:
-    """The result of a chord's member counts, also if the result store is away when the member ends."""
+    """Retries counting a chord's member while the result store is unreachable."""
     while True:
         try:
             return count(backend, *args, **kwargs)
@@ -32,7 +35,7 @@ def retry_while_unreachable(is_safe: Callable[..., bool], backend: RedisBackend,
 
 
 def call_when_back(call: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
-    """For what Celery asks of the result store while it sends the next task. An error would fail the task before it."""
+    """Retries a call to the result store while Celery sends the next task. An error would fail the previous task."""
     while True:
         try:
             return call(*args, **kwargs)

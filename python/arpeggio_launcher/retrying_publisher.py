@@ -1,8 +1,8 @@
-"""Lets the tasks that this worker sends outlast a broker that is away: next steps, chord bodies, callbacks, retries.
+"""Retries publishing through a broker outage, for all tasks that a worker sends: next steps, callbacks and retries.
 
-Celery gives up after some attempts, and then fails the task that has just succeeded. Here the sender waits as long as
-it takes. With RabbitMQ it soon leaves the message in Redis instead, and the operator sends it
-(`io/brokers/rabbitmq/republish.ts`). So the task ends, and neither its time limit nor the end of its pod loses the
+Celery gives up after a few attempts, and then fails the task that has just succeeded. Here the sender retries
+indefinitely. With RabbitMQ it soon stores the message in Redis instead, and the operator sends it
+(`io/brokers/rabbitmq/send-back.ts`). So the task can end, and neither its time limit nor the end of its pod loses the
 message.
 """
 
@@ -24,9 +24,9 @@ from .on_rabbitmq.deferred_messages import defer_to_operator
 from .pod_status import log
 from .redis_errors import REDIS_ERRORS
 
-# The operator looks for messages twice a minute, so the worker itself is quicker after a short interruption.
+# The operator polls for deferred messages twice a minute, so retrying here is quicker after a short outage.
 DEFER_AFTER_SECONDS = 10
-# For so long after a message was left, the next ones for its queue follow without an attempt. A group has many.
+# How long after a deferral further messages for that queue are deferred without an attempt. A group has many.
 FOLLOW_SECONDS = 5
 PAUSE_STEP_SECONDS = 0.2
 MAX_PAUSE_SECONDS = 2
@@ -40,7 +40,7 @@ class RetryingPublisher:
         self._own_addresses = addresses_of(broker_url)
         is_rabbitmq = broker_url.lower().startswith('amqp')
         self._defer_after_seconds = (defer_after_seconds or DEFER_AFTER_SECONDS) if is_rabbitmq else math.inf
-        # By queue, when RabbitMQ last failed to take a message that was then left. A success removes the entry.
+        # By queue, when a message was last deferred after a failed attempt. A success removes the entry.
         self._deferred_at: dict[str, float] = {}
 
     def make_sender(self, create_sender: Callable[..., Any], amqp: AMQP) -> Callable[..., Any]:
@@ -48,7 +48,7 @@ class RetryingPublisher:
         retries_by_default = amqp.app.conf.task_publish_retry
 
         def send_with_retries(producer: Producer, *args: Any, **options: Any) -> Any:
-            # An app or a call that says by itself how long to try gets what it asks for.
+            # An app or a call that disables retries, or has its own retry policy, keeps that behaviour.
             retries = retries_by_default if options.get('retry') is None else options['retry']
             is_own = not retries or options.get('retry_policy')
             # Another broker may be gone for good, and the operator would send its messages to that of the pool.
@@ -91,7 +91,7 @@ class RetryingPublisher:
 
 
 class _RetryingProducer:
-    """Stands in for the producer while Celery sends one task. A second message is the event `task-sent`."""
+    """Replaces the producer while Celery sends one task. A second message is the event `task-sent`."""
 
     def __init__(self, producer: Producer, sending: RetryingPublisher) -> None:
         self._producer = producer
@@ -114,7 +114,7 @@ def addresses_of(broker_url: str) -> set[tuple[object, ...]]:
 
 
 def address_of(connection: Connection) -> tuple[object, ...]:
-    """kombu fills in the usual port, and the address of localhost, when it connects."""
+    """Normalizes the address, because kombu fills in the default port and resolves localhost when it connects."""
     host = '127.0.0.1' if connection.hostname == 'localhost' else connection.hostname
     return host, None if connection.port in (5671, 5672) else connection.port, connection.virtual_host or '/'
 
@@ -125,7 +125,7 @@ def _publish_once(producer: Producer, body: object, options: dict[str, Any]) -> 
 
 
 def is_transient(error: Exception, producer: Producer) -> bool:
-    """Whether the same message may be taken later: the broker is away, has no room, or lacks the node of the queue."""
+    """Whether a retry may succeed: the broker is unreachable or full, or the node of the queue is down."""
     if isinstance(error, (DataError, NoPermissionError)) or 'WRONGTYPE' in str(error):
         return False
     if isinstance(error, NotFound):

@@ -1,4 +1,7 @@
-"""Prepares Celery, and hands over to its own program."""
+"""Starts `celery worker` in a pod: patches Celery, connects the launcher to its signals, and calls Celery's own `main`.
+
+`__main__.py` calls `run_worker`. The in-flight record is opened before Celery starts, and closed after it exits.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +50,7 @@ from .worker_parts import WorkerParts
 
 
 def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
-    """`words` are those of a command `celery -A app worker …`. Returns what Celery's program returns."""
+    """`words` are the arguments of `celery -A app worker …`. Returns what Celery's `main` returns."""
     share_devices(pod)
     disable_strict_check_for_ca_file(pod)
     wait_for_right_certificates(pod)
@@ -99,7 +102,7 @@ def _connect_signals(parts: WorkerParts) -> None:
     signals.import_modules.connect(parts.settings.put_into_app, weak=False)  # before the result store is made
     signals.celeryd_init.connect(functools.partial(follow_real_type, parts.pod), weak=False)
     signals.celeryd_init.connect(parts.settings.put, weak=False)
-    # These two come after the application's own settings, and before the first report.
+    # These two come after the application's own settings, and before the first lease renewal.
     signals.worker_init.connect(functools.partial(_find_concerns, parts), weak=False)
     signals.worker_init.connect(functools.partial(_prepare_worker, parts), weak=False)
     signals.worker_init.connect(parts.lease.loading.watch, weak=False)
@@ -166,7 +169,7 @@ def _maintain_lease(parts: WorkerParts, consumer: Consumer) -> None:
             parts.lease.renew_if_loaded()
             parts.withdrawals.stop_unreached(consumer)
         except (*REDIS_ERRORS, RuntimeError):
-            pass  # The last: the worker changed a set while it was read here.
+            pass  # RuntimeError: the worker changed a set while it was read here.
         except Exception as error:  # Without its lease, a worker that lives looks dead.
             log(f'the worker could not report what it does: {error!r}')
 

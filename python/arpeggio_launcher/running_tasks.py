@@ -1,4 +1,6 @@
-"""Keeps Celery from forgetting the tasks that run when it loses its connection."""
+"""Tracks which requests a worker is still running, also after a lost connection, when Celery would
+forget some of them.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,10 @@ unsettled_requests: WeakSet[Request] = WeakSet()
 
 
 def keep_running_jobs(flush: Callable[..., None], pool: AsynPool) -> None:
-    """Celery 5.3 and 5.4 would never hear of the end of these tasks. Up to 5.6 it would give their processes more."""
+    """Keeps running jobs across a flush.
+
+    Celery 5.3 and 5.4 would miss their ends, and up to 5.6 it would give their processes more tasks.
+    """
     running = {key: job for key, job in pool._cache.items() if getattr(job, '_accepted', False)}
     flush(pool)
     pool._cache.update(running)
@@ -28,14 +33,14 @@ def keep_running_jobs(flush: Callable[..., None], pool: AsynPool) -> None:
 
 
 def requests_in_work() -> list[Request]:
-    """Those that the worker will end, whatever becomes of its connection. A shutdown drops what has not begun."""
+    """The requests that the worker will finish even if its connection breaks. A shutdown drops unstarted ones."""
     goes_on = state.should_stop is None
     active = snapshot_of(state.active_requests)
     return active + [each for each in snapshot_of(unsettled_requests) if goes_on or each.time_start]
 
 
 def is_merged(request: Request) -> bool:
-    """Such a request calls no task (`unique/merged_calls.py`)."""
+    """Whether the request is a duplicate of a `unique` call, which runs no task (`unique/merged_calls.py`)."""
     return MERGED_HEADER in request.request_dict
 
 

@@ -1,4 +1,8 @@
-"""For an app that keeps its own result store: tasks of Workflows also store results where the operator reads."""
+"""Stores the results of Workflow steps in the connection's Redis too, for an app that keeps its own result backend.
+
+The operator reads only that Redis. In the other direction, it asks a worker to copy the results that it has stored
+itself into the app's backend.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ from .result_store import KEY_PREFIXES, prefix_that_celery_omits
 from .servers import Servers
 from .shared_with_operator import COPY_RESULTS_HEADER, COPY_RESULTS_TASK
 
-# A database that is away is tried again for an hour.
+# An unreachable database is retried for an hour.
 COPY_AGAIN_SECONDS, MAX_COPY_RETRIES = 10, 360
 
 
@@ -61,7 +65,7 @@ class SecondResultStore:
     def track_failing_body(
         self, fail: Callable[..., Any], backend: Backend, callback: Any, *args: Any, **kwargs: Any
     ) -> Any:
-        """Celery stores a ChordError without a request, so nothing else says that a given id is that of a step."""
+        """Celery stores a ChordError without a request, so nothing else shows that a client id belongs to a step."""
         task_id = callback.options.get('task_id')
         self._failing_bodies[task_id] = callback.options
         try:
@@ -102,7 +106,7 @@ class SecondResultStore:
         if not step_id_of(task_id, kwargs.get('request') or self._failing_bodies.get(task_id)):
             return store(task_id, *args, **kwargs)
         try:
-            # In the same place, the operator would hear the app's form of the result first.
+            # If both stores use the same keys, skip the app's: the operator would read its format first.
             if _location_of(own) != _location_of(self._store_of(own.app)):
                 store(task_id, *args, **kwargs)
         except Exception as error:  # The Workflow does not depend on this copy.

@@ -1,4 +1,7 @@
-"""Leaves an old master of Redis. Celery would wait for ever for one that hangs, or whose node is gone."""
+"""Closes the connections to the old Redis master after a Sentinel failover.
+
+Celery would wait forever for a master that hangs, or whose node is gone.
+"""
 
 from __future__ import annotations
 

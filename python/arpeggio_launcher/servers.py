@@ -1,4 +1,7 @@
-"""The broker and the result store of the connection: their URLs as Celery needs them, and clients of our own."""
+"""Reads the broker and the result store from the connection Secret, with their TLS and Sentinel options.
+
+It provides the URLs and options that Celery needs, and creates the launcher's own Redis clients.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +49,9 @@ class Servers:
         return broker if self._pod.keeps_result_store else {**broker, 'CELERY_RESULT_BACKEND': self.results_url}
 
     def connect_to_in_flight_store(self) -> Redis:
-        """The books are in the broker if that is a Redis, otherwise in the Redis of the results."""
+        """Connects to the Redis with the in-flight record: the broker if that is a Redis, otherwise the
+        results Redis.
+        """
         return self.connect_to_results() if self.is_rabbitmq else self._connect(self.broker_url, self.broker_sentinels)
 
     def connect_to_results(self) -> Redis:

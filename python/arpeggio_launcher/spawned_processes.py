@@ -1,6 +1,7 @@
-"""Gives the launcher to processes of the pool prefork that are new interpreters, as with the start method `spawn`.
+"""Installs the launcher's patches in prefork children that are new interpreters, as with the start method `spawn`.
 
-A forked process inherits it. A spawned one has only what Celery pickles for it, so the launcher travels in there.
+A forked child inherits them. A spawned one has only what Celery pickles for it, so the launcher is added to that
+pickle.
 """
 
 from __future__ import annotations
@@ -29,7 +30,7 @@ from .worker_parts import WorkerParts
 
 
 def pass_on_launcher(in_flight: InFlightRecord, app_name: str, instance: WorkController, **_: object) -> None:
-    """Hears `celeryd_after_setup`: the pool is made, and has no processes yet."""
+    """Receives `celeryd_after_setup`, when the pool exists but has no processes yet."""
     options = instance.pool.options
     arguments = options['initargs'] = _ArgumentsOfProcess(options['initargs'])
     # `PackedModules` of `pod_commands/bootstrap.py`, which installs itself where it is unpickled.
@@ -71,7 +72,7 @@ def enter_process(start: int, app_name: str) -> None:
 
 
 def _find_apps(parts: WorkerParts, app_name: str, apps: list[Celery], sender: Celery, **_: object) -> None:
-    """The tasks belong to a copy of the worker's app. The app that their module makes anew sends tasks as well."""
+    """The tasks belong to a copy of the worker's app. The app that their module creates on import sends tasks too."""
     if not apps:
         apps.append(sender)
         apps.append(find_app(app_name))

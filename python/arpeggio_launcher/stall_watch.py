@@ -1,6 +1,7 @@
-"""Ends a worker that takes nothing although work waits. Its container then starts again.
+"""A watchdog thread that exits a worker that takes no messages although some are waiting, so that
+its container restarts.
 
-After some broken connections Celery's workers stay like that for ever. A worker that has a task is never ended.
+After some broken connections, Celery's workers stay stalled forever. A worker that has a task is never stopped.
 """
 
 from __future__ import annotations
@@ -30,7 +31,7 @@ def watch_for_stall(intake: Intake, consumer: Consumer, schedule: Schedule, max_
             before, taken = taken, sum(state.total_count.values()) + schedule.offered
             is_idle = taken == before and not intake.is_closed() and not state.reserved_requests
             is_stalled = is_idle and intake.work_waits(consumer)
-        except (*REDIS_ERRORS, RuntimeError):  # The last: a set changed while it was read here.
+        except (*REDIS_ERRORS, RuntimeError):  # RuntimeError: a set changed while it was read here.
             is_stalled = False
         since = (since or time.monotonic()) if is_stalled else None
         if since and time.monotonic() - since >= max_idle_seconds:

@@ -1,4 +1,8 @@
-"""What is replaced in Celery so that a task works as a step of a Workflow, in a pool and under `arpeggio run`."""
+"""Lists the monkey patches that a Celery task needs to work as a Workflow step: errbacks, large
+values, `replace` and more.
+
+Both a pool's worker (`celery_replacements.py`) and `arpeggio run` apply them.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Tells Celery which of the messages that a worker has taken were revoked (`io/brokers/revokes/discards.lua`)."""
+"""Adds fetched messages that Redis reports as revoked to Celery's in-memory set (`io/brokers/revokes/discards.lua`).
+
+So a revoke also works on a worker that did not receive the broadcast.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,7 @@ from celery.worker import state
 
 
 def remember_revoked(texts: Iterable[bytes]) -> None:
-    """Call it before the messages are delivered. Celery then discards them as if this worker had heard the revoke."""
+    """Call this before the messages are delivered. Celery then discards them as if it had received the revoke."""
     for text in texts:
         # An unreadable message does not run either.
         with contextlib.suppress(ValueError, LookupError, TypeError, AttributeError):

@@ -1,4 +1,8 @@
-"""What the launcher does to the tasks of an app, once in each Python that has imported them."""
+"""Wraps the app's tasks for Workflows and `unique`, and installs `arpeggio_celery` if the pool has
+a queue for canvases.
+
+This runs once in each interpreter that imports the tasks: the main process, and each spawned child.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The authority of a connection beside the public ones, for Python's client of RabbitMQ, which takes only one file."""
+"""Combines the connection's `ca.crt` with the public CAs into one bundle, because py-amqp accepts only one CA file."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Celery fails a task that it does not know before it makes a request, so the hooks on requests miss that failure."""
+"""Reads the id and name of an unregistered task from its message, so that its failure can be recorded.
+
+Celery fails such a task before it creates a request, so the hooks on requests miss that failure.
+"""
 
 from __future__ import annotations
 

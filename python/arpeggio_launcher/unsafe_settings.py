@@ -1,8 +1,8 @@
-"""Finds settings of the application with which work would be lost, done twice or hidden.
+"""Finds settings of the application with which tasks would be lost, run twice, or have results that nobody sees.
 
-The worker reports them with its lease, each as a reason with the tasks or values in question.
-`core/celery/settings/setting-concerns.ts` has the sentences. For most only the worker can tell: it knows what the
-application had set before our settings, and what it has set after them.
+The worker reports them with its lease, each as a reason with the tasks or values in question, and
+`core/celery/settings/setting-concerns.ts` has the messages. Only the worker can detect most of them: it knows what the
+application set before the pool's overrides, and what it set afterwards.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ def concerns_of(worker: WorkController, settings: AppSettings, pod: Pod, queues:
 
 
 def concerns_of_app(app: Celery, pod: Pod) -> dict[str, list[str]]:
-    """Those that show without a worker, so that `kubectl arpeggio init` names them too."""
+    """The concerns that can be found without a worker, so that `kubectl arpeggio init` reports them too."""
     conf = app.conf
     tasks = {name: task for name, task in app.tasks.items() if not name.startswith('celery.')}
     accepts = [str(each).rsplit('/')[-1] for each in conf.accept_content or []]

@@ -1,4 +1,7 @@
-"""Counts tasks and their time. The operator computes from it how fast a queue is, and how many pods a pool needs."""
+"""Counts a worker's finished tasks and their running time, which `lease.py` reports.
+
+The operator computes from these totals how fast a queue is processed, and how many pods a pool needs.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Makes the parts of the launcher, and gives each the others that it needs."""
+"""Constructs the launcher's components for one worker and wires them together.
+
+`run_worker.py` creates one `WorkerParts`, and `celery_replacements.py` patches its methods into Celery.
+"""
 
 from __future__ import annotations
 

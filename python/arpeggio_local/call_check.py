@@ -1,4 +1,7 @@
-"""What `arpeggio check --app` starts. It imports the app, and runs no task."""
+"""The Python side of `arpeggio check --app`: reports which calls of a Workflow do not match their task's signature.
+
+It imports the app, and runs no task.
+"""
 
 import sys
 

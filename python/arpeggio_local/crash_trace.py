@@ -1,4 +1,7 @@
-"""Where a task was when its process ended. The process writes it to a file, which its parent reads."""
+"""Records the stack of a task process that dies under `arpeggio run`, so that the failure shows where the task was.
+
+The dying process writes the stack to a file, and its parent reads it.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ FRAME = re.compile(r'^  File "(.*)", line (\d+) in (.*)$', re.MULTILINE)
 
 
 class CrashTrace:
-    """Covers crashes in libraries, `os._exit`, and signals. Only SIGKILL from outside leaves none."""
+    """Covers crashes in libraries, `os._exit`, and signals. Only SIGKILL from outside leaves no trace."""
 
     def __init__(self) -> None:
         self._pid = os.getpid()
@@ -41,7 +44,7 @@ class CrashTrace:
 
 
 def traceback_of(pid: int) -> str:
-    """As Python prints one, without an exception. Empty if the process left nothing."""
+    """Formats the stack as a traceback without an exception. Empty if the process wrote none."""
     try:
         with open(_path_of(pid), errors='replace') as file:
             frames = [(path, int(line), name, None) for path, line, name in FRAME.findall(file.read())]

@@ -1,4 +1,7 @@
-"""Gives the terminal to pdb, and to debuggers that are built on it, from their prompt until the task goes on."""
+"""Makes pdb, and debuggers built on it, work in tasks under `arpeggio run`.
+
+The debugger owns the terminal from its prompt until the task continues.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +36,7 @@ def give_terminal_back() -> None:
 
 
 def stop_at_exceptions(app: Celery) -> None:
-    """Before Celery stores the failure, so the Workflow waits."""
+    """Opens pdb when a task raises. That is before Celery stores the failure, so the Workflow waits."""
     for task in app.tasks.values():
         task.run = _stopping(task, task.run)
 

@@ -1,7 +1,7 @@
-"""Gives every Celery app of this process the embedded broker and result store, whatever its settings and variables say.
+"""Redirects every Celery app in this process to the broker and result store that are embedded in `arpeggio run`.
 
-The settings themselves stay as they are, since apps also read them for their own clients. This module is imported while
-Celery is (`local_commands/sitecustomize.py`), so it imports the rest only when an app connects.
+The app's settings stay unchanged, since apps also read them for their own clients. This module is imported during the
+import of Celery (`local_commands/sitecustomize.py`), so it imports the rest only when an app connects.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""The engine's clock stands still at a debugger's prompt, and jumps in tests. Tasks go on seeing the real time."""
+"""Converts the `eta` and `expires` of messages between real time and the clock of the local engine.
+
+The engine's clock pauses at a debugger's prompt and jumps in tests, while tasks always see the real time.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,7 @@ TIME_HEADERS = ('eta', 'expires')
 
 
 def to_engine_time(headers: dict[str, Any]) -> None:
-    """In tenths of a second, so that a countdown stays what it was, although a moment has passed since."""
+    """Rounds up to a tenth of a second, so that a countdown keeps its value although a moment has passed."""
     _shift(headers, lambda at, engine_now: engine_now + math.ceil((at - time.time()) * 10) / 10)
 
 

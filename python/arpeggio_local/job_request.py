@@ -1,4 +1,4 @@
-"""Makes Celery's request of a message that the command hands out, as the consumer of a worker does."""
+"""Builds Celery's `Request` from a message that `arpeggio run` delivers, as the consumer of a worker does."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class JobReader:
         return self._named(message)
 
     def request_of(self, job: dict[str, Any], message: Message, task: Task) -> Request:
-        """It notes as `arpeggio_requeue` whether Celery has put the message back."""
+        """The request's attribute `arpeggio_requeue` later says whether Celery has requeued the message."""
         app = self._app
         if 'task' not in message.headers:
             body, headers, decoded, utc = proto1_to_proto2(message, message.payload)

@@ -1,4 +1,7 @@
-"""Asks the command over its private socket, one line of JSON each way (`cli/local/python/link-server.ts`)."""
+"""The RPC client with which Python calls the `arpeggio` command, which hosts the engine, broker and result store.
+
+Each request and each reply is one line of JSON on a private Unix socket (`cli/local/python/link-server.ts`).
+"""
 
 from __future__ import annotations
 
@@ -10,14 +13,14 @@ from typing import Any, Callable
 SOCKET_VARIABLE = 'ARPEGGIO_LOCAL_SOCKET'
 POLL_SECONDS = 0.02
 
-# The process in whose name questions are asked. One that a task forks speaks for that task.
+# The pid that requests carry. A process that a task forks keeps the pid of that task's process.
 speaker = os.getpid()
-# Connections without an open question, by process. So threads and signal handlers never share one, and need no lock.
+# Idle connections, by process. Threads and signal handlers never share a connection, so they need no lock.
 _idle: dict[tuple[int, str], list[socket.socket]] = {}
 
 
 class LinkError(Exception):
-    """The command could not answer."""
+    """The command replied with an error."""
 
 
 def request(question: str, while_waiting: Callable[[], None] | None = None, **fields: object) -> Any:
@@ -31,7 +34,7 @@ def request(question: str, while_waiting: Callable[[], None] | None = None, **fi
         connection.settimeout(None)
         connection.sendall(json.dumps({'ask': question, 'pid': speaker, **fields}).encode() + b'\n')
         reply = json.loads(_read_line(connection, while_waiting))
-    except BaseException:  # A time limit may strike in the middle, and the answer would be taken for the next one.
+    except BaseException:  # A time limit may interrupt the call, and the next request would read this reply.
         connection.close()
         raise
     idle.append(connection)

@@ -1,4 +1,7 @@
-"""Whether calls fit the tasks of an app. `cli/check/inspect-app.ts` has the fields."""
+"""Checks the arguments of a Workflow's calls against the signatures of the app's tasks, for `arpeggio check --app`.
+
+A misfit is a call that does not match. `cli/check/app-answer.ts` describes the fields of the report.
+"""
 
 from __future__ import annotations
 
@@ -77,13 +80,13 @@ def _unknown_keyword(layer: Layer, call: Call) -> dict[str, Any]:
 
 
 def _own(layer: Layer) -> list[Parameter]:
-    """Without `self`."""
+    """The parameters without `self`."""
     parameters = layer.signature.parameters.values()
     return [each for at, each in enumerate(parameters) if at >= layer.bound or each.kind == Parameter.VAR_POSITIONAL]
 
 
 class _Elided:
-    """A default may be long, or a secret."""
+    """Replaces a default value in messages, because it may be long or secret."""
 
     def __repr__(self) -> str:
         return '…'

@@ -1,4 +1,4 @@
-"""Sends what tasks print and log to the command, which shows it with the task's name."""
+"""Forwards what tasks print and log to `arpeggio run`, which shows it with the task's name."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from celery import Celery
 
 from . import link
 
-# Celery's lines about the course of a task, which the command says in its own words. The last speaks of a chord that
-# has failed whenever a carrier brings an errback.
+# These loggers report a task's progress, which the command prints itself. The last one logs a failed chord whenever a
+# carrier delivers an errback.
 QUIET_LOGGERS = ('celery.worker.request', 'celery.worker.strategy', 'celery.app.builtins')
 
 
 class LineSink(io.RawIOBase):
-    # At a debugger's prompt.
+    # True at a debugger's prompt, when output goes straight to the terminal.
     is_direct = False
 
     def __init__(self, descriptor: int, level: str) -> None:
@@ -80,7 +80,7 @@ def emit_line(level: str, text: str) -> None:
 
 
 def capture_streams() -> None:
-    """Before the app is imported, whose handlers of logs keep the streams that they find."""
+    """Call this before the app is imported: its log handlers keep the streams that they find."""
     sys.stdout, sys.stderr = (
         io.TextIOWrapper(sink, encoding='utf-8', errors='backslashreplace', write_through=True) for sink in _sinks
     )
@@ -92,7 +92,7 @@ def end_lines() -> None:
 
 
 def capture_logs(app: Celery) -> None:
-    """Celery sets logging up as in a pool, with the app's receivers. Then its own handlers give way to ours."""
+    """Lets Celery set up logging as in a pool, with the app's receivers, and then replaces its handlers with ours."""
     marker = io.StringIO()
     app.log.setup(logging.INFO, marker, colorize=False)
     for logger in (logging.getLogger(), logging.getLogger('celery.task')):

@@ -1,4 +1,7 @@
-"""What the launcher's parts get here in place of Redis."""
+"""Local replacements for the parts of the launcher that use Redis in a pool, for `runner.py`.
+
+They cover attempt events, the in-flight record, requeue counts and large values, and call `arpeggio run` instead.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +25,7 @@ from . import link
 
 
 class LocalRecord:
-    """Tells the engine at once what a pool's `Record` tells in batches."""
+    """Reports each attempt event to the engine immediately. A pool's `Record` writes them in batches."""
 
     def began(self, attempt: Attempt) -> None:
         attempt.reported_at = 0
@@ -41,7 +44,7 @@ def _report(attempt: Attempt) -> None:
 
 
 class NoInFlightRecord:
-    """Stands for the intake and the dead letters. No message is lost here, and none outlives the command."""
+    """Replaces the intake and the dead letters. No message is lost here, and none outlives the command."""
 
     def queue_of(self, request: Request) -> str:
         return str(request.arpeggio_job['queue'])
@@ -50,7 +53,7 @@ class NoInFlightRecord:
         pass
 
     def keep(self, request: Request, ending: Ending) -> None:
-        """A pool's notes have only the end of a traceback."""
+        """Saves the full traceback. A pool's attempt events have only its end."""
         request.arpeggio_traceback = ending.info and ending.info.traceback
 
 

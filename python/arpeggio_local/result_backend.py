@@ -1,4 +1,7 @@
-"""Celery's result backend on the embedded store. It counts the members of chords as Celery's backend for Redis does."""
+"""The Celery result backend under `arpeggio run`, which stores results in that command's memory.
+
+It counts the members of chords as Celery's Redis backend does.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from arpeggio_launcher.attempts.step_ids import is_step_id
 
 from . import link
 
-# No JSON begins so.
+# The prefix of a result in the app's own serializer. No JSON text starts with it.
 OWN_FORMAT = '!'
 
 
@@ -31,7 +34,7 @@ class LocalBackend(KeyValueStoreBackend):
 
     @property
     def client(self) -> Any:
-        """Apps take locks with it."""
+        """Apps use the Redis client of their backend for locks, so explain why there is none."""
         raise AttributeError('the embedded result store is no Redis, and has no client; open one from your settings')
 
     def encode(self, data: Any) -> Any:
@@ -75,7 +78,7 @@ class LocalBackend(KeyValueStoreBackend):
 
     def apply_chord(self, header_result_args: tuple[str, Any], _body: object, **_: object) -> None:
         group_id, results = header_result_args
-        # Looking into a generator would keep its tasks from being sent one by one.
+        # Iterating over a generator here would keep its tasks from being sent one by one.
         if type(results).__name__ != '_regen' and any(isinstance(each, GroupResult) for each in results):
             link.request('nestMembers', groupId=group_id, nesting=json.dumps(GroupResult(group_id, results).as_tuple()))
 
@@ -102,7 +105,7 @@ class LocalBackend(KeyValueStoreBackend):
         return None
 
     def _give_up(self, body: Any, why: str) -> Any:
-        """No task has failed, so nothing else would say it."""
+        """Fails the chord and logs why. No task has failed, so nothing else would report it."""
         link.request('log', level='error', text=f'Celery cannot send {body["task"]}, the body of a chord: {why}')
         return self.chord_error_from_stack(body, ChordError(why))
 

@@ -1,6 +1,7 @@
-"""Runs one message at a time in the calling thread, with Celery's request and tracer, and the launcher around them.
+"""Runs one task message at a time in the calling thread, for `arpeggio run` and the pytest fixture.
 
-The command decides when a message is due, and when a task must stop (`cli/local/python/python-worker.ts`).
+It uses Celery's own request and tracer, with the launcher's patches, so tasks behave as in a pool. The command decides
+when a message is due, and when a task must stop (`cli/local/python/python-worker.ts`).
 """
 
 from __future__ import annotations
@@ -41,7 +42,7 @@ BACKEND = 'arpeggio_local.result_backend:LocalBackend'
 
 
 class Runner:
-    """`lets_through`: exceptions that end `run`, where others that Celery does not catch count as a lost process."""
+    """`lets_through` lists exceptions that propagate from `run`. Others that escape Celery count as a lost process."""
 
     def __init__(self, app: Celery, lets_through: tuple[type[BaseException], ...] = ()) -> None:
         self.is_in_task = False
@@ -79,7 +80,7 @@ class Runner:
         _report_end(job, request)
 
     def announce(self, job: dict[str, Any], fate: dict[str, Any]) -> None:
-        """Does what the main process of a worker does for a task whose process has gone."""
+        """Does what the main process of a worker does for a task whose process has died."""
         request = self._request_of(job)
         if request is None:
             return
@@ -94,7 +95,7 @@ class Runner:
         _report_end(job, request, traceback=fate['traceback'])
 
     def apply_async(self, trace_task: Callable[..., Any], args: tuple[Any, ...], **options: Any) -> None:
-        """A request takes the runner for its pool."""
+        """Celery's request calls this, because the runner acts as its pool."""
         options['accept_callback'](os.getpid(), time.monotonic())
         could_block = task_join_will_block()
         _set_task_join_will_block(True)

@@ -1,4 +1,4 @@
-"""What the runner changes in a task, and how that is undone for a test."""
+"""Saves and restores the attributes of a task that `Runner` patches, so that a test leaves the app unchanged."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ OF_CLASS = ('__call__', 'backend')
 
 
 def keep_attributes(task: Task) -> Callable[[], None]:
-    """Returns how to put them back. What the task itself keeps in `self`, such as a loaded model, stays."""
+    """Returns a function that restores them. State that the task keeps in `self`, such as a loaded model, stays."""
     kind = type(task)
     of_task, of_class = dict(vars(task)), dict(vars(kind))
 
@@ -31,7 +31,7 @@ def keep_attributes(task: Task) -> Callable[[], None]:
 
 
 def has_own_store(task: Task) -> bool:
-    """By the option `backend`, or by its class."""
+    """Whether the task has its own result backend, through the option `backend` or through its class."""
     return not isinstance(task.backend, LocalBackend)
 
 

@@ -1,4 +1,7 @@
-"""A process that runs tasks, one after the other, as one of Celery's pool prefork does."""
+"""The main loop of a child process of `arpeggio run`.
+
+It runs one task at a time, like a child of Celery's prefork pool.
+"""
 
 from __future__ import annotations
 

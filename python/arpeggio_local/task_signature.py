@@ -1,7 +1,7 @@
-"""The signatures that a call of a task must fit: those of its decorators, and that of its function.
+"""Finds the Python signatures that a call of a task must match: those of its decorators, and that of its function.
 
-A decorator may add or remove arguments, and `functools.wraps` hides that. So the signature behind a decorator counts
-only as far as the decorator's code shows that it passes on what it gets.
+`misfits.py` checks calls against them. A decorator may add or remove arguments, and `functools.wraps` hides that. So
+the signature behind a decorator counts only if the decorator's source shows that it forwards its arguments.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ class Layer(NamedTuple):
     signature: inspect.Signature
     # The arguments that Python itself puts in front: `self`.
     bound: int
-    # Something around it may have changed the arguments.
+    # An outer decorator or base class may have changed the arguments.
     is_doubtful: bool
 
 
@@ -38,7 +38,7 @@ class Passing(enum.Enum):
 
 
 def layers_of(task: Task) -> list[Layer]:
-    """From the outside in. It ends where nothing more is known."""
+    """Returns the signatures from the outermost inward, as far as they can be determined."""
     passing = _passing_of_class(task)
     layers: list[Layer] = []
     call, bound, is_doubtful = task.run, 0, False
@@ -113,7 +113,7 @@ def _passing(function: Callable[..., Any], is_inner: Callable[[ast.expr], bool],
     same = [taken, taken[1:]] if of_method else [taken]
     if own.kwonlyargs or _changes(tree, set(variable.values())) or any(words not in same for words in passed):
         return Passing.CHANGED
-    # A function that gets the dictionary itself may change it, and a default may stand in for a missing argument.
+    # A function that gets the dictionary itself may change it, and a default may replace a missing argument.
     is_lent = any(variable.get('**') in _words_of(call) for call in calls if not is_inner(call.func))
     return Passing.SAME if passed and not is_lent and not own.defaults else Passing.UNKNOWN
 

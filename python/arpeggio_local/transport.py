@@ -1,4 +1,7 @@
-"""A transport for kombu that only sends. All queues have the same workers here, so exchanges have nothing to decide."""
+"""A publish-only kombu transport that sends task messages to the broker embedded in `arpeggio run`.
+
+All queues have the same workers there, so it does not implement exchanges.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Imports the app that `--app` and `--tasks` name, or says why that cannot be done."""
+"""Imports the Celery app that `--app` and `--tasks` name, for `arpeggio run` and `arpeggio check`.
+
+If that fails, it sends an explanation to the command and exits.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +40,7 @@ def load_app() -> Any:
     choice = json.loads(sys.argv[2])
     name, files = choice.get('app'), choice['files']
     sys.path.insert(0, os.getcwd())
-    # Settings often look here to see whether they are those of a worker.
+    # Settings modules often read `sys.argv` to detect that they run in a worker.
     sys.argv = ['celery', *(['-A', name] if name else []), 'worker']
     what = f'--app {name}' if name else f'--tasks {files[0]}'
     try:
@@ -73,7 +76,7 @@ def _as_app(found: object, what: str) -> Any:
 
 
 def _import_file(path: str) -> ModuleType:
-    """Under the name that it has in its package, since the names of its tasks begin with that."""
+    """Imports a file under its full module name, since the names of its tasks begin with that."""
     folder, name = os.path.split(os.path.splitext(os.path.abspath(path))[0])
     while os.path.exists(os.path.join(folder, '__init__.py')) and os.path.basename(folder).isidentifier():
         folder, package = os.path.split(folder)
@@ -88,7 +91,7 @@ def _import_file(path: str) -> ModuleType:
 
 
 def _app_of(modules: list[ModuleType]) -> Any:
-    """That of a module, else the one that they have imported, else Celery's default app, for `shared_task`."""
+    """Returns the app in one of the modules, or else Celery's current app, which `shared_task` uses."""
     from celery import Celery, current_app
 
     apps = [each for module in modules for each in vars(module).values() if issubclass(type(each), Celery)]

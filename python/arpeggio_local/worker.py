@@ -1,6 +1,7 @@
-"""The main process of `arpeggio run`. It imports the app, starts the processes that run tasks, and reports their ends.
+"""The main Python process of `arpeggio run`. It imports the app, starts the task processes, and reports their exits.
 
-These are forked. They are new interpreters if the app asks for that, and on macOS, whose libraries do not bear a fork.
+Task processes are forked. They are spawned instead if the app asks for that, and on macOS, whose libraries are not
+fork-safe.
 """
 
 from __future__ import annotations
@@ -28,14 +29,14 @@ def main() -> None:
     if 'index' in settings:
         _be_spawned(settings)
     processes = Processes(settings)
-    # So both import the app at the same time.
+    # Spawn now, so that parent and child import the app in parallel.
     if settings['spawns']:
         processes.spawn()
     from .worker_start import start_worker
 
     worker, runner = start_worker(settings)
     processes.serve(worker, runner)
-    # Not Python's own end, which would wait for the app's threads, and take long with large libraries.
+    # Skip Python's normal exit, which would wait for the app's threads and is slow with large libraries.
     atexit._run_exitfuncs()
     os._exit(0)
 
@@ -51,11 +52,11 @@ def _be_spawned(settings: dict[str, Any]) -> None:
 class Processes:
     def __init__(self, settings: dict[str, Any]) -> None:
         self._settings = settings
-        # As they were before the app could change them.
+        # The environment and working directory, saved before the app can change them.
         self._start = {'env': dict(os.environ), 'cwd': os.getcwd()}
         self._words = [sys.executable, *sys.argv[:2]]
         self._indexes: dict[int, int] = {}
-        # Otherwise `subprocess` would collect their ends.
+        # Keeps the `Popen` objects alive. Otherwise `subprocess` would reap these processes itself.
         self._spawned: dict[int, object] = {}
 
     def serve(self, worker: Any, runner: Any) -> None:

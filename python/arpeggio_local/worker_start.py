@@ -1,4 +1,7 @@
-"""Starts the app as `celery worker` does, with the same signals in the same order, short of pool and consumer."""
+"""Initializes the app for `arpeggio run` as `celery worker` does, with the same signals in the same order.
+
+It starts neither a pool nor a consumer.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from .user_app import load_app, refuse
 
 
 class UnstartedWorker(WorkController):
-    """Receivers of signals get it. None of its steps is started."""
+    """The worker object that signal receivers get. None of its bootsteps is started."""
 
     def on_before_init(self, **options: Any) -> None:
         signals.celeryd_init.send(sender=self.hostname, instance=self, conf=self.app.conf, options=options)
@@ -47,7 +50,7 @@ def start_worker(settings: dict[str, Any]) -> tuple[WorkController, Runner]:
 def start_spawned(settings: dict[str, Any]) -> tuple[Celery, Runner]:
     app = load_app()
     capture_logs(app)
-    # It hears `worker_init`, which only the main process sends.
+    # Celery's Django fixup installs itself on `worker_init`, which only the main process sends.
     for fixup in app._fixups:
         if hasattr(fixup, 'worker_fixup'):
             fixup.worker_fixup.install()

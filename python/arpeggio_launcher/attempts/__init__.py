@@ -1,1 +1,1 @@
-"""The record of the attempts that this worker has, in the format of `core/attempts/attempt-event.ts`."""
+"""Reports the start and end of each task attempt to the operator, in the format of `core/attempts/attempt-note.ts`."""

@@ -1,4 +1,7 @@
-"""Makes the batches of the record, in the format of `core/attempts/event-batch.ts`."""
+"""Packs a worker's attempt events (task started, task ended) into the batches that `record.py` writes to Redis.
+
+Periodically a batch also has a snapshot of all running attempts. The format is that of `core/attempts/note-batch.ts`.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ if TYPE_CHECKING:
 
 
 class Batches:
-    """Only the thread that writes uses it."""
+    """Not thread-safe: only the writer thread uses it."""
 
     def __init__(self, pod: Pod) -> None:
         started_at_ms = int(time.time() * 1000)
@@ -27,7 +30,7 @@ class Batches:
         self._serial = 0
         self._snapshot_at_ms = started_at_ms
         self._lost_since_ms: int | None = None
-        # The tracebacks since the last roll call, by task and type of error.
+        # The number of tracebacks since the last snapshot, by task and type of error.
         self._tracebacks: Counter[tuple[str, str]] = Counter()
 
     def make(self, changed: list[Attempt], running: Iterable[Attempt], at_ms: int) -> list[dict[str, Any]]:
@@ -48,7 +51,7 @@ class Batches:
         return batches
 
     def record_loss(self, since_ms: int) -> None:
-        """The next batch says that notes are missing since this time."""
+        """Makes the next batch report that events are missing since this time."""
         self._lost_since_ms = min(self._lost_since_ms or since_ms, since_ms)
 
     def _batch_of(self, attempts: list[Attempt], at_ms: int) -> dict[str, Any]:

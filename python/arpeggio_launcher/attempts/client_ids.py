@@ -1,4 +1,8 @@
-"""A step whose id a Celery client gave also stores its result under its encoded id, which no client forgets."""
+"""Stores a second copy of the result of a Workflow step whose task id was chosen by a Celery client.
+
+The copy is under the operator's encoded id of the step, so it survives if the client calls `forget()`. These methods
+wrap Celery's Redis backend (`celery_replacements.py`).
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ class ClientIdResults:
     """Its entries last for one call. Only one task at a time has an id, so the pool's threads do not share any."""
 
     def __init__(self) -> None:
-        # The key of the given id, and that of the encoded one. Whoever writes both removes the entry.
+        # Maps the result key of a client id to that of the encoded id. Whoever writes both removes the entry.
         self.second_keys: dict[object, object] = {}
         self._whole_values: set[str] = set()
 
@@ -51,13 +55,13 @@ class ClientIdResults:
             stored = store(task_id, result)
         finally:
             is_unwritten = self.second_keys.pop(key, None) is not None
-        # Celery writes nothing where a SUCCESS stands, also that of another task with this id.
+        # Celery never overwrites a SUCCESS, even that of another task with this id.
         return store(step_id, result) if is_unwritten else stored
 
     def set_both(
         self, set_one: Callable[..., None], backend: RedisBackend, key: object, value: object, *args: Any
     ) -> None:
-        """The second result costs no further round trip, and no second notice."""
+        """Writes both results in one round trip, and publishes only one notification."""
         second_key = self.second_keys.get(key)
         if second_key is None:
             set_one(backend, key, value, *args)

@@ -1,4 +1,7 @@
-"""Tells the record when the tasks of this worker begin, and how they end. All of it runs in the main process."""
+"""Turns the start and the end of each Celery request into an attempt event, which `record.py` writes for the operator.
+
+`endings/` calls it, always in the worker's main process.
+"""
 
 from __future__ import annotations
 
@@ -35,14 +38,14 @@ class AttemptObserver:
     def on_end(self, request: Request, ending: Ending) -> None:
         attempt = self._attempt_of(request)
         attempt.traceback = ending.traceback
-        # Celery does not always hand an error on to the end of a chain. A chord reports it once all members have ended.
+        # Celery does not always propagate an error to the end of a chain. A chord does once all members have ended.
         breaks_replacement = ending.state == 'Raised' and attempt.replaced_step is not None and not request.chord
         self._record.ended(attempt, 'Broken' if breaks_replacement else ending.state, **ending.details)
 
     def record_unknown(
         self, on_unknown: Callable[..., Any], consumer: Consumer, body: Any, message: Message, error: Exception
     ) -> Any:
-        """A step needs no note of its own, because Celery stores this failure."""
+        """Records the failure of an unregistered task. A step needs no event of its own: Celery stores the failure."""
         try:
             return on_unknown(consumer, body, message, error)
         finally:

@@ -1,6 +1,8 @@
-"""Notes which tasks of a replacement are under way, so that the operator can miss one (`core/attempts/open-parts.ts`).
+"""Tracks in Redis the unfinished tasks (parts) of a canvas with which a Workflow step has replaced
+itself (`self.replace`).
 
-A part is open from before its message is sent until a worker of a pool has ended it.
+The operator uses this to detect a lost task (`core/attempts/open-parts.ts`). A part is open from before its message is
+sent until a worker of a pool has ended it.
 """
 
 from __future__ import annotations
@@ -19,7 +21,7 @@ from .step_ids import is_step_id
 if TYPE_CHECKING:
     from redis import Redis
 
-# After these, another message has the id of the task.
+# After these states, another message continues under the same task id.
 GOES_ON = ('Retrying', 'Requeued', 'Replaced')
 KEPT_MS = shared.NOTE_KEPT_MS['Replaced']
 
@@ -30,7 +32,7 @@ class OpenParts:
         self._prefix = results_prefix + shared.OPEN_PARTS_KEY
 
     def mark_sent(self, headers: dict[str, Any], exchange: object, routing_key: str | None, **_: object) -> None:
-        """Hears Celery's signal `before_task_publish`, in the process of the task that sends."""
+        """Receives Celery's signal `before_task_publish`, in the process of the sending task."""
         step_id = headers.get(shared.REPLACES_HEADER)
         if not (is_step_id(step_id) and headers.get('id')):
             return
@@ -50,7 +52,7 @@ class OpenParts:
         return replace(task, sig)
 
     def write(self, parts: Iterable[tuple[str, dict[str, Any]]]) -> None:
-        """Takes the id of the step and the latest note, for parts that have ended or have run for long."""
+        """`parts` has the step id and the latest event of each part that has ended or has run for a long time."""
         with self._client.pipeline(transaction=False) as pipe:
             for step_id, event in parts:
                 key, ran = self._prefix + step_id, event['id'] + shared.PART_RAN_SUFFIX

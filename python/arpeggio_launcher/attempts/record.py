@@ -1,4 +1,9 @@
-"""Writes notes about attempts into the Redis of the results, in batches, from a thread of its own."""
+"""Buffers attempt events (task started, task ended), and writes them in batches to the results Redis from a thread.
+
+The operator aggregates the batches. An event that a Workflow needs and that no result conveys, such as a retry, is also
+stored under a key of its step. After a Redis error, the ends of steps are written again; other events are dropped, and
+the next batch reports the gap.
+"""
 
 from __future__ import annotations
 
@@ -34,11 +39,11 @@ class Attempt:
         works_for = replaced_step or step
         if works_for and works_for != event['id']:
             event['stepId'] = works_for
-        # When the operator was last told that it runs.
+        # When the attempt was last reported to the operator as running.
         self.reported_at: float | None = None
 
     def step_to_report(self) -> str | None:
-        """The step of a Workflow for which the present note is news that no result brings."""
+        """The Workflow step that needs the current event because no stored result conveys it, or None."""
         state = self.event['attempt']
         is_decisive = shared.NOTE_KEPT_MS[state] > BRIEF_MS
         if self.replaced_step:
@@ -49,18 +54,18 @@ class Attempt:
         return self.step if must_report else None
 
     def order(self) -> int:
-        """Of two notes about a step, the higher counts. A replacement comes last, whatever the clocks of nodes say."""
+        """Of two events of a step, the higher order wins. A replacement is always last, whatever the clocks say."""
         return LATEST_MS if self.replaced_step else int(self.event['beganAtMs'])
 
     def is_due(self, now: float) -> bool:
-        """Whether the operator should hear, or hear again, that this attempt runs."""
+        """Whether it is time to report, or to report again, that this attempt is running."""
         if self.reported_at is None:
             return bool(now * 1000 - self.event['beganAtMs'] >= shared.TELL_BEGUN_AFTER_MS)
         return abs(now - self.reported_at) * 1000 >= shared.REPEAT_BEGUN_MS
 
 
 class Record:
-    """The pool's threads add attempts. They share only what Python changes in one step, so nobody waits for a lock."""
+    """The pool's threads add attempts without a lock, since they use only operations that are atomic in Python."""
 
     def __init__(self, client: Redis, results_prefix: str, pod: Pod) -> None:
         self._batches = Batches(pod)
@@ -81,7 +86,7 @@ class Record:
 
     def ended(self, attempt: Attempt, state: str, **details: object) -> None:
         attempt.event = {**attempt.event, 'attempt': state, 'endedAtMs': int(time.time() * 1000), **details}
-        # In this order, a roll call finds the attempt in one of the two.
+        # In this order, a concurrent snapshot finds the attempt in at least one of the two collections.
         self._changed.append(attempt)
         self._running.discard(attempt)
         if attempt.step_to_report():
@@ -107,7 +112,7 @@ class Record:
                 parts = [*due, *(each for each in changed if each.event['attempt'] != 'Begun')]
                 self.open_parts.write((each.replaced_step, each.event) for each in parts if each.replaced_step)
             except REDIS_ERRORS as error:
-                # The operator needs the ends of its steps. Of the rest, the record then has a gap.
+                # The operator needs the ends of its steps, so retry those. The other events are lost.
                 self._for_steps.extend(ended)
                 if batches:
                     self._batches.record_loss(batches[0].get('lostSinceMs', at_ms - shared.NOTE_BATCH_MS))
@@ -137,7 +142,7 @@ class Record:
 
 
 def _take_all(waiting: deque[Attempt]) -> list[Attempt]:
-    """Each attempt once, so one that began and ended since the last batch is one note."""
+    """Empties the deque and deduplicates it, so an attempt that began and ended since the last batch is one event."""
     return list(dict.fromkeys(waiting.popleft() for _ in range(len(waiting))))
 
 
@@ -146,6 +151,6 @@ def _text_of(value: object) -> str:
 
 
 def start_of_results(results_prefix: str) -> str:
-    """What the key of each result begins with."""
+    """The prefix of every result key."""
     joint = '' if results_prefix[-1:] in ':_-.' else '_'  # As Celery joins it.
     return results_prefix + joint + shared.RESULT_KEY

@@ -1,4 +1,7 @@
-"""`self.replace` in a step of a Workflow: the new tasks say which step waits for them."""
+"""Wraps `Task.replace` for Workflow steps: adds a header to each new task that names the step that waits for it.
+
+The task that takes over the step's id also gets the headers that say how to store the step's result.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +36,7 @@ def replace_and_mark(replace: Callable[..., Any], task: Task, sig: Signature) ->
 
 
 def marked_as_replacement(task: Task, sig: Signature) -> Signature:
-    """For another task that the step of this one waits for."""
+    """Marks an additional task for which the step of `task` has to wait."""
     step_id = _step_of(task)
     return Marker(task, step_id).marked(sig, {}) if step_id else sig
 
@@ -83,7 +86,7 @@ def ending_in_one_task(app: Celery, given: Signature) -> Signature:
 
 
 def plain_copy(app: Celery, given: Signature) -> Signature:
-    """A copy. Chunks and maps would be sent without their ids and headers, so they become what they stand for."""
+    """Returns a copy. Chunks and maps are expanded, because Celery would send them without their ids and headers."""
     sig = maybe_signature(given, app=app)
     if isinstance(sig, chunks):
         return sig.group()

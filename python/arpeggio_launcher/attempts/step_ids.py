@@ -1,4 +1,7 @@
-"""The ids that the operator gives to the tasks of Workflows (`core/base/task-id.ts`)."""
+"""Recognizes the task ids that the operator encodes for Workflow steps (`core/base/task-id.ts`).
+
+The launcher uses these functions to tell a step from an ordinary Celery task, also if a client chose its id.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,7 @@ from ..shared_with_operator import KEY_HEADER, REPLACES_HEADER, STEP_ID_HEADER
 if TYPE_CHECKING:
     from celery.worker.request import Request
 
-# The last two bits are the kind of the id: 0 for a message, 1 for a carrier, 3 for the latest note about a message.
+# The last two bits are the kind of id: 0 for a message, 1 for a carrier, 3 for a message's latest attempt event.
 ALL_BUT_LAST_DIGIT = '[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{11}'
 MESSAGE_ID, CARRIER_ID = re.compile(ALL_BUT_LAST_DIGIT + '[048c]'), re.compile(ALL_BUT_LAST_DIGIT + '[159d]')
 

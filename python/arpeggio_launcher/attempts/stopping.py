@@ -1,4 +1,7 @@
-"""Stops the tasks of a cancelled Workflow that Celery's remote control does not reach, and speaks only of its own."""
+"""Terminates the tasks of a cancelled Workflow that Celery's `revoke` cannot reach.
+
+It also keeps a worker from storing REVOKED for a step that another worker is running.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +23,7 @@ from .step_ids import is_step_id, replaced_step_of, step_of_client_id
 
 
 class Withdrawals:
-    """The operator marks the ids of the tasks that it revokes."""
+    """Reads the set of withdrawn task ids, to which the operator adds each task that it revokes."""
 
     def __init__(self, in_flight: InFlightRecord, orders: Orders) -> None:
         self._in_flight = in_flight
@@ -37,7 +40,7 @@ class Withdrawals:
         return self._orders.has_withdrawn and bool(self.among({request.id, _step_of(request)}))
 
     def stop_unreached(self, consumer: Consumer) -> None:
-        """A worker that shuts down hears no revoke, and the operator does not always know the id that a task has."""
+        """A worker that shuts down receives no revoke, and the operator does not always know the id of a task."""
         if not self._orders.has_withdrawn:
             return
         unreached = [
@@ -85,7 +88,7 @@ class OwnRevocations:
     def store_if_held(
         self, mark: Callable[..., None], backend: Backend, task_id: str, *args: Any, **kwargs: Any
     ) -> None:
-        """Tasks outside Workflows keep Celery's way, and so does a step that a client revokes without terminating."""
+        """Tasks outside Workflows keep Celery's behaviour, as does a step that a client revokes without terminating."""
         held = state.requests.get(task_id)
         is_own = kwargs.get('request') is not None or (held is not None and held not in state.active_requests)
         is_step = self._names_steps or is_step_id(task_id)

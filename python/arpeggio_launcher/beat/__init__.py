@@ -1,1 +1,1 @@
-"""Runs the application's own `celery beat`, and sends each due entry once. `run_beat.py` is the beginning."""
+"""Runs the application's own `celery beat` so that each due entry is sent once. Start reading at `run_beat.py`."""

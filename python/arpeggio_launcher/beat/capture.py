@@ -1,7 +1,7 @@
-"""Takes the messages of a due entry before they reach the broker.
+"""Intercepts the messages that beat publishes for a due entry, so that they can be stored atomically with its cursor.
 
-The hook is in kombu's producer, because applications override `apply_async` and `send_task`, and some send several
-tasks for one entry.
+`guarded_scheduler.py` turns the capture on for each entry. The hook is in kombu's producer, because applications
+override `apply_async` and `send_task`, and some send several tasks for one entry.
 """
 
 from __future__ import annotations
@@ -64,5 +64,5 @@ class Capture:
         return None
 
     def skip_subscription(self, subscribe: Callable[..., Any], *args: Any) -> Any:
-        """Beat reads no results. The subscription would lose the run while the Redis of the results is away."""
+        """Beat reads no results. Subscribing would lose the run while the results Redis is unreachable."""
         return None if hasattr(self._of_thread, 'messages') else subscribe(*args)

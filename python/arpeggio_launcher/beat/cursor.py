@@ -1,4 +1,8 @@
-"""How far an entry has been sent. The cursor outlives the pod, and wins over the state of the scheduler."""
+"""The cursor of a beat entry: when it last ran, when it is next due, and how many runs were sent or missed.
+
+Cursors are stored in Redis, so they outlive the pod, and they override the scheduler's own state.
+`guarded_scheduler.py` computes each new cursor with these functions.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ from .due_times import due_between, micros_of, moment_of, next_after, rule_of
 from .rows import changed_at, is_one_off, row_of
 
 MAX_ERROR_CHARACTERS = 300
-# django-celery-beat dates an entry with a `start_time` back by so much, to make it due then.
+# How far django-celery-beat backdates an entry with a `start_time`, to make it due at that time.
 BEFORE_START_TIME = timedelta(days=365 * 30)
 
 
@@ -39,7 +43,7 @@ class Cursor(NamedTuple):
     queue: str | None = None
     # The key of the entry's row in the scheduler's database. Older releases stored none.
     row: str | None = None
-    # For a one-off: the date of its row once that was known to count the run.
+    # For a one-off entry: the `date_changed` of its row when the row was known to include the run.
     saved_at: int | None = None
 
     def text(self) -> str:
@@ -88,13 +92,13 @@ def as_failed(cursor: Cursor, error: str) -> Cursor:
 
 
 def after_deadline(cursor: Cursor, entry: ScheduleEntry, now: int) -> Cursor:
-    """The scheduler has passed over due times, as `beat_cron_starting_deadline` asks."""
+    """The cursor after the scheduler has skipped due times because of `beat_cron_starting_deadline`."""
     passed = due_between(entry, max(cursor.at, cursor.since), now)
     return _with_missed(cursor, passed)._replace(since=now, next_at=next_after(entry, now))
 
 
 def put_into(entry: ScheduleEntry, at: int, runs: int) -> None:
-    """Tells the scheduler when the entry last ran. django-celery-beat keeps that in the entry and in its model."""
+    """Sets when the entry last ran. django-celery-beat keeps that both in the entry and in its model."""
     moment = moment_of(at)
     moment = moment.astimezone(entry.default_now().tzinfo) if entry.last_run_at.tzinfo else moment.replace(tzinfo=None)
     for holder in (entry, getattr(entry, 'model', entry)):
@@ -102,10 +106,10 @@ def put_into(entry: ScheduleEntry, at: int, runs: int) -> None:
 
 
 def _is_new_entry(cursor: Cursor, entry: ScheduleEntry) -> bool:
-    """Whether the app has made the row anew under its old name, or has set back a one-off that had run."""
+    """Whether the app has recreated the row under its old name, or has reset a one-off entry that had run."""
     changed = changed_at(entry)
     if cursor.row in (None, row_of(entry)):
-        # A beat that stands by may still have the row as it was before the run, with an earlier date.
+        # A standby beat may still have the row as it was before the run, with an earlier date.
         is_later = changed is not None and cursor.saved_at is not None and changed >= cursor.saved_at
         return is_later and entry.total_run_count == 0
     # The scheduler may have sent the old row once more before it read the new one. That run counts for both.
@@ -114,7 +118,7 @@ def _is_new_entry(cursor: Cursor, entry: ScheduleEntry) -> bool:
 
 
 def _knows_last_run(entry: ScheduleEntry) -> bool:
-    """Otherwise `last_run_at` is the start of this process, or the time at which the entry's row was last saved."""
+    """Whether `last_run_at` is a real run, and not the start of this process or the last save of the row."""
     changed = getattr(getattr(entry, 'model', None), 'date_changed', None)
     made_up = (changed, changed - BEFORE_START_TIME) if changed else ()
     return bool(entry.total_run_count > 0 and entry.last_run_at not in made_up)

@@ -1,4 +1,7 @@
-"""When an entry is due, as its own schedule computes it. Times are microseconds since 1970."""
+"""Computes the past and next due times of a beat entry from its own Celery schedule, for `cursor.py`.
+
+Times are microseconds since 1970.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +33,7 @@ def moment_of(micros: int) -> datetime:
 
 
 def rule_of(entry: ScheduleEntry) -> str:
-    """The schedule in words. It is the same in each process, and differs after an edit."""
+    """The schedule as text. It is the same in every process, and changes when the schedule is edited."""
     schedule = entry.schedule
     if not _is_known(schedule):
         rule = type(schedule).__name__
@@ -67,7 +70,7 @@ def _estimate(schedule: schedules.BaseSchedule, last: int) -> int | None:
     if not _is_known(schedule):
         return None
     moment = moment_of(last).astimezone(schedule.tz)
-    # A copy whose clock stands at `last`. `copy.copy` would lose the schedule's app.
+    # A copy whose clock is frozen at `last`. `copy.copy` would lose the schedule's app.
     stopped = object.__new__(type(schedule))
     vars(stopped).update(vars(schedule), nowfun=lambda: moment)
     try:
@@ -77,7 +80,7 @@ def _estimate(schedule: schedules.BaseSchedule, last: int) -> int | None:
 
 
 def _is_known(schedule: object) -> bool:
-    """A class with its own `is_due` may decide by anything."""
+    """Whether due times are predictable. A class that overrides `is_due` may use any rule."""
     return getattr(getattr(type(schedule), 'is_due', None), '__module__', '').startswith(KNOWN_MODULES)
 
 

@@ -1,8 +1,8 @@
-"""Lets the application's scheduler decide what is due, and makes each of its decisions count once.
+"""Wraps the application's beat scheduler so that each due run is sent once, across restarts and several pods.
 
-The scheduler ticks only while this pod has the lease. Before it orders its entries, each gets its `last_run_at` from
-the cursor. The scheduler advances an entry in memory before it sends it, so that step is undone if the cursor does not
-move, and the scheduler saves nothing in between.
+The scheduler ticks only while this pod holds the lease. Before it builds its heap, each entry gets its `last_run_at`
+from its cursor in Redis. The scheduler advances an entry in memory before sending it, so that change is undone if the
+cursor does not move, and the scheduler saves nothing in between.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from .rows import SavedOneOffs, is_switched_off
 from .sender import Sender
 from .state_store import Superseded
 
-# How often the lease is renewed or asked for. A request to stop waits no longer.
+# How often the lease is renewed or requested. It also limits the delay of a shutdown.
 MAX_TICK_SECONDS = 0.5
 WRAPPED = ('tick', 'populate_heap', 'is_due', 'reserve', 'apply_entry', 'apply_async', 'sync')
 
@@ -64,7 +64,7 @@ class GuardedScheduler:
         self._entries = {entry.name: entry for entry in self._scheduler.schedule.values()}
         for entry in self._entries.values():
             self._adopt(entry)
-        # An entry that is switched on again counts from then.
+        # Delete the cursors of absent entries, so that an entry that is enabled again counts from then.
         for name in self._sender.cursors.keys() - self._entries.keys():
             self._sender.move(name, None)
         populate(*args, **kwargs)
@@ -89,7 +89,7 @@ class GuardedScheduler:
             self._reserved = None
 
     def apply_async(self, apply: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
-        """The scheduler only logs the error."""
+        """Remembers the error, which the scheduler would only log."""
         try:
             return apply(*args, **kwargs)
         except Exception as error:
@@ -109,12 +109,12 @@ class GuardedScheduler:
         if seconds <= 0:
             return
         self._record_passed_deadlines()
-        if self._has_unsaved_runs:  # Django's admin shows them, and they stand in for cursors that Redis loses.
+        if self._has_unsaved_runs:  # Django's admin shows them, and they are the fallback if Redis loses the cursors.
             self._has_unsaved_runs = False
             self._scheduler.sync()
 
     def _record_saved_one_offs(self) -> None:
-        """From then on the row counts: the app may set it back, or enable it before the scheduler reads it again."""
+        """Once saved, the row is authoritative: the app may reset or enable it before the scheduler reloads it."""
         for name, saved_at in self._one_offs.take().items():
             cursor = self._sender.cursors.get(name)
             self._sender.move(name, cursor._replace(saved_at=saved_at) if cursor and saved_at else None)

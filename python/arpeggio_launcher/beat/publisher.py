@@ -1,7 +1,8 @@
-"""Brings captured messages to the broker.
+"""Delivers the messages that beat has captured for a due entry to the broker, for `sender.py`.
 
-With Redis, the script that moves the cursor also pushes them. With RabbitMQ it puts them into an outbox, and they are
-sent from there until RabbitMQ confirms. Workers drop the copies that this may cause (`held-messages/take.lua`).
+With Redis, the script that advances the entry's cursor also pushes them. With RabbitMQ, it puts them into an outbox,
+from which they are sent until RabbitMQ confirms. Workers drop the duplicates that this may cause
+(`held-messages/take.lua`).
 """
 
 from __future__ import annotations
@@ -36,7 +37,8 @@ class Publisher:
         connection = app.connection_for_write(transport_options=on_rabbitmq if servers.is_rabbitmq else TIMEOUTS)
         # It connects when it is first used.
         self.producer = Producer(connection, auto_declare=False)
-        # Events and broadcasts of the latest parcel. Redis keeps neither, so they go once after the cursor has moved.
+        # Events and broadcasts of the latest batch. Redis stores neither, so they are sent once,
+        # after the cursor moves.
         self._afterwards: list[Callable[[], None]] = []
 
     def pack(self, messages: Sequence[Captured]) -> MessageBatch:
@@ -78,7 +80,7 @@ class Publisher:
         message.publish_on(self._channel())
 
     def _declare(self, message: Captured) -> None:
-        """Each time, so that a connection that broke while it was idle fails here, before anything is in doubt."""
+        """Declares on every send, so that a stale connection fails here, before any delivery is in doubt."""
         for entity in message.declare or ():
             try:
                 entity(self._channel()).declare()

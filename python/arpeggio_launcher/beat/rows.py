@@ -1,4 +1,7 @@
-"""What a scheduler with a database knows about an entry. Other schedulers have no rows, and get None and False."""
+"""Reads the database row behind a beat entry, for schedulers such as django-celery-beat.
+
+For the entries of other schedulers, these functions return None or False.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +29,7 @@ def is_one_off(entry: ScheduleEntry) -> bool:
 
 
 def is_switched_off(entry: ScheduleEntry) -> bool:
-    """The scheduler does that to a one-off that has run, and keeps the entry until it reads its rows again."""
+    """The scheduler disables a one-off entry that has run, and keeps the entry until it reloads its rows."""
     return not getattr(getattr(entry, 'model', None), 'enabled', True)
 
 

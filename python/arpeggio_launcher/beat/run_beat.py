@@ -1,4 +1,7 @@
-"""Prepares Celery, and hands over to its own `celery beat`."""
+"""Starts `celery beat` in a pod: applies the pool's settings, wraps the scheduler, and then calls Celery's own `main`.
+
+`__main__.py` calls `run_beat`, and `_Beat.replacements` lists everything that is patched.
+"""
 
 from __future__ import annotations
 
@@ -28,14 +31,14 @@ from .publisher import Publisher
 from .sender import Sender
 from .state_store import StateStore
 
-# A scheduler whose loop stands still for so long ends with a traceback, and its container starts again.
+# How long the scheduler's loop may hang before the process exits with a traceback, and its container restarts.
 HANGING_SECONDS = 120
-# With a rollout, two pods would open one file on a volume. The cursors replace what the file is for.
+# Beat's state file is temporary: during a rollout, two pods would share one on a volume. The cursors replace it.
 STATE_FILE = 'celerybeat-schedule'
 
 
 def run_beat(pod: Pod, words: list[str]) -> Any:
-    """`words` are those of a command `celery -A app beat …`. Returns what Celery's program returns."""
+    """`words` are the arguments of `celery -A app beat …`. Returns what Celery's `main` returns."""
     disable_strict_check_for_ca_file(pod)
     wait_for_right_certificates(pod)
     beat = _Beat(pod, app_name=words[1])
@@ -88,7 +91,7 @@ class _Beat:
         scheduler = make(service, lazy)
         if not lazy:
             publisher = Publisher(service.app, self._servers)
-            scheduler.producer = publisher.producer  # The scheduler's own would wait for the broker, without a word.
+            scheduler.producer = publisher.producer  # The scheduler's own would wait silently for the broker.
             self._sender = Sender(self._state_store, publisher, self._go_on)
             GuardedScheduler(scheduler, self._sender, self._capture, self._go_on)
         return scheduler

@@ -1,4 +1,7 @@
-"""Holds the lease, moves the cursors, and waits for servers that are away. It knows nothing of the scheduler."""
+"""Sends the due runs of beat: holds the lease, advances each entry's cursor, and retries while a server is unreachable.
+
+`guarded_scheduler.py` calls it. It knows nothing about the scheduler.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +46,7 @@ class Sender:
         self._trouble = ''
 
     def hold(self) -> bool:
-        """Renews the lease. True if the cursors were read anew."""
+        """Renews the lease. Returns True if the cursors were reloaded."""
         try:
             was_free = self._state_store.hold(self._trouble)
         except Superseded:
@@ -78,7 +81,7 @@ class Sender:
             del self._texts[name], self.cursors[name]
 
     def send(self, name: str, cursor: Cursor, messages: Sequence[Captured]) -> None:
-        """Moves the cursor and stores the messages of its run. Waits as long as a server is away."""
+        """Moves the cursor and stores the messages of its run. Waits as long as a server is unreachable."""
         if name in self._outbox:
             return self.move(name, as_failed(cursor, STILL_WAITING))
         task_id = next((each.properties.get('correlation_id') for each in messages), None)
@@ -132,7 +135,7 @@ class Sender:
         self.move(name, as_failed(cursor, f'the broker refuses it: {error!r}'))
 
     def _wait_after(self, error: Exception) -> None:
-        """The first attempt follows at once: a connection may only have gone stale."""
+        """The first retry is immediate, because the connection may only have gone stale."""
         is_repeated = bool(self._trouble)
         self._log_problem(f'a due task waits until the broker takes it: {error!r}')
         self._state_store.reconnect()
@@ -141,7 +144,7 @@ class Sender:
             time.sleep(PAUSE_SECONDS)
 
     def _keep_lease(self) -> None:
-        """Between attempts, each of which may take seconds."""
+        """Renews the lease between attempts, each of which may take seconds."""
         self._go_on()
         with contextlib.suppress(*REDIS_ERRORS):
             if self._state_store.hold(self._trouble):

@@ -1,6 +1,7 @@
-"""What the beats of one app share in Redis: who sends, a cursor for each entry, and the messages for RabbitMQ.
+"""The state that all beat pods of one app share in Redis: a lease, a cursor for each entry, and an outbox for RabbitMQ.
 
-`io/brokers/redis/read-beat.ts` reads the first two.
+A pod cannot write while another holds the lease, and one script moves a cursor and stores its messages atomically.
+`sender.py` calls it, and `io/brokers/redis/read-beat.ts` reads the lease and the cursors.
 """
 
 from __future__ import annotations
@@ -54,7 +55,7 @@ return 'Done'
 
 
 class MessageBatch(NamedTuple):
-    """The messages of one run, in the form in which Redis takes them together with the cursor."""
+    """The messages of one run, encoded for the script that stores them together with the cursor."""
 
     # With Redis as broker: the key of each list, and the text for it.
     pushes: Sequence[tuple[str, str]] = ()

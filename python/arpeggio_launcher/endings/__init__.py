@@ -1,1 +1,1 @@
-"""However a task ends, the end passes `watched_request.py` and then `conclusion.py`, once."""
+"""Handles the end of a task. Every kind of end goes through `watched_request.py` and then `conclusion.py`, once."""

@@ -1,6 +1,7 @@
-"""What follows every end of a task, in this order: its result, its dead letter, its message, its slot, its note.
+"""Finalizes a task after any kind of end. `WatchedRequest` calls it once for each request, in the main process.
 
-So a worker that dies in between loses nothing, and whoever hears of the end finds the result.
+The order is fixed: store the result, write the dead letter, acknowledge or requeue the message, free the slot, record
+the attempt event. So a worker that dies in between loses nothing, and whoever sees the end finds the result.
 """
 
 from __future__ import annotations
@@ -51,7 +52,7 @@ class Conclusion:
         self.intake.expect_settlement(request, returns)
 
     def begin(self, request: Request, ending: Ending) -> None:
-        """Before Celery hears of the end, and forgets that the task ran."""
+        """Runs before Celery handles the end and forgets that the task ran."""
         unsettled_requests.add(request)
         self.work.count_end(request)
         if self.primary_calls:
@@ -60,7 +61,7 @@ class Conclusion:
             self.canvas_steps.claim_if_stopped(request, ending)
 
     def complete(self, request: Request, ending: Ending) -> None:
-        """After Celery has done its part, or has raised in the middle of it."""
+        """Runs after Celery has handled the end, even if Celery raised."""
         try:
             self._decide(request, ending)
         except Exception as trouble:
@@ -126,11 +127,11 @@ class Conclusion:
         settlement = ending.settlement
         if settlement is Settlement.REQUEUE:
             request.reject(requeue=True)
-        elif settlement and is_merged(request):  # A dead-letter exchange gets only the survivor.
+        elif settlement and is_merged(request):  # A dead-letter exchange gets only the primary call.
             request.acknowledge()
         elif settlement is Settlement.REJECT and (ending.state == 'Rejected' or self.requeues.is_late(request.task)):
             request.reject(requeue=False)
-        # A task that a cold shutdown has cut off keeps its message, which goes back to its queue.
+        # A task that a cold shutdown has interrupted is not acknowledged, so its message is requeued.
         elif settlement or (ending.state != 'Requeued' and state.should_terminate is None):
             request.acknowledge()
 

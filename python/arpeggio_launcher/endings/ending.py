@@ -1,4 +1,7 @@
-"""How a task has ended, and what is to become of its message."""
+"""Defines `Ending`: how a task attempt has ended, and whether its message is acknowledged, rejected or requeued.
+
+`watched_request.py` builds one from Celery's callbacks and exceptions, and `conclusion.py` acts on it.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from celery.utils.serialization import UnpickleableExceptionWrapper
 from ..pod_status import log
 from ..shared_with_operator import MOST_ERROR_CHARACTERS, MOST_TRACEBACK_CHARACTERS
 
-# Marks the Ignore with which `Task.replace` ends. It is an argument, because only those leave a process of the pool.
+# Marks the Ignore that `Task.replace` raises. It is an argument, because only `args` survive leaving a pool process.
 REPLACED_BY = 'arpeggio: replaced by '
 # Earlier releases cannot store an exception that is no `Exception`.
 STORES_ANY_ERROR = VERSION[:2] >= (5, 7)
@@ -31,7 +34,7 @@ class Settlement(Enum):
 
 @dataclass
 class Ending:
-    # The state of the attempt, and further fields of its note.
+    # The state of the attempt, and further fields of its event.
     state: str
     details: dict[str, Any] = field(default_factory=dict)
     error: BaseException | None = None
@@ -44,7 +47,7 @@ class Ending:
     # What Celery has asked for, and the events that it has sent or would send.
     settlement: Settlement | None = None
     events: set[str] = field(default_factory=set)
-    # For a task that Celery would put back into its queue for ever.
+    # Set if the launcher stops a task that Celery would requeue forever.
     why_given_up: str | None = None
 
     def has_failed(self) -> bool:
@@ -52,7 +55,10 @@ class Ending:
 
 
 def storable(info: ExceptionInfo) -> ExceptionInfo:
-    """What costs prefork its process is a lost process in every pool. `SystemExit` would end a waiting client."""
+    """Reports an exception that would kill a prefork child as WorkerLostError, in every type of pool.
+
+    A stored `SystemExit` would end a waiting client.
+    """
     error = error_in(info)
     is_exit = isinstance(error, (SystemExit, KeyboardInterrupt))
     if isinstance(error, Exception) or (STORES_ANY_ERROR and not is_exit):

@@ -1,7 +1,7 @@
-"""Ends a task from which an exception escapes Celery's tracing, in the pools without processes.
+"""Fails a task whose exception escapes Celery's tracer in the pools threads, gevent, eventlet and solo.
 
-That is any exception that is no `Exception`, and any error in storing a failure. Only prefork reports these to the
-request. The other pools drop them, and the task would keep its slot and its message for ever.
+That is any exception that is not an `Exception`, and any error while storing a failure. Only prefork reports these to
+the request. The other pools drop them, and the task would keep its slot and its message forever.
 """
 
 from __future__ import annotations
@@ -57,7 +57,7 @@ def end_whatever_escapes(
 
 
 def _end(request: WatchedRequest, escaped: Escaped) -> None:
-    # Otherwise the worker itself has thrown the exception, and says what becomes of the task.
+    # Otherwise the worker itself has thrown the exception to stop the task, and decides its outcome.
     if not request.arpeggio_stopped_as and state.should_terminate is None:
         try:
             request.on_failure(escaped.info)
@@ -66,7 +66,7 @@ def _end(request: WatchedRequest, escaped: Escaped) -> None:
 
 
 def _shut_down_if_asked(error: BaseException) -> None:
-    """Celery's loop raises it anew. Raised here, it would end the hub of eventlet, and the shutdown could hang."""
+    """Asks Celery's loop to shut down. Raising here would end eventlet's hub, and the shutdown could hang."""
     if isinstance(error, WorkerTerminate) and state.should_terminate is None:
         state.should_terminate = error.code or 0
     elif isinstance(error, WorkerShutdown) and state.should_stop is None:

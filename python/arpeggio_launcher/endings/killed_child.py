@@ -1,6 +1,7 @@
-"""Says whether a process of a prefork pool was killed for memory, as `worker-image/runtime/child-death.ts` does.
+"""Detects that a prefork child was OOM-killed, and adds that cause to the task's WorkerLostError.
 
-The kernel only counts its kills, for the whole container. So each kill explains one death, of a task that ran then.
+The kernel only counts OOM kills for the whole container. So each kill is attributed to one death, of a task that was
+running then. `worker-image/runtime/child-death.ts` does the same.
 """
 
 from __future__ import annotations
@@ -14,9 +15,9 @@ from billiard.einfo import ExceptionInfo
 from billiard.exceptions import WorkerLostError
 
 KILLED = 'signal 9 (SIGKILL)'
-# Short tasks share one look at the count.
+# How long the count of kills is cached, so that short tasks share one read.
 FRESH_SECONDS = 0.5
-# By version of cgroups: the line that names the own cgroup, their root, and the files with the count and the limit.
+# For each cgroup version: the pattern of our line in /proc, the root, and the files with the count and the limit.
 VERSIONS = (
     (r'^\d+:memory:(.*)$', '/sys/fs/cgroup/memory', 'memory.oom_control', 'memory.limit_in_bytes'),
     (r'^0::(.*)$', '/sys/fs/cgroup', 'memory.events', 'memory.max'),

@@ -1,4 +1,7 @@
-"""Makes each request a `WatchedRequest`, through Celery's hook `Task.Request`."""
+"""Makes every Celery request a `WatchedRequest`, through the hook `Task.Request`, so that the launcher sees each end.
+
+An application's own request class keeps working.
+"""
 
 from __future__ import annotations
 
@@ -19,14 +22,14 @@ class RequestHook:
         self._on_request = on_request
 
     def give_to_all_tasks(self, instance: WorkController, **_: object) -> None:
-        """The two classes are for tasks that the application registers later."""
+        """Hooks all tasks, and the two base classes for tasks that the application registers later."""
         for owner in (Task, instance.app.Task, *instance.app.tasks.values()):
             own = symbol_by_name(owner.Request)
             if not hasattr(own, 'arpeggio_is_hooked'):
                 owner.Request = self._hooked(own)
 
     def watch(self, request: Request) -> None:
-        """Celery derives a class from that of the hook, whose `on_success` calls no other. So ours goes on top."""
+        """Puts our class on top: Celery subclasses the hook's class, with an `on_success` that skips `super()`."""
         if isinstance(request, WatchedRequest):
             return
         made = type(request)

@@ -1,7 +1,8 @@
-"""Says when a task that Celery puts back into its queue has run often enough (`docs/look-up/guarantees.md`).
+"""Limits how often Celery may requeue the same task (`docs/look-up/guarantees.md`). `conclusion.py`
+asks before each requeue.
 
-Celery sets no limit. And a pool acknowledges late, which wakes settings that do nothing in an app that does not.
-The runs are counted in Redis, because RabbitMQ returns a message as it was.
+Celery has no limit, and a pool's late acknowledgement activates settings that do nothing in an app that acknowledges
+early. The runs are counted in Redis, because RabbitMQ requeues a message unchanged.
 """
 
 from __future__ import annotations
@@ -21,10 +22,10 @@ if TYPE_CHECKING:
     from ..app_settings import AppSettings
     from ..in_flight_record import InFlightRecord
 
-# Followed by the id and the retries of a task: how often it has run and gone back.
+# The key prefix of the counter of a task's requeues. The task id and its `retries` follow.
 RUNS_KEY = 'arp:requeued:'
 RUNS_SECONDS = 7 * 86_400
-# As many as a quorum queue of RabbitMQ 4 allows.
+# The same as the delivery limit of a quorum queue in RabbitMQ 4.
 MAX_REJECTIONS = 20
 
 
@@ -37,7 +38,10 @@ class Requeues:
         return is_late_in_app(task, self._settings.own_acks_late)
 
     def runs_if_last(self, request: Request, error: BaseException | None) -> int | None:
-        """Counts this run. None if the task may run again."""
+        """Counts this run.
+
+        Returns the number of runs if it was the last allowed, and None if the task may run again.
+        """
         limit = self._max_runs(request, error)
         if limit is None or limit == 1:
             return limit
@@ -50,7 +54,7 @@ class Requeues:
         return None
 
     def forget(self, request: Request) -> None:
-        """A later call with the same id is counted anew."""
+        """Resets the count, so that a later call with the same id starts from zero."""
         if request.delivery_info.get('redelivered') or request.request_dict.get('redelivered'):
             with contextlib.suppress(*REDIS_ERRORS):
                 self._in_flight.client.delete(self._key_of(request))

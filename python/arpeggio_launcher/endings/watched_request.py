@@ -1,7 +1,7 @@
-"""The request of a task in a pool. Celery has several ways to end one, and may take two of them: here they become one.
+"""A subclass of Celery's `Request` that funnels every way in which a task can end into one call of `Conclusion`.
 
-While Celery deals with the first end, its wish to acknowledge or reject the message is only noted. Its events say what
-it has made of the end. `Conclusion` then does the rest.
+Celery may report two ends for one task; only the first counts. While Celery handles it, a call to acknowledge or reject
+the message is only recorded, as are the events that Celery sends. `Conclusion` then settles the message.
 """
 
 from __future__ import annotations
@@ -24,11 +24,11 @@ OBEYS_MESSAGE = hasattr(trace, 'get_actual_ignore_result')
 
 
 class WatchedRequest(Request):
-    """It stands above the application's own class of requests, so its names must not be that class's."""
+    """Mixed in above the application's own request class. The prefix `arpeggio_` avoids name clashes."""
 
     arpeggio_conclusion: Conclusion
     arpeggio_has_ended = False
-    # The end with which Celery deals now.
+    # The end that Celery is handling now.
     arpeggio_ending: Ending | None = None
     # The state in which the task ends because the worker is stopping it.
     arpeggio_stopped_as: str | None = None
@@ -45,7 +45,7 @@ class WatchedRequest(Request):
         except NotImplementedError:  # It was terminated while it waited for a thread, and will not begin.
             self._announce_revoked('terminated', True, None, False)
             raise
-        if self.arpeggio_has_ended:  # With prefork, the end of a short task may be heard before its start.
+        if self.arpeggio_has_ended:  # With prefork, the end of a short task may arrive before its start.
             conclusion.free_slot(self)
 
     def on_success(self, outcome: tuple[Any, Any, Any], **kwargs: Any) -> Any:

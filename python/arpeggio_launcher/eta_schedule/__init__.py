@@ -1,1 +1,3 @@
-"""Messages with a future eta wait in Redis, not in the worker (`io/brokers/redis/schedule-script.ts`)."""
+"""Keeps messages with a future eta in a schedule in Redis, not in worker memory
+(`io/brokers/redis/schedule-script.ts`).
+"""

@@ -1,4 +1,7 @@
-"""Sends due messages to RabbitMQ, on a connection of its own that waits for confirmations."""
+"""Publishes messages whose eta has come from the schedule in Redis to RabbitMQ, for `schedule.py`.
+
+It uses a separate connection with publisher confirms.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ from kombu import Connection
 from ..pod_status import log
 
 REPLY_TIMEOUT_SECONDS = 10
-# No further message is sent after this time, so that all are confirmed while they are still lent.
+# No further message is sent after this time, so that all are confirmed before their lease in the schedule ends.
 BATCH_SECONDS = 10
 OPTIONS = {'confirm_publish': True, 'read_timeout': REPLY_TIMEOUT_SECONDS, 'write_timeout': REPLY_TIMEOUT_SECONDS}
 PROPERTIES = ('correlation_id', 'reply_to', 'priority', 'delivery_mode', 'expiration')
@@ -60,7 +63,7 @@ class DueSender:
         return True
 
     def _connect(self) -> None:
-        """A connection that broke while it was idle would leave the fate of the first message unknown."""
+        """Tests the connection first. With a stale one, the delivery of the first message would be in doubt."""
         if self._connection is not None:
             try:
                 self._connection.default_channel.basic_qos(0, 0, False)

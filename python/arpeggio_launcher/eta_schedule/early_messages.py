@@ -1,7 +1,8 @@
-"""Stores a message in the schedule at the moment when Celery would hand it to its timer.
+"""Moves a message with a future eta into the schedule in Redis, at the point where Celery would set
+its in-memory timer.
 
-By then Celery has checked the task's name, its expiry and its revocation, has read the eta in the right time zone,
-and has sent `task-received`.
+By then Celery has checked the task's name, its expiry and its revocation, has read the eta in the right time zone, and
+has sent `task-received`.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ STORE_AGAIN_SECONDS = 2
 
 
 class TimerOfStrategy:
-    """Stands in for the consumer's timer while Celery makes the handler of a task, which keeps `call_at`."""
+    """Replaces the consumer's timer while Celery creates the handler of a task, which keeps `call_at`."""
 
     def __init__(self, timer: Any, call_at: Callable[..., None]) -> None:
         self._timer = timer
@@ -68,7 +69,7 @@ class EarlyMessages:
             consumer.timer = timer
 
     def _store(self, early: Early, consumer: Consumer, is_in_doubt: bool = False) -> None:
-        """`is_in_doubt`: an earlier call got no answer. The schedule may have the message, so it must not run here."""
+        """`is_in_doubt`: an earlier call got no reply. The schedule may have the message, so it must not run here."""
         request, entry, keep = early
         seconds = max(0, _seconds_until(request))
         try:
@@ -84,12 +85,12 @@ class EarlyMessages:
             return
         if _timer_entry_of(request) and state.requests.get(request.id) is request:
             state.task_ready(request)
-        consumer.qos.decrement_eventually()  # Celery has made room for one more message.
+        consumer.qos.decrement_eventually()  # Celery has raised the prefetch count for this message.
         if verdict == 'Revoked':
             state.revoked.add(request.id)
             request.revoked()
         else:
-            # At once: the message may be back before a deferred acknowledgement.
+            # Acknowledge immediately: the message may be back before a deferred acknowledgement is sent.
             request.message.ack_log_error(request_logger, consumer.connection_errors)
 
 

@@ -1,4 +1,4 @@
-"""What the schedule keeps of a message, on each broker.
+"""Converts a received message with a future eta into an entry of the schedule in Redis, with one class for each broker.
 
 Only the queues of the pool have a schedule. Others, such as a broadcast queue, may belong to this one worker.
 """
@@ -19,7 +19,7 @@ from ..intake import Intake
 from ..on_rabbitmq.record_entries import entry_of
 from .schedule import Entry
 
-# RabbitMQ would mistake its own headers for news (`core/celery/amqp-message.ts`). kombu has decompressed the body.
+# Headers to drop: RabbitMQ would misread its own (`core/celery/amqp-message.ts`), and kombu has decompressed the body.
 DROPPED_HEADER = re.compile(r'x-(death|delivery-count|acquired-count|(first|last)-death-\w+|opt-.*)|compression')
 # `messageId` in `io/brokers/message-text.ts` relies on these coming before the headers of users.
 FIRST_HEADERS = ('lang', 'task', 'id')
@@ -32,7 +32,7 @@ class EntriesOnRedis:
         self._delivering = ''
 
     def record_queue(self, deliver: Callable[..., None], transport: Transport, message: object, queue: str) -> None:
-        """The message itself names only its exchange and its routing key."""
+        """Remembers the queue being delivered. The message itself names only its exchange and its routing key."""
         self._delivering = queue
         deliver(transport, message, queue)
 

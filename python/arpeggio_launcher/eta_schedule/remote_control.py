@@ -1,4 +1,7 @@
-"""Stores the revokes that this worker hears, and lets `inspect scheduled` reach the messages in the schedule."""
+"""Extends Celery's remote control to the messages that wait for their eta in the schedule in Redis.
+
+Revokes that this worker receives are stored there, and `inspect scheduled` lists those messages too.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +51,7 @@ class RemoteControl:
 
 
 def _shown(text: bytes, node_name: str) -> dict[str, Any]:
-    """A message in the form of Celery's own answer."""
+    """Formats a message as in Celery's own reply to `inspect scheduled`."""
     payload = json.loads(text)
     properties = payload['properties']
     fields = {**payload['headers'], **_body_of(payload)}

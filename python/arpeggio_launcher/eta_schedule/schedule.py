@@ -1,4 +1,7 @@
-"""Calls the script of the schedule, and moves messages back into their queues when they are due."""
+"""The client of the schedule in Redis, where messages wait for their eta or countdown.
+
+It stores and revokes messages, and a thread of each worker moves those that are due back into their queues.
+"""
 
 from __future__ import annotations
 
@@ -15,10 +18,10 @@ from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import SCHEDULE_LUA
 
-# How often to look for messages that other workers have stored. Each worker knows at once about its own.
+# How often to poll for messages that other workers have stored. A worker knows the due times of its own.
 POLL_SECONDS = 1
 CLOSE_WITHIN_SECONDS = 5
-# A script blocks all other clients of Redis.
+# Ids are revoked in batches, because a script blocks all other clients of Redis.
 REVOKE_BATCH_SIZE = 500
 
 
@@ -30,7 +33,7 @@ class Entry(NamedTuple):
     list_key: str
     task_id: str
     copy: str
-    # Empty if the message is not in the books.
+    # Empty if the message is not in the in-flight record.
     tag: str
     text: str
 
@@ -41,7 +44,7 @@ SendDue = Callable[[Sequence['tuple[str, bytes]']], Sequence['bool | None']]
 
 class Schedule:
     def __init__(self, in_flight: InFlightRecord, queues: list[str]) -> None:
-        # How many messages `store` has got. A worker that does nothing else is still at work.
+        # The number of calls of `store`. It shows `stall_watch.py` that a worker that only schedules is not stalled.
         self.offered = 0
         self._in_flight = in_flight
         self._queues = queues
@@ -71,7 +74,9 @@ class Schedule:
         self._call('revokeStamps', json.dumps(stamps, default=str))
 
     def texts_for(self, node_name: str) -> list[bytes]:
-        """The first messages of those queues about which no other worker is answering a client."""
+        """Returns the first messages of each queue, unless another worker is already reporting that
+        queue to a client.
+        """
         return list(self._call('inspect', node_name, *self._queues))
 
     def release_for_ever(self, send_due: SendDue | None) -> None:
@@ -92,7 +97,7 @@ class Schedule:
             self._poll_within(seconds)
 
     def close(self) -> None:
-        """Waits for messages that are on their way to RabbitMQ. They would be sent a second time."""
+        """Waits for messages that are on their way to RabbitMQ. Otherwise they would be sent a second time."""
         self._releasing.acquire(timeout=CLOSE_WITHIN_SECONDS)
 
     def _release(self, send_due: SendDue | None) -> float:
@@ -101,7 +106,7 @@ class Schedule:
         if not leased or send_due is None:
             return math.inf if next_in_ms < 0 else float(next_in_ms) / 1000
         fates = send_due([(queue.decode(), text) for queue, _, text, _ in leased])
-        # A message with an unknown fate stays lent, and is sent again when that is over.
+        # A message whose delivery is in doubt stays leased, and is sent again when the lease ends.
         known = [(queue, mark, int(fate)) for (queue, mark, *_), fate in zip(leased, fates) if fate is not None]
         self._call('confirm', receipt, *(value for each in known for value in each))
         return 0 if all(fates) else math.inf

@@ -1,1 +1,1 @@
-"""Keeps a worker going while its Redis is full, so that the backlog drains (`docs/operate/full-redis.md`)."""
+"""Keeps a worker going while its Redis is at `maxmemory`, so that the backlog drains (`docs/operate/full-redis.md`)."""

@@ -1,8 +1,8 @@
-"""Decides what becomes of each write that a full Redis has refused to this worker.
+"""Decides how a worker retries each write that Redis has rejected because it is at `maxmemory`.
 
-Bookkeeping is bounded, so it is written at once. Results, new messages and a task's own keys may use the reserve.
-Beyond that, a task may write as much as the acknowledgement of its message will free. Then results and messages wait,
-because a refusal would become the failure of the task. Of a task's own writes, only the acquisition of a lock waits.
+The worker's own state has a bounded size, so it is written immediately. Results, new messages and a task's own keys may
+use a memory reserve. Beyond that, a task may write as much as acknowledging its message will free, and otherwise waits.
+So neither Celery nor the task sees the OOM error, which would fail the task.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
 FIRST_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.1, 2.0
 PUSH_COMMANDS = ('LPUSH', 'RPUSH')
 SET_COMMANDS = ('SET', 'SETEX', 'PSETEX', 'SETNX')
-# What locks, caches and counters use. These commands never block, and a script gets the same replies as a client.
+# The commands that locks, caches and counters use. They never block, and reply the same within a script.
 APP_COMMANDS = {
     *SET_COMMANDS,
     *PUSH_COMMANDS,

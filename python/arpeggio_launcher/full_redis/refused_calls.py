@@ -1,7 +1,7 @@
-"""Catches the calls of redis-py that a full Redis has refused, and can repeat them within a script.
+"""Wraps redis-py to catch the OOM errors of a Redis at `maxmemory`, and can repeat the rejected call within a script.
 
-A call for which `policy.py` has no handler sees the refusal. Redis has performed nothing of a refused command, script
-or transaction, so repeating it is safe. A pipeline without MULTI is never repeated.
+A call for which `policy.py` has no handler gets the error. Redis has executed nothing of a rejected command, script or
+transaction, so repeating it is safe. A pipeline without MULTI is never repeated.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ BOUNDED, RESERVE = 'Bounded', 'Reserve'
 APP_BOUNDED, APP_RESERVE = 'AppBounded', 'AppReserve'
 SCRIPT_COMMANDS = ('EVAL', 'EVALSHA')
 
-# The words of a command, and the options with which redis-py parses its reply.
+# The arguments of a command, and the options with which redis-py parses its reply.
 Command = Tuple[Sequence[Any], Dict[str, Any]]
 
 
@@ -49,7 +49,7 @@ def handle_refusals(pool: ConnectionPool, handler: Handler) -> None:
 
 
 def remember_script(register: Callable[..., Any], client: Redis, source: Any) -> Any:
-    """A refused EVALSHA has only the digest."""
+    """Remembers the source of each script, because a rejected EVALSHA has only the digest."""
     script = register(client, source)
     if isinstance(source, str) and hasattr(client.connection_pool, 'arpeggio_scripts'):
         client.connection_pool.arpeggio_scripts[script.sha] = source
@@ -102,7 +102,7 @@ def run_in_script(client: Redis, commands: Sequence[Command], mode: str, own_key
 
 
 def write_bounded(client: Redis, *commands: Sequence[Any]) -> list[Any]:
-    """For the start of a worker, when nothing of redis-py is replaced yet."""
+    """Writes even to a full Redis. For the start of a worker, before redis-py is patched."""
     return run_in_script(client, [(words, {}) for words in commands], BOUNDED, commands[0][1])
 
 

@@ -1,6 +1,6 @@
-"""Keeps the time limits of the pools prefork and gevent from ending a task that waits for memory in Redis.
+"""Suspends a task's time limits while it waits for memory in a full Redis, in the pools prefork and gevent.
 
-Such a task may have succeeded already. Its limits count anew from the end of its last wait.
+Such a task may have succeeded already. Its limits restart from the end of its last wait.
 """
 
 from __future__ import annotations

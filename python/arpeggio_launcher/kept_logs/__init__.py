@@ -1,1 +1,1 @@
-"""Keeps the end of what attempts log and print, in the format of `core/logs/stored-log.ts`."""
+"""Stores the tail of each task attempt's output in Redis, so that it outlives the pod (`core/logs/kept-log.ts`)."""

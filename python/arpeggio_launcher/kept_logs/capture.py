@@ -1,7 +1,7 @@
-"""Copies what a task writes to stdout and stderr into its slot. It runs where the task does.
+"""Copies what a task writes to stdout and stderr into its log slot, a shared ring buffer (`slots.py`).
 
-It listens at the streams, not at the loggers: so it gets `print` and every library for logs, and only what the app's
-own levels, filters and formats let into the log of the pod.
+It runs in the task's own process. It hooks the streams and not the loggers, so it captures `print` and every logging
+library, and only what the app's own levels, filters and formats let into the pod's log.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from celery.utils.threads import get_ident
 from ..pod import Pod
 from .slots import Slot, Slots, label_of
 
-# A process of the pool prefork goes on while the main process has not yet taken the logs of its last tasks.
+# A prefork child needs several slots: it starts new tasks before the main process has read the previous logs.
 SLOTS_OF_PROCESS = 4
 
 

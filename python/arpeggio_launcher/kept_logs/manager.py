@@ -1,4 +1,8 @@
-"""Takes the logs of attempts out of their slots. All of it but `join` runs in the main process."""
+"""Collects the output of task attempts from their shared ring buffers (`slots.py`), and passes it to `sender.py`.
+
+It saves a log when an attempt ends, periodically while it runs, and after a container restart. Everything except `join`
+runs in the worker's main process.
+"""
 
 from __future__ import annotations
 
@@ -21,12 +25,12 @@ if TYPE_CHECKING:
 
     from ..endings.ending import Ending
 
-# By the state of the attempt's note. Any other is a success.
+# The state of a log, by the state of the attempt. Any other state is a success.
 STATES = {'Raised': 'Failed', 'Rejected': 'Failed', 'Retrying': 'Retried', 'Requeued': 'Requeued', 'Stopped': 'Revoked'}
 AGAIN_SECONDS = 5
 # For attempts whose end is on its way to the main process, and for processes that `pool_grow` adds.
 SPARE_SLOTS = 16
-# A slot is freed when the worker has not known its task so many times in a row.
+# A slot is freed after this many consecutive checks in which the worker did not know its task.
 ORPHAN_CHECKS = 10
 
 
@@ -43,7 +47,10 @@ class LogManager:
         self._orphans: dict[int, int] = {}
 
     def begin(self) -> None:
-        """Before the pool has processes. The first task may be the one that killed the last container."""
+        """Call this before the pool starts.
+
+        It first saves the last container's logs, as a task may kill this one too.
+        """
         if self._pod.keep_logs == 'None':
             return
         earlier = open_slots(self._path)
@@ -55,7 +62,7 @@ class LogManager:
         self.capture.listen(self._slots)
 
     def join(self) -> None:
-        """In a process of the pool that was spawned, not forked."""
+        """Attaches a pool process that was spawned, not forked, to the slots."""
         slots = open_slots(self._path)
         if slots:
             self.capture.listen(slots)
@@ -94,7 +101,7 @@ class LogManager:
         return list(self._slots.held()) if self._slots else []
 
     def _save_running(self, began_before_ns: int) -> None:
-        """For the case that the whole pod goes without warning."""
+        """Saves the logs of running attempts, in case the whole pod disappears without warning."""
         before, self._saved = self._saved, {}
         for slot in self._held():
             saved, written = before.pop(slot.began_ns, None), slot.written()

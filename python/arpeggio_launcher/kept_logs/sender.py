@@ -1,4 +1,7 @@
-"""Stores logs in the Redis of the results. No task waits for it, and no trouble of it reaches one."""
+"""Buffers the logs of task attempts, and writes them to the results Redis for `manager.py`.
+
+No task waits for a write, and no write error reaches a task. The buffer is bounded.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ from .. import shared_with_operator as shared
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 
-# These give way to the logs of failures.
+# Logs in these states are dropped first, to keep the logs of failures.
 SPARE_STATES = ('Unfinished', 'Succeeded')
 
 
@@ -25,7 +28,7 @@ class LogSender:
         self._keys = [results_prefix + key.format(namespace=namespace) for key in shared.LOG_KEYS]
         self._failures: deque[dict[str, Any]] = deque(maxlen=shared.MOST_WAITING_LOGS)
         self._spare: deque[dict[str, Any]] = deque(maxlen=shared.MOST_WAITING_LOGS)
-        # The latest of each attempt.
+        # The latest log of each attempt.
         self._waiting: dict[tuple[str, int], dict[str, Any]] = {}
         self._sending = threading.Lock()
         self._has_warned = False
@@ -74,7 +77,7 @@ class LogSender:
         try:
             info: Any = self._client.info('memory')
         except ResponseError as error:
-            # After a passing error, such as BUSY, the bound for an unknown limit would delete logs that have room.
+            # After a transient error, such as BUSY, the fallback for an unknown limit would delete logs needlessly.
             if not isinstance(error, NoPermissionError) and 'unknown command' not in str(error).lower():
                 raise
             info = {}

@@ -1,6 +1,7 @@
-"""Memory that all processes of the worker share, with one slot for each attempt that writes.
+"""Ring buffers in shared memory for task output, with one slot for each attempt that writes.
 
-It is a file, so it outlasts a killed process of the pool, and a killed container. A slot is a head, a label and a ring.
+Task processes write them (`capture.py`), and the main process reads them (`manager.py`). The memory is a mapped file,
+so it survives a killed pool process or container. A slot has a header, a label and the ring buffer.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from typing import Iterator, NamedTuple
 
 from ..shared_with_operator import MOST_LOG_BYTES
 
-# When its attempt began, in nanoseconds, and how many bytes it has written. The first is 0 in a free slot.
+# The header: when the attempt began, in nanoseconds (0 in a free slot), and how many bytes it has written.
 NUMBER = struct.Struct('Q')
 HEAD = struct.Struct('QQ')
 LABEL = struct.Struct('H1006s')
@@ -30,7 +31,7 @@ class Label(NamedTuple):
 
 
 def label_of(task_id: object, retries: object, task: object) -> bytes:
-    """Without the name of the task, it is the start of the whole label."""
+    """Encodes a label. With an empty task name, the result is a prefix of the full label."""
     text = f'{str(task_id)[:MAX_NAME_CHARACTERS]}\0{retries or 0}\0{str(task)[:MAX_NAME_CHARACTERS]}'
     return text.encode('utf-8', 'replace')[: LABEL.size - 2]
 
@@ -92,7 +93,7 @@ class Slots:
         self._counter = itertools.count()
 
     def claim(self, numbers: range, label: bytes, began_ns: int) -> Slot | None:
-        """Threads need no lock, because each gets another turn. Processes have different `numbers`."""
+        """Threads need no lock, because each gets a different counter value. Processes have different `numbers`."""
         for _ in numbers:
             at = numbers[next(self._counter) % len(numbers)] * SLOT_BYTES
             if not NUMBER.unpack_from(self._memory, at)[0]:
@@ -119,7 +120,7 @@ def open_slots(path: str) -> Slots | None:
 
 
 def make_slots(path: str, count: int) -> Slots:
-    """Without room on the disk, they are memory that only forked processes share."""
+    """Creates the slots. If the disk is full, they are anonymous memory that only forked processes share."""
     remove_slots(path)
     try:
         with open(os.open(path, os.O_RDWR | os.O_CREAT | os.O_EXCL, 0o600), 'r+b') as file:

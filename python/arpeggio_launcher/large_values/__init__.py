@@ -1,1 +1,1 @@
-"""Arguments and results that are too large for Redis, as `core/celery/large-value.ts` describes them."""
+"""Passes arguments and results that are too large for Redis by reference (`core/celery/large-value.ts`)."""

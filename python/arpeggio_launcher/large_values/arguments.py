@@ -1,6 +1,6 @@
-"""Gives a task the values that its arguments refer to.
+"""Wraps each task's `run` to replace references in its arguments with the large values that they point to.
 
-A retry sends the same references again, because Celery's request keeps what the message had.
+A retry sends the same references again, because Celery's request keeps the arguments of the message.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ class LargeArguments:
             task.run = self._run_with_values(task)
 
     def resolve(self, request: Context, args: tuple[Any, ...], kwargs: dict[str, Any]) -> tuple[list[Any], Any]:
-        """The same arguments, with values in the places of the references that have the mark of the message."""
+        """Returns the arguments with values substituted for the references that carry this message's mark."""
         sources = Sources(self._store, self._read_kept, run_of(request))
         reader = ValueReader(request.get(shared.GIVEN_VALUES_HEADER)[0], sources)
         positions = request.get(shared.STREAM_HEADER) or ()

@@ -1,4 +1,4 @@
-"""The addresses of AWS, as `core/connection/aws-hosts.ts` builds them."""
+"""Builds the endpoint URL of an AWS service in a region, as `core/connection/aws-hosts.ts` does."""
 
 from ..shared_with_operator import AWS_DOMAINS, USUAL_AWS_DOMAIN
 

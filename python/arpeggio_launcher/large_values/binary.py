@@ -1,6 +1,7 @@
-"""Bytes and NumPy's arrays as safetensors files, in the format of `core/celery/binary-value.ts`.
+"""Encodes results that contain bytes or NumPy arrays as safetensors files, and decodes them.
 
-NumPy is imported only to give a task an array, and nothing is pickled.
+The format is that of `core/celery/binary-value.ts`. NumPy is imported only to give a task an array, and nothing is
+pickled.
 """
 
 from __future__ import annotations
@@ -68,7 +69,7 @@ def encode_binary(result: object) -> tuple[bytes, bool]:
     text = kombu_json.dumps(result, cls=Encoder)
     if not tensors:
         return text.encode(), False
-    # The mark gives way to a key that does not change the digest from run to run.
+    # Replace the random mark with a deterministic key, so that the digest is the same in every run.
     key, tries = shared.TENSOR_KEY, 0
     while f'"{key}"' in text:
         tries += 1
@@ -139,7 +140,7 @@ def _value_of(tensor: Tensor, fields: dict[str, Any]) -> Any:
             raise NeedsNumPy(f'{what}, which only NumPy has; add numpy to the image') from None
         return _lists_of(tensor)
     dtype = numpy.lib.format.descr_to_dtype(_descr_of(fields['descr'])) if held_as else TYPES[tensor.dtype][0]
-    if numpy.dtype(dtype).hasobject:  # Its bytes would be taken for addresses.
+    if numpy.dtype(dtype).hasobject:  # Its bytes would be read as pointers.
         raise ValueError('a stored array holds objects')
     # The copy can be changed, and does not keep the whole object in memory.
     return numpy.ndarray(fields.get('shape', tensor.shape), dtype, tensor.data).copy()
@@ -156,7 +157,7 @@ def _descr_of(descr: Any) -> Any:
 
 
 def _lists_of(tensor: Tensor) -> Any:
-    """What a typed array is in JSON."""
+    """Converts an array to nested lists, as it would be in JSON."""
     dtype, shape, data = tensor
     if len(shape) > 1:
         width = len(data) // (shape[0] or 1)

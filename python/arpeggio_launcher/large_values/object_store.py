@@ -1,4 +1,6 @@
-"""Large values in a store that speaks S3's protocol. The image needs no client for it."""
+"""A minimal S3 client that stores and fetches large task arguments and results, so that the image
+needs no S3 library.
+"""
 
 from __future__ import annotations
 
@@ -84,7 +86,7 @@ class ObjectStore(ValueStore):
         return self._identity.now() if self._identity and not own.access_key else own
 
     def _signed_headers(self, method: str, path: str, digest: str) -> dict[str, str]:
-        """Version 4 of AWS's signatures."""
+        """Signs a request with AWS Signature Version 4."""
         keys = self._keys()
         moment = time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())
         headers = {'host': self._server.netloc, 'x-amz-content-sha256': digest, 'x-amz-date': moment}
@@ -111,7 +113,7 @@ def _upload(connection: http.client.HTTPConnection, body: bytes) -> None:
 
 @functools.lru_cache(1)
 def _trusting(_certificates: bytes, ca_file: str | None) -> ssl.SSLContext:
-    """Loading the public authorities takes longer than fetching a part of a list, so only a changed file does it."""
+    """Caches the context until the CA file changes: loading the public CAs takes longer than a small download."""
     context = ssl.create_default_context()
     if ca_file:
         context.load_verify_locations(ca_file)

@@ -1,6 +1,7 @@
-"""Puts values in the places of the references in arguments, as `worker-image/tasks/value-reader.ts` does.
+"""Resolves the references in a task's arguments: fetches and decodes the large values that they point to.
 
-In a list, a reference may stand for many items (`core/celery/list-parts.ts`).
+`arguments.py` calls it. In a list, one reference may represent many items (`core/celery/list-parts.ts`).
+`worker-image/tasks/value-reader.ts` does the same.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from .sources import Sources, ValueUnavailable
 Reference = Dict[str, Any]
 # An entry of a list, once its ranges are read, and about how many bytes it brings into memory.
 Part = Tuple[Any, float]
-# Ranges with `from` take turns among a few results.
+# The size of the cache of ranges. Ranges with `from` alternate among a few results.
 REMEMBERED_RANGES = 8
 
 
@@ -45,7 +46,7 @@ class ValueReader:
         return list(given) if isinstance(given, list) else given
 
     def streamed(self, given: object) -> Any:
-        """A list becomes an iterator, which reads only a little ahead. Any other value is whole."""
+        """A list becomes an iterator, which reads only a little ahead. Any other value is loaded completely."""
         if isinstance(given, list):
             return self._items(given, shared.LIST_AHEAD_BYTES)
         value = self.whole(given)
@@ -145,7 +146,7 @@ def _fit(references: Iterable[Reference]) -> bool:
 
 
 def _cut(content: bytes, references: list[Reference]) -> deque[deque[Any]]:
-    """The items that each reference to this object stands for. A task may change an item, so none is there twice."""
+    """The items for each reference to this object. A task may modify an item, so repeated items are copied."""
     try:
         value = decode_stored(content)
     except NeedsNumPy as error:

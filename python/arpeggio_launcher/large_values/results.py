@@ -1,4 +1,7 @@
-"""Puts a large result into the value store, and a reference to it into Redis."""
+"""Writes a large task result to the value store (S3 or a volume), and stores only a reference to it in Redis.
+
+It wraps `store_result` of Celery's backend. The headers of a Workflow step say when a result counts as large.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +29,7 @@ if TYPE_CHECKING:
 PAUSES_SECONDS = (0.25, 1, 4, 15, 40, 60, 60, 60, 60)
 # The last try and the storing of the failure need time before a time limit ends the task.
 SPARE_SECONDS = 2
-# They say whether and where the result of a step is stored.
+# These headers say whether and where the result of a step is stored.
 RESULT_HEADERS = (
     shared.KEY_HEADER,
     shared.VALUES_ABOVE_HEADER,
@@ -37,7 +40,7 @@ RESULT_HEADERS = (
 
 
 class ValueNotStored(EncodeError):
-    """After errors of this family, Celery stores the task as failed."""
+    """Derives from EncodeError, for which Celery stores the task as failed."""
 
     __module__ = 'arpeggio'
 
@@ -46,7 +49,7 @@ class ValueNotStored(EncodeError):
 
 
 class Reference(Dict[str, object]):
-    """Stands for a large result."""
+    """The reference that Redis stores instead of a large result."""
 
     def __init__(self, url: str, size: int, value: object, is_binary: bool) -> None:
         super().__init__({shared.VALUE_URL_KEY: url, 'bytes': size})
@@ -106,7 +109,7 @@ class LargeResults:
         return reference
 
     def _is_large(self, backend: RedisBackend, size: int, request: Context) -> bool:
-        """By itself, or as a part of its list, by the rule of `core/celery/join-header.ts`."""
+        """Whether a result is large by itself, or as part of its list (`core/celery/join-header.ts`)."""
         above, join = request.get(shared.VALUES_ABOVE_HEADER), request.get(shared.JOIN_HEADER)
         if (above and size > above) or (join and size > join['most']):
             return True
@@ -131,14 +134,14 @@ class LargeResults:
         name = f'{run}/{hashlib.sha256(content).hexdigest()}'
 
         def put() -> None:
-            self._register_run(backend, run)  # So the operator finds the value, and deletes it in the end.
+            self._register_run(backend, run)  # Lets the operator find the value, and delete it eventually.
             try:
                 self._store.put(name, content)
             except STORE_ERRORS as error:
                 self._report(backend, str(error))
                 raise
             self._report(backend, None)
-            self._register_run(backend, run)  # The operator may have looked for it too early.
+            self._register_run(backend, run)  # The operator may have cleaned up the run before the write.
 
         with_retries(pauses_seconds, put)
         return name
@@ -147,7 +150,7 @@ class LargeResults:
         backend.client.sadd(self._runs_key, run)
 
     def _report(self, backend: RedisBackend, trouble: str | None) -> None:
-        """Tells the operator what is wrong with a volume, as `io/values/volume/report-volume-errors.ts` does."""
+        """Reports a problem with a volume to the operator, as `io/values/volume/reported-volume.ts` does."""
         if not isinstance(self._store, Volume) or not (trouble or self._has_reported):
             return
         self._has_reported = bool(trouble)

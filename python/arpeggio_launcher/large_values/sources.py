@@ -1,4 +1,8 @@
-"""Reads what the references of one task name: objects of the value store, and results that its run keeps in Redis."""
+"""Fetches the data behind a task's references, with retries: objects in the value store, and results in Redis.
+
+`reader.py` calls it. A task can read only the values of its own run and of cached tasks, and each object is checked
+against its digest.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,7 @@ if TYPE_CHECKING:
 
 PAUSES_SECONDS = (0.25, 1, 4, 10, 15)
 
-# Gives the texts that a run keeps in these fields, and None where there is none.
+# Returns the results that a run stores in these hash fields, with None for a missing one.
 ReadKept = Callable[[str, List[str]], List[Optional[str]]]
 
 

@@ -1,4 +1,7 @@
-"""The place of large values, whether it is an object store or a volume."""
+"""The interface of the store for large task arguments and results, and its retry loop.
+
+`object_store.py` (S3) and `volume.py` (files) implement it.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +23,7 @@ T = TypeVar('T')
 
 
 class StoreRefused(Exception):
-    """The store works, and says no. Waiting will hardly help."""
+    """The store is reachable and has rejected the request, so a retry is unlikely to help."""
 
 
 STORE_ERRORS = (HTTPException, StoreRefused, *REDIS_ERRORS)
@@ -62,5 +65,5 @@ def run_of(request: Context) -> str:
 
 
 def is_run(name: str) -> bool:
-    """Any client can write messages, and the name of a run must be no path."""
+    """Validates the name of a run. Any client can write messages, so the name must not be a path."""
     return re.fullmatch('[A-Za-z0-9-]{1,64}', name) is not None

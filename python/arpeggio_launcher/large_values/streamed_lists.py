@@ -1,6 +1,6 @@
-"""The iterator that a task with `stream` gets, and how the task passes it on.
+"""The iterator that a task with `stream` gets instead of a large list, and how the task can pass it on.
 
-Wherever it is passed, the iterator stands for its whole list, as the list itself would without `stream`. A retry or a
+Wherever it is passed, the iterator represents its whole list, as the list itself would without `stream`. A retry or a
 replacement gets the same references again, and streams them. Anything else gets the items in JSON.
 """
 
@@ -38,7 +38,7 @@ class StreamedList:
 
 
 def streamed(reader: ValueReader, given: object) -> Any:
-    """A list becomes an iterator. Any other value is whole."""
+    """A list becomes an iterator. Any other value is loaded completely."""
     value = reader.streamed(given)
     return StreamedList(value, given, reader) if isinstance(value, Iterator) else value
 

@@ -1,4 +1,7 @@
-"""The short-lived keys of the pod's identity, as `io/values/s3/temporary-credentials.ts` fetches them."""
+"""Fetches and caches temporary AWS credentials for the pod's identity, from STS or the container credentials endpoint.
+
+`object_store.py` signs its requests with them. `io/values/s3/temporary-keys.ts` does the same.
+"""
 
 from __future__ import annotations
 

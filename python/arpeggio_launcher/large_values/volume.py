@@ -1,4 +1,7 @@
-"""Large values as files of a volume, as Arpeggio's own workers store them (`io/values/volume/`)."""
+"""Stores large task arguments and results as files on a shared volume, in the layout of `io/values/volume/`.
+
+Workers also delete the files of the runs that the operator lists for them, because it does not mount the volume.
+"""
 
 from __future__ import annotations
 
@@ -87,7 +90,7 @@ class Volume(ValueStore):
 
 
 def _write_whole(path: str, content: bytes) -> None:
-    """A value gets its name only when it is whole."""
+    """Writes atomically: the file gets its final name only when it is complete."""
     unfinished = f'{path}.{uuid.uuid4()}'
     try:
         with open(unfinished, 'xb') as file:

@@ -1,1 +1,1 @@
-"""What only a worker needs whose broker is RabbitMQ."""
+"""The parts of the launcher that only a worker on RabbitMQ needs. Start reading at `intake.py`."""

@@ -1,4 +1,6 @@
-"""Finds out, without blocking, whether RabbitMQ still has a channel, and so has not returned its messages."""
+"""Checks without blocking that a channel is still open on the RabbitMQ server, which has then not
+requeued its messages.
+"""
 
 from __future__ import annotations
 

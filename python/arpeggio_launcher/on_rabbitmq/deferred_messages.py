@@ -1,4 +1,7 @@
-"""Leaves a message in Redis that RabbitMQ does not take now. The operator sends it later."""
+"""Stores an outgoing task message in Redis when RabbitMQ cannot accept it. The operator publishes it later.
+
+`retrying_publisher.py` uses this as its fallback.
+"""
 
 from __future__ import annotations
 

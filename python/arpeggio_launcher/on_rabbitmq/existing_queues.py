@@ -1,8 +1,9 @@
-"""Uses a queue as it is if the application declares it with other arguments.
+"""Lets a worker use an existing RabbitMQ queue that the application declares with different arguments.
 
-RabbitMQ refuses such a declaration, and Celery's worker would end at each start. Taking from the queue and sending to
-it work with any arguments. The pool's condition SettingsSafe names the difference, because clients still fail.
-Only a stream is refused: it would give each task to every pod, and none that was sent before the pod began to listen.
+RabbitMQ rejects such a declaration, and Celery's worker would exit at each start. Consuming and publishing work with
+any arguments. The pool's condition SettingsSafe reports the difference, because clients still fail.
+
+Only a stream is rejected: it would give each task to every pod, and none that was sent before the pod subscribed.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ from ..pod_status import log
 DIFFERENCE = re.compile(r"inequivalent arg '([^']*)' for queue .*: received (.*) but current is (.*)", re.DOTALL)
 TYPED_VALUE = re.compile(r"the value ('.*') of type '\w+'")
 TYPE = 'x-queue-type'
-# RabbitMQ compares fewer than these before the type.
+# RabbitMQ compares fewer arguments than this before it compares the queue type.
 MAX_ARGUMENTS = 20
 
 Arguments = Mapping[str, Any]
@@ -69,12 +70,12 @@ class ExistingQueues:
             self._differences[queue] = difference
         else:
             del self._differences[queue]
-        # A new dictionary, since another thread may be writing the report.
+        # A new dictionary, since another thread may be serializing the old one for the lease.
         self._lease.concerns = {**self._lease.concerns, 'QueueArgumentsDiffer': sorted(self._differences.values())[:5]}
 
 
 def _declare_aside(declare: Callable[..., Any], channel: Channel, options: Arguments, arguments: Arguments) -> Any:
-    """Returns RabbitMQ's answer, or a `Difference`."""
+    """Declares the queue on a temporary channel. Returns RabbitMQ's reply, or a `Difference`."""
     # A refusal closes the channel, which would lose its consumers, its prefetch count and its messages.
     spare = channel.connection.channel()
     try:
@@ -90,7 +91,7 @@ def _declare_aside(declare: Callable[..., Any], channel: Channel, options: Argum
 
 
 def _is_stream(attempt: Callable[[Arguments], Any], arguments: Arguments, answer: object) -> bool:
-    """RabbitMQ tells the type of a queue only in a refusal, and only if the arguments before it are right."""
+    """RabbitMQ reveals the type of a queue only in a rejection, and only if the arguments before it match."""
     for _ in range(MAX_ARGUMENTS):
         if not isinstance(answer, Difference):
             return arguments.get(TYPE) == 'stream'

@@ -1,7 +1,8 @@
-"""Names a difference from `celery worker` that follows from leaving waiting tasks in their queue.
+"""Logs a warning at startup: on RabbitMQ, a task that expires in its queue stays PENDING instead of REVOKED.
 
-Celery's client gives RabbitMQ the `expires` of a task, and RabbitMQ deletes the message then. Only a worker that has
-the message by then stores REVOKED. Any call may have an `expires`, so no setting tells whether an app is concerned.
+Celery's client passes a task's `expires` to RabbitMQ, which deletes the message at that time. Only a worker that has
+prefetched it stores REVOKED, and a pool leaves waiting tasks in the queue. Any call may have an `expires`, so no
+setting shows whether an app is affected.
 """
 
 from __future__ import annotations

@@ -1,12 +1,12 @@
-"""Takes and settles the messages of RabbitMQ, so that RabbitMQ and the books agree.
+"""Claims, acknowledges and requeues RabbitMQ messages, and keeps the in-flight record in Redis consistent with that.
 
-A message stays unacknowledged until its task has ended, so RabbitMQ itself returns what a gone worker had. The books
-say who runs it. A message that comes a second time waits while they name somebody else: either that worker lives and
-only lost its connection, or the operator will close its books and record the death.
+A message stays unacknowledged until its task has ended, so RabbitMQ itself requeues what a dead worker held. The record
+says which worker runs it. A redelivered message waits while the record names another worker: either that worker is
+alive and only lost its connection, or the operator will close its record and count the death.
 
-If a connection breaks before the message is in the books, the copy may begin first. The overtaken message looks like a
-new call, or one that was passed on, except that its channel is dead. So once a copy has begun, an equal message waits
-until RabbitMQ has answered on its channel.
+If a connection breaks before a message is recorded, its redelivered copy may start first. The original then looks like
+a new call, or one that was passed on, except that its channel is dead. So once a copy has started, an equal message
+waits until RabbitMQ has replied on its channel.
 """
 
 from __future__ import annotations
@@ -27,12 +27,12 @@ from .record_batcher import RecordBatcher
 from .record_entries import tag_of
 
 LOST_ACK_SECONDS = 86_400
-# A connection without an answer is given up by then.
+# An unresponsive connection is closed within this time.
 UNSURE_SECONDS = 120
 
 
 class HeldMessages:
-    """A message that is in the books has the attributes `record_tag` and `entered_at`."""
+    """A message that is in the in-flight record has the attributes `record_tag` and `entered_at`."""
 
     def __init__(self, in_flight: RabbitRecord, done_seconds: float) -> None:
         self._in_flight = in_flight
@@ -48,7 +48,7 @@ class HeldMessages:
         return self._in_flight.has(tag_of(message))
 
     def enter(self, message: Message, queue: str, may_batch: bool) -> Answer:
-        """Never says `UNSURE`: such a message is `HELD` until its channel has answered."""
+        """Never returns `UNSURE`: such a message is `HELD` until RabbitMQ has replied on its channel."""
         if self.has(message) or (hasattr(message, 'probe') and not message.probe.is_answered()):
             return Answer(Verdict.HELD)
         if may_batch and self._batcher.try_enter(message, queue):
@@ -77,7 +77,7 @@ class HeldMessages:
             self._in_flight.finish(tag.rstrip(RELEASED), done_seconds)
 
     def release(self, message: Message) -> None:
-        """From now on only the books have the message of a task that still runs."""
+        """Acknowledges the message of a task that still runs. From now on only the in-flight record has it."""
         tag = message.record_tag
         self._in_flight.release(tag)
         message.record_tag = tag + RELEASED
@@ -92,7 +92,10 @@ class HeldMessages:
         self._settle(message, lambda: reject(message, requeue), returns=requeue)
 
     def doubt_acknowledgements(self) -> None:
-        """A RabbitMQ that was killed has not stored what it heard last. It will send these messages again."""
+        """A killed RabbitMQ loses its last acknowledgements and redelivers.
+
+        Remembers those tasks as ended for longer.
+        """
         since = time.monotonic() - UNSURE_SECONDS
         ended = [(tag, call) for at, tag, call in list(self._acknowledged) if at > since]
         self._acknowledged.clear()

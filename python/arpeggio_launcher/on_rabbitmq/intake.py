@@ -1,7 +1,8 @@
-"""Lets RabbitMQ send only what this worker has a free slot for.
+"""Controls consumption from RabbitMQ so that a worker holds only as many messages as it has free slots.
 
-The prefetch count cannot say that: it counts for each queue, and it does not know of tasks that go on after a lost
-connection. So a worker without a free slot stops listening if that lasts, and gives back what it has too much.
+The prefetch count cannot do that: it applies to each queue, and ignores tasks that continue after a lost connection. So
+a worker that stays full cancels its subscriptions, and requeues its surplus messages. Each message is claimed
+(`held_messages.py`) before Celery's pool gets it.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ from .record_batcher import PERMIT_SECONDS
 from .record_entries import tag_of
 from .subscriptions import Subscriptions
 
-# New servers drop a message of a quorum queue after twenty returns.
+# RabbitMQ 4 drops a message of a quorum queue after twenty requeues.
 MAX_RETURNS = 10
 SURPLUS_SECONDS = 1
 MAINTENANCE_SECONDS = 0.5
@@ -95,7 +96,7 @@ class RabbitIntake(Intake):
             if request in state.reserved_requests:
                 continue  # It runs.
             if self._is_discarded(request):
-                self.abandon(request)  # Otherwise its copy would wait for this worker for ever.
+                self.abandon(request)  # Otherwise its redelivered copy would wait for this worker forever.
             else:
                 self._remembered.add(request)
                 state.task_reserved(request)
@@ -127,7 +128,7 @@ class RabbitIntake(Intake):
         return request in self._dispatched
 
     def work_waits(self, consumer: Consumer) -> bool:
-        """Asks RabbitMQ only after a lost connection: until the next task it is not sure that the worker listens."""
+        """Queries RabbitMQ only after a lost connection, when the subscription is uncertain until the next task."""
         if not consumer.restart_count or self.rate_limits.waiting():
             return False
         try:
@@ -150,11 +151,11 @@ class RabbitIntake(Intake):
             self._in_flight.end_batching()
 
     def _take(self, request: Request, since: float | None = None) -> None:
-        """Runs a task, or keeps it for a moment."""
+        """Runs a task, or holds it briefly if no slot is free."""
         if request.message.channel.connection is None:
             state.task_ready(request)  # It will come again.
         elif self._is_full() and _may_requeue(request):
-            # A message that may not go back waits in the pool instead, where the books have it.
+            # A message that must not be requeued waits in the pool instead, so the in-flight record has it.
             self._surplus.append(Waiting(request, since or time.monotonic()))
         elif self._enter(request):
             self._begin(request)
@@ -164,7 +165,7 @@ class RabbitIntake(Intake):
         self._dispatch(request)
 
     def _enter(self, request: Request) -> bool:
-        """Enters the message into the books if its task may begin. Otherwise keeps, drops or returns it."""
+        """Adds the message to the in-flight record if its task may begin. Otherwise holds, drops or requeues it."""
         queue = self.queue_of(request)
         try:
             verdict, again_ms, _ = self.held.enter(request.message, queue, self._may_batch(request))
@@ -220,7 +221,7 @@ class RabbitIntake(Intake):
         return self._pod.pool_type == 'prefork' and (job is None or job._job not in job._cache)
 
     def _maintain(self, subscriptions: Subscriptions) -> None:
-        """Repeats itself as long as this connection lives."""
+        """Periodic maintenance. It reschedules itself as long as this connection is open."""
         tasks = subscriptions.consumer
         if self._consumer.task_consumer is not tasks or tasks.channel.connection is None:
             return
@@ -252,7 +253,9 @@ class RabbitIntake(Intake):
             self._take(request, since)
 
     def _pass_by_waiting(self, subscriptions: Subscriptions) -> None:
-        """Tasks that wait for their rate use up the prefetch count of their subscription, but not that of the next."""
+        """Resubscribes, because rate-limited tasks use up the prefetch count of their subscription
+        but not the next one.
+        """
         if self.rate_limits.has_capacity():
             for queue in filter(None, {subscriptions.queue_of(each.message) for each in self.rate_limits.waiting()}):
                 subscriptions.leave(queue)
@@ -270,7 +273,7 @@ class RabbitIntake(Intake):
             subscriptions.listen()
 
     def _requeue_surplus(self) -> None:
-        """Another worker may have a free slot."""
+        """Requeues messages that have waited too long for a slot, because another worker may have a free one."""
         for waiting in list(self._surplus):
             if time.monotonic() - waiting.since >= self._requeue_seconds:
                 self._surplus.remove(waiting)

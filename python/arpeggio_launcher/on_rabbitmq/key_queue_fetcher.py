@@ -1,4 +1,9 @@
-"""Takes the messages of queues with `perKey` or `unique` from their lines in Redis, while RabbitMQ is connected."""
+"""Fetches the messages of keyed queues (`perKey` or `unique`) from their per-key queues in Redis,
+for a RabbitMQ worker.
+
+`keyed_intake.py` creates one fetcher for each RabbitMQ connection. It fetches when a slot is free, and otherwise blocks
+on the queues' wake-up lists, to which publishers push.
+"""
 
 from __future__ import annotations
 
@@ -25,9 +30,9 @@ from .parking import keyed_queues_of
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
 MAX_BATCH_SIZE = 64
 IDLE_POLL_SECONDS = 1
-# While no bell is watched, or the worker has no room.
+# The poll interval while no wake-up list is watched, or while the worker has no free slot.
 POLL_SECONDS = 0.1
-# A bell wakes all idle workers. One that was woken in vain so often in a row polls once before it watches again.
+# A wake-up reaches all idle workers. After this many in a row without a message, a worker polls once instead.
 MAX_EMPTY_WAKES = 3
 
 
@@ -37,7 +42,7 @@ class Capacity(NamedTuple):
 
 
 class KeyQueueFetcher:
-    """Serves one connection. `room` says how many messages the worker may take now."""
+    """Serves one connection. `capacity` returns how many messages the worker may take now."""
 
     def __init__(
         self,
@@ -54,7 +59,7 @@ class KeyQueueFetcher:
         self._capacity = capacity
         self._wake_list_prefix = in_flight.prefix + BELL_KEY
         pool = in_flight.client.connection_pool
-        # Without a client, which might repeat a request whose answer was lost, and overwrite its tags.
+        # A raw connection: a client might retry a request whose reply was lost, and overwrite its tags.
         self._connection = pool.connection_class(**pool.connection_kwargs)
         self._due_at = 0.0
         # Doubles while more messages wait, so that idle workers share a few messages.
@@ -66,19 +71,19 @@ class KeyQueueFetcher:
         self._waker.wake()
 
     def fetch_soon(self) -> None:
-        """For any thread."""
+        """Any thread may call this."""
         self._due_at = 0
         self._waker.wake()
 
     def on_free_slot(self) -> None:
-        """For any thread."""
+        """Any thread may call this."""
         if time.monotonic() >= self._due_at:
             self._waker.wake()
 
     def close(self) -> None:
         self._waker.close()
         self._watch.close()
-        if not self._messages.held.request:  # Otherwise a greenlet waits for the answer, and ends the connection.
+        if not self._messages.held.request:  # Otherwise a greenlet awaits the reply, and then disconnects.
             self._connection.disconnect()
 
     def _on_wake_up(self) -> None:
@@ -137,7 +142,7 @@ class KeyQueueFetcher:
         return self._connection.read_response()
 
     def _plan(self, queues: list[str], messages: list[Taken], facts: dict[str, Any]) -> None:
-        """A task that has ended during the request has made the next one due already."""
+        """Schedules the next fetch. A task that ended during the request has already made it due."""
         self._batch_size = min(2 * self._batch_size, MAX_BATCH_SIZE) if 'hasMore' in facts else 1
         polls = 'rests' in facts or 'leavesSome' in facts or (not messages and self._wakes > MAX_EMPTY_WAKES)
         if messages or polls:

@@ -1,7 +1,8 @@
-"""Adds the queues with `perKey` or `unique` to the intake of a worker on RabbitMQ.
+"""Extends the RabbitMQ intake with keyed queues: those with `perKey` concurrency limits or `unique` deduplication.
 
-Their messages go to Redis first (`parking.py`), and come from there (`key_queue_fetcher.py`). A worker asks Redis as
-soon as a slot is free, so these queues would get every slot. They alternate with those that RabbitMQ delivers instead.
+Their messages are first moved into per-key queues in Redis (`parking.py`), and are fetched from there
+(`key_queue_fetcher.py`). A worker fetches as soon as a slot is free, so keyed queues would get every slot. To prevent
+that, they alternate with the queues that RabbitMQ delivers.
 """
 
 from __future__ import annotations
@@ -29,7 +30,7 @@ from .key_queue_fetcher import Capacity, KeyQueueFetcher
 from .keyed_messages import KeyedMessage, KeyedMessages
 from .parking import Parking, keyed_queues_of
 
-# For so long a free slot waits for RabbitMQ after the worker has begun to listen again.
+# How long a free slot is reserved for a delivery from RabbitMQ after the worker has resubscribed.
 DELIVERY_SECONDS = 0.1
 
 
@@ -48,14 +49,14 @@ class KeyedIntake(RabbitIntake):
         done_seconds = math.ceil(pod.options.get('doneSeconds') or 10)
         self._keyed = KeyedMessages(in_flight, self._in_flight, screening, done_seconds, self.on_permit_released)
         self._parking = Parking(self._in_flight, orders, pod, in_flight.incarnation)
-        # A connection gets one when one of its queues has lines.
+        # Created for a connection as soon as one of its queues is keyed.
         self._fetcher: KeyQueueFetcher | None = None
         self._is_rabbitmq_next = False
         self._awaits_rabbitmq_until = 0.0
 
     def start_listening(self, start: Callable[..., None], step: Tasks, consumer: Consumer) -> None:
         self._stop_taking()
-        with contextlib.suppress(*REDIS_ERRORS):  # The first report comes only after Celery has begun to listen.
+        with contextlib.suppress(*REDIS_ERRORS):  # The first lease renewal comes only after Celery has subscribed.
             self._orders.take_rules(self._in_flight.read_rules())
         super().start_listening(start, step, consumer)
         self._parking.begin(self._subscriptions)
@@ -116,7 +117,7 @@ class KeyedIntake(RabbitIntake):
         if not _is_keyed(request):
             super()._take(request, since)
         elif request.message.acknowledged:
-            state.task_ready(request)  # It has gone back, and will come again.
+            state.task_ready(request)  # It has been requeued, and will be delivered again.
         else:
             request.message.request = request
             self._begin(request)
@@ -147,7 +148,7 @@ class KeyedIntake(RabbitIntake):
             fetcher.close()
 
     def _move_to_parking(self) -> None:
-        """For the requests that the worker got before it knew that their queue has rules by key."""
+        """Parks the requests that the worker received before it knew that their queue is keyed."""
         for waiting in (self._surplus, self._blocked) if self._orders.queue_rules else ():
             for each in [each for each in waiting if self._orders.has_key_rules(self.queue_of(each.request))]:
                 waiting.remove(each)

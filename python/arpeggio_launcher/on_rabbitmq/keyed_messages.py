@@ -1,7 +1,8 @@
-"""The messages that a worker has taken from the lines of a queue with `perKey` or `unique`.
+"""Delivers to Celery, and settles, the messages that a RabbitMQ worker has fetched from per-key queues in Redis.
 
-RabbitMQ no longer has them. So they are settled in the books alone, at once and with or without a connection to
-RabbitMQ, and return through the front of their list in Redis to their lines.
+These belong to queues with `perKey` or `unique`, and RabbitMQ no longer has them. So they are acknowledged in the
+in-flight record alone, immediately, with or without a connection to RabbitMQ. A requeued message returns to its per-key
+queue through the front of its Redis list.
 """
 
 from __future__ import annotations
@@ -25,12 +26,12 @@ from ..unreadable.screening import Screening
 from .rabbit_record import RabbitRecord
 from .record_entries import call_of
 
-# The endings of a queue's lists. A message may come back to any: the lines know it by its id, and keep its urgency.
+# The suffixes of a queue's lists. A message may return to any: its per-key queue knows its id and keeps its priority.
 STEPS = ('', *(f'{PRIORITY_SEPARATOR}{rank}' for rank in range(1, 10)))
 
 
 class KeyedMessage(Message):
-    """Its `delivery_tag` is its tag in the books."""
+    """A kombu message whose `delivery_tag` is its tag in the in-flight record."""
 
     def __init__(self, envelope: dict[str, Any], taken: Taken, tasks: Consumer, owner: KeyedMessages) -> None:
         properties, body = envelope['properties'], envelope.get('body')
@@ -92,7 +93,7 @@ class KeyedMessages:
         return self.held.build_request(queues, STEPS, limit, at_work, True, [])
 
     def deliver(self, taken: Taken, tasks: Consumer) -> None:
-        """What kombu does with a message of RabbitMQ."""
+        """Passes a message to Celery's consumer, as kombu does with a message from RabbitMQ."""
         envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._in_flight.forget(taken.tag))
         if envelope is None:
             return
@@ -109,7 +110,7 @@ class KeyedMessages:
             raise
 
     def settle(self, message: KeyedMessage, returns: bool) -> None:
-        """Never raises: what Redis does not hear now, it hears with a later report."""
+        """Acknowledges or requeues. Never raises: a failed write is repeated with a later lease renewal."""
         if self._unsettled.pop(message.delivery_tag, None) is None:
             return
         message._state, message.request = 'REQUEUED' if returns else 'ACK', None
@@ -120,7 +121,7 @@ class KeyedMessages:
         self._on_settled()
 
     def abandon(self, is_meant: Callable[[KeyedMessage], bool]) -> None:
-        """Returns messages whose tasks have not begun, as they were. Never raises."""
+        """Requeues messages whose tasks have not begun, unchanged. Never raises."""
         for tag, message in list(self._unsettled.items()):
             if is_meant(message) and self._unsettled.pop(tag, None) is not None:
                 message._state = 'REQUEUED'
@@ -133,14 +134,14 @@ class KeyedMessages:
         return self._is_used and (bool(self.held.request) or self.held.is_unsure())
 
     def compare(self) -> None:
-        """Returns what the books have and this worker has not. `RabbitRecord` enters again what they have lost."""
+        """Requeues recorded messages that this worker does not hold. `RabbitRecord` restores lost entries."""
         if self._is_used:
             self.held.compare_record(lambda queue, _: queue)
 
     def _remove(self, tag: str) -> None:
         in_flight = self._in_flight
         in_flight.to_remove.add(tag)
-        # A task that is acknowledged before its end keeps its place, which only `InFlightRecord` sees to.
+        # A task that is acknowledged before its end keeps its permit, which only `InFlightRecord` handles.
         is_early = tag in in_flight.early.running
         if is_early:
             self._calls.finish_keyed(tag, self._done_seconds, removes_entry=False)
@@ -152,7 +153,8 @@ class KeyedMessages:
     def _requeue(self, taken: Taken) -> None:
         self._calls.finish_keyed(taken.tag, 0, removes_entry=False)
         envelope = json.loads(taken.text)
-        # As kombu marks it on Redis, so that it goes to the back of its line and does not count as cut off.
+        # Mark it as kombu does on Redis, so that it goes to the back of its per-key queue and does
+        # not count as interrupted.
         headers = envelope['headers'] = envelope.get('headers') or {}
         envelope['properties']['delivery_info']['redelivered'] = headers['redelivered'] = True
         headers[YIELDED_HEADER] = taken.tag

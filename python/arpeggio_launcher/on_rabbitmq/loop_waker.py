@@ -1,6 +1,7 @@
-"""Calls a function in the loop of Celery's consumer, at a time or as soon as any thread asks for it.
+"""Runs a callback in the event loop of Celery's consumer, after a delay or when any thread asks for it.
 
-Before kombu 5.7, a thread cannot wake that loop. With greenlets there is none, so a greenlet runs one for this alone.
+`key_queue_fetcher.py` polls with it. Before kombu 5.7, a thread cannot wake that loop, so this uses a socket pair.
+Pools with greenlets have no event loop, so a greenlet runs one just for this.
 """
 
 from __future__ import annotations
@@ -32,11 +33,11 @@ class LoopWaker:
 
     def wake(self) -> None:
         """The loop serves its other files in between, however often this is called."""
-        with contextlib.suppress(OSError):  # It rings already, or is closed.
+        with contextlib.suppress(OSError):  # A wake-up is already pending, or the socket is closed.
             self._writer.send(b'.')
 
     def wake_after(self, seconds: float) -> None:
-        """Only for the loop's own thread. An earlier time that is set already stands for this one."""
+        """Call this only from the loop's own thread. It does nothing if an earlier wake-up is already scheduled."""
         at = time.monotonic() + seconds
         if seconds <= 0:
             self.wake()

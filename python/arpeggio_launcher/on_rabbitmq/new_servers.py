@@ -1,6 +1,6 @@
-"""RabbitMQ 4 refuses queues for remote control that any connection may use, as old releases of Celery make them.
+"""Makes Celery's remote-control queues exclusive, as new releases of Celery do.
 
-Their workers would never take a task. This is what new releases do instead.
+RabbitMQ 4 rejects the non-exclusive queues that old releases declare, and their workers would never take a task.
 """
 
 from __future__ import annotations

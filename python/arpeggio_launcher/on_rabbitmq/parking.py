@@ -1,6 +1,7 @@
-"""Moves the messages of a queue with `perKey` or `unique` from RabbitMQ into its lines, while the operator does not.
+"""Parks messages: moves those of a queue with `perKey` or `unique` from RabbitMQ into per-key queues in Redis.
 
-That takes no slot, and Celery does not see these messages. `io/brokers/rabbitmq/in-flight/park.lua` has the rules.
+A worker does this only while the operator does not, and only one worker at a time, to keep the order. Parking takes no
+slot, and Celery does not see these messages. `io/brokers/rabbitmq/held-messages/park.lua` has the rules.
 """
 
 from __future__ import annotations
@@ -30,7 +31,7 @@ from .record_entries import call_of
 from .subscriptions import Subscriptions
 
 POLL_SECONDS = 0.4
-# One worker at a time parks a queue, so that the order stays. After so long without a word, another one may.
+# One worker at a time parks a queue, to keep the order. Another may take over after this long without a request.
 ALONE_MS = 5000
 PREFETCH_COUNT = 32
 # The key of a message that was sent with a `countdown` to a quorum queue begins with the delay, in bits.
@@ -53,14 +54,14 @@ class Parking:
         self._is_at_work = False
         self._asked_at = 0.0
         self._troubles: dict[str, str] = {}
-        # By queue, whether the last answer said that a worker should listen.
+        # By queue, whether the last reply said that this worker should subscribe.
         self._listens: dict[str, bool] = {}
-        # The last parked calls with their times, and what Redis has yet to hear of such calls.
+        # The last parked calls with their times, and the updates about such calls that Redis has not received yet.
         self._parked: deque[tuple[float, str]] = deque(maxlen=10_000)
         self._updates: dict[str, list[str]] = {}
 
     def begin(self, subscriptions: Subscriptions) -> None:
-        """For a new connection. RabbitMQ has returned what the last one had."""
+        """Resets the state for a new connection. RabbitMQ has requeued the messages of the last one."""
         self._subscriptions, self._waiting, self._listens, self._asked_at = subscriptions, [], {}, 0
 
     def divert(self, handle: Callable[[Message], Any], before: Callable[[], None]) -> Callable[[Message], Any]:
@@ -77,7 +78,7 @@ class Parking:
         return handle_or_park
 
     def add(self, message: Message) -> None:
-        # As it came: the launcher may have given it the real name of its task.
+        # Restore the original headers: the launcher may have put in the real name of the task.
         message.headers = message.properties.get('application_headers') or message.headers
         if 'task' not in message.headers:
             with contextlib.suppress(Exception):
@@ -101,12 +102,12 @@ class Parking:
                 if origin_of(message) not in stuck and not self._park(message):
                     stuck.add(origin_of(message))
         except REDIS_ERRORS:
-            pass  # `tend` tries again.
+            pass  # `maintain` tries again.
         finally:
             self._is_at_work = False
 
     def maintain(self, queues: list[str]) -> None:
-        """Listens to those of the queues with rules by key that nobody else parks. Raises `REDIS_ERRORS`."""
+        """Subscribes to the keyed queues that nobody else is parking. Raises `REDIS_ERRORS`."""
         if not (queues or self._listens or self._waiting) or time.monotonic() - self._asked_at < POLL_SECONDS:
             return
         self._asked_at = time.monotonic()
@@ -120,7 +121,9 @@ class Parking:
                 self._subscriptions.listen_to_park(queue, self._prefetch_count)
 
     def doubt_acknowledgements(self) -> None:
-        """The connection has ended, and RabbitMQ may send again what it was told to forget last."""
+        """Reports the recently parked calls after a lost connection: RabbitMQ may lose their acks and
+        redeliver them.
+        """
         since = time.monotonic() - UNSURE_SECONDS
         calls = [call for at, call in self._parked if at > since]
         self._parked.clear()
@@ -170,7 +173,7 @@ class Parking:
                 self._updates.setdefault('acknowledged', []).append(call)
 
     def _call_park(self, queue: str, messages: list[dict[str, Any]], texts: list[str]) -> dict[str, Any]:
-        """What has arrived is parked also beyond the bound: to give it back would let others overtake it."""
+        """A received message is parked even beyond the limit, because requeueing it would let others overtake it."""
         updates, self._updates = self._updates, {}
         limit = self._subscriptions.max_priority_of(queue)
         request = {'queue': queue, **self._parker, **({'maxPriority': limit} if limit else {}), **updates}
@@ -194,7 +197,7 @@ class Parking:
         return answer
 
     def _mark_unanswered(self, call: str) -> None:
-        """Redis may have parked it all the same, so the next request must look for it."""
+        """Marks the message as redelivered: Redis may have parked it anyway, so the next request must check."""
         for message in self._waiting:
             if call_of(message) == call:
                 message.delivery_info['redelivered'] = True
@@ -208,13 +211,13 @@ class Parking:
 
 
 def keyed_queues_of(consumer: Consumer, orders: Orders) -> list[str]:
-    """Somebody may have told the worker to leave a queue alone."""
+    """The keyed queues that the worker consumes now. Remote control may have cancelled some."""
     tasks = consumer.task_consumer
     return [name for name in list(tasks._queues) if orders.has_key_rules(name)] if tasks and orders.queue_rules else []
 
 
 def _text_of(message: Message, queue: str) -> str:
-    """The same as the operator parks (`textFromAmqp`), or the two could give one message different keys."""
+    """Encodes a message exactly as the operator does (`textFromAmqp`), so that both derive the same key from it."""
     payload, info = json.loads(text_on_rabbit(message, queue)), message.delivery_info
     properties = payload['properties']
     properties['delivery_info'] = {'exchange': info['exchange'], 'routing_key': DELAY.sub('', info['routing_key'])}

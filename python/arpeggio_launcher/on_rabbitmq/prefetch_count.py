@@ -1,8 +1,9 @@
-"""A prefetch count for each queue, on every server: quorum queues and new servers refuse one for all queues together.
+"""Replaces Celery's QoS with a prefetch count for each queue, because quorum queues and new servers
+reject a global one.
 
-Such a count is fixed when the worker begins to listen. Celery raises it for each message that it keeps without running
-it until its eta, and these messages would stop their queue. So the worker listens anew: what it has by then no longer
-counts.
+Such a count is fixed when the worker subscribes. Celery raises it for each message that it holds until its eta, and
+those messages would otherwise block their queue. So the worker resubscribes, after which the messages that it already
+holds no longer count.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from .subscriptions import Subscriptions
 
 
 class PrefetchCount(QoS):
-    """Stands in for Celery's own. Its loop calls `update` whenever `prev` differs from `value`."""
+    """Replaces Celery's own QoS. Celery's loop calls `update` whenever `prev` differs from `value`."""
 
     prev: int | None
 
@@ -33,7 +34,7 @@ class PrefetchCount(QoS):
     def increment_eventually(self, n: int = 1) -> Any:
         before = self.value
         if super().increment_eventually(n) > before:
-            # The value may be the same again when the loop looks, because another message has become due.
+            # Force an update: the value may be back to the old one by then, if another message has become due.
             self._has_kept_more, self.prev = True, None
         return self.value
 

@@ -1,4 +1,7 @@
-"""Remembers which queues let no task begin now, so that the worker does not listen to them."""
+"""Tracks which queues cannot start a task now, for example because of a pause or a concurrency limit.
+
+`subscriptions.py` does not subscribe to such a queue, which the scripts call "shut".
+"""
 
 from __future__ import annotations
 
@@ -24,7 +27,7 @@ class QueueLimits:
         self._shut_until[queue] = time.monotonic() + again_ms / 1000
 
     def may_begin(self, queue: str) -> bool:
-        """A queue may be shut before the next report brings its rules, or the order to rest."""
+        """A queue may be shut before the next lease renewal brings its rules, or the cordon of this pod."""
         if not self.has_rules(queue) and queue not in self._shut_until:
             return True
         if time.monotonic() < self._shut_until.get(queue, 0):

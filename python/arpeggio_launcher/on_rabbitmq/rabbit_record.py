@@ -1,6 +1,8 @@
-"""Records in Redis which messages of RabbitMQ this worker has, with the scripts that TypeScript workers call too.
+"""The in-flight record of a RabbitMQ worker: tracks in Redis which messages it holds, so that
+redeliveries do not run twice.
 
-They are in `io/brokers/rabbitmq/in-flight/`, and explain their requests and answers.
+`held_messages.py`, `keyed_messages.py` and `parking.py` call it. It runs the same Lua scripts as TypeScript workers.
+They are in `io/brokers/rabbitmq/held-messages/`, and document their requests and replies.
 """
 
 from __future__ import annotations
@@ -23,7 +25,7 @@ from ..redis_errors import REDIS_ERRORS
 from ..suspects.losses import count_in
 from .record_entries import call_of, entry_of, tag_of
 
-# Ends the tag of a message that RabbitMQ no longer has.
+# The suffix of the tag of a message that RabbitMQ no longer has.
 RELEASED = '!'
 ENDS_WITHOUT_CHORD = re.compile(rb'"chord":\s*null\s*}\s*]\s*$')
 
@@ -57,9 +59,9 @@ class Held:
     queue: str
     entry: str
     is_released: bool = False
-    # It comes from the lines of its queue (`keyed_messages.py`).
+    # It comes from a per-key queue (`keyed_messages.py`).
     is_keyed: bool = False
-    # The operator has taken this worker for gone, and emptied its books.
+    # The operator has declared this worker dead, and emptied its record.
     is_returned: bool = False
     # It began under a permit, so its end may wait for the next batch too.
     is_batched: bool = False
@@ -68,7 +70,7 @@ class Held:
 class Batching(NamedTuple):
     # The queues whose tasks may be recorded in batches.
     queues: Collection[str]
-    # How long an answer of `record-batch.lua` is trusted. A new rule or revoke takes at most this long to reach the worker.
+    # How long a reply of `record.lua` is trusted. A new rule or revoke takes at most this long to reach the worker.
     permit_seconds: float
 
 
@@ -76,7 +78,7 @@ class Permit(NamedTuple):
     """Lets first deliveries of these queues begin before they are recorded (`record_batcher.py`)."""
 
     queues: Collection[str] = ()
-    # Revoked and cancelled ids, and the members that stand for revoked stamps.
+    # Revoked and cancelled ids, and the set members that represent revoked stamps.
     withdrawn: Collection[str] = ()
     expires_at: float = 0
     last_copy: str = ''
@@ -159,14 +161,14 @@ class RabbitRecord:
             self._write_begun()
 
     def end_batching(self) -> None:
-        """Tells the operator that the record is complete, so that it may remove this pod once that is empty."""
+        """Marks the record as complete, so that the operator may remove this pod once the record is empty."""
         with self._lock:
             self.flush()
             self.permit = self.permit._replace(queues=())
             self._in_flight.client.delete(self._batching_key)
 
     def record_keyed(self, tag: str, call: str, queue: str, entry: str) -> None:
-        """For a message that the script for Redis has entered into the books. Never raises."""
+        """Tracks a message that the Redis fetch script has already added to the record. Never raises."""
         asked = {'tag': tag, 'call': call, 'queue': queue, 'isLined': True}
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
             self._held[tag] = Held(call, queue, entry, is_keyed=True)
@@ -174,7 +176,7 @@ class RabbitRecord:
             self._run(self._take, [{**asked, 'id': call.rpartition('#')[0].rpartition('.')[0]}], [])
 
     def finish_keyed(self, tag: str, over_seconds: int, removes_entry: bool) -> bool:
-        """Returns whether Redis has heard it. Otherwise it does so before any other request."""
+        """Returns whether the end was written. If not, it is written before any other request."""
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
             leaving = _leaving(tag, self._held.pop(tag).call, over_seconds)
             self._finished.append(Finished({**leaving, 'leavesBook': removes_entry}))
@@ -197,7 +199,7 @@ class RabbitRecord:
         return Answer(Verdict(answer['verdict']), answer.get('againMs', 0))
 
     def release(self, tag: str) -> None:
-        """Notes that from now on only the books have the message of a task that still runs."""
+        """Records that RabbitMQ no longer has the message of a task that still runs."""
         with self._lock:
             self.flush()
             held = self._held[tag]
@@ -227,7 +229,7 @@ class RabbitRecord:
                 self.flush()
 
     def prolong(self, ended: Iterable[tuple[str, str]], over_seconds: int) -> None:
-        """For the tags and calls of tasks that are over. Never raises."""
+        """Extends how long copies of these ended tasks, given as (tag, call), must not run. Never raises."""
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
             messages = [{'tag': tag, 'call': call, 'overSeconds': over_seconds} for tag, call in ended]
             self._finished += [Finished(each) for each in messages if not self.has(str(each['tag']))]
@@ -237,14 +239,14 @@ class RabbitRecord:
         return self._held[tag].call
 
     def flush(self) -> None:
-        """Writes what Redis has yet to hear. Ends come first, because a task that runs may have the same tag."""
+        """Writes the pending changes. Ends come first, because a running task may have the same tag."""
         with self._lock:
             self._write_finished()
             if self._taken_by_queue:
                 self._write_begun()
 
     def compare(self) -> None:
-        """Makes the books say what this worker has. A Redis may have lost its last writes, or all its data."""
+        """Reconciles the record with what this worker holds. Redis may have lost its last writes, or all its data."""
         with self._lock:
             self.flush()
             recorded = {tag.decode() for tag in self._in_flight.client.hkeys(self._in_flight.messages_key)}
@@ -319,7 +321,7 @@ class RabbitRecord:
         try:
             answers: list[dict[str, Any]] = json.loads(self._run(self._take, [asked], [entry], nowMs=now_ms))
         except REDIS_ERRORS:
-            # Perhaps only the answer was lost. Then every copy would wait for this worker.
+            # Perhaps only the reply was lost. Remove the entry, or every copy would wait for this worker.
             self._finished.append(Finished(_leaving(asked['tag'], asked['call'], 0)))
             raise
         return answers[0]
@@ -332,7 +334,7 @@ class RabbitRecord:
 
 
 def may_be_copy(message: Message) -> bool:
-    """The operator marks a message that it sends again in its headers, since RabbitMQ takes it for a new one."""
+    """Whether this may be a redelivery. The operator marks what it republishes, since RabbitMQ sees a new message."""
     deliveries = count_in(message.headers, shared.DELIVERIES_HEADER)
     is_sent_again = deliveries == 0 or (deliveries is not None and message.headers.get('redelivered') is True)
     return bool(message.delivery_info.get('redelivered')) or is_sent_again
@@ -360,7 +362,7 @@ def _leaving(tag: str, call: str, over_seconds: int) -> dict[str, Any]:
 
 
 def _sendable(entry: str) -> str:
-    """RabbitMQ may have the message as well, so it says that it may be a copy."""
+    """The message for the operator to send. It is marked as a possible copy, since RabbitMQ may have it too."""
     message = json.loads(entry)[0]
     message['headers'][shared.SENT_ANEW_HEADER] = True
     return json.dumps(message)

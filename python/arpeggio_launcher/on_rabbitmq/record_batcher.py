@@ -1,11 +1,11 @@
-"""Lets plain tasks begin without a call to Redis, and writes their in-flight record in batches from a thread.
+"""Lets plain RabbitMQ tasks begin without a call to Redis, and writes their in-flight record in batches from a thread.
 
-A worker may skip `take.lua` only while it has a permit from `record-batch.lua`, which says which first deliveries the
-script would let run. Each batch renews the permit. A worker asks for one only when messages arrive in quick succession:
-a batch of one saves nothing, and so an idle worker neither polls Redis nor has an unrecorded task.
+A worker may skip `take.lua` only while it has a permit from `record.lua`, which says which first deliveries the script
+would let run. Each batch renews the permit. A worker requests one only when messages arrive in quick succession: a
+batch of one saves nothing, and so an idle worker neither polls Redis nor has an unrecorded task.
 
 `take.lua` also stops a first delivery whose connection has broken and whose copy has begun elsewhere. So whenever a
-copy may have begun, the permit counts only after RabbitMQ has answered on the channel of the message.
+copy may have begun, the permit is valid only after RabbitMQ has replied on the channel of the message.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ FLUSH_SECONDS = 0.05
 PERMIT_SECONDS = 2 * FLUSH_SECONDS
 # How long a worker that was refused the permit waits before it asks again.
 PERMIT_RETRY_SECONDS = 1
-# Steps of Workflows, sendings of beat, suspects and the like have such headers. They need the record before they begin.
+# Workflow steps, beat's messages, suspects and the like have such headers. They must be recorded before they begin.
 OWN_HEADER_PREFIX = 'arpeggio_'
 
 
@@ -87,7 +87,7 @@ class RecordBatcher:
             try:
                 self._in_flight.flush()
             except REDIS_ERRORS:
-                pass  # The permit expires. The next message or report writes the batch.
+                pass  # The permit expires. The next message or lease renewal writes the batch.
             except Exception as error:
                 log(f'the record of running tasks could not be written: {error!r}')
 

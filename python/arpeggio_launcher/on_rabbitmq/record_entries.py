@@ -1,4 +1,8 @@
-"""A message of RabbitMQ as the books have it: its tag, its call and its entry."""
+"""Derives from a RabbitMQ message what the in-flight record in Redis stores about it.
+
+The tag is the task id and retry count. The call adds a digest, which identifies copies of the same message. The entry
+is the whole message, in the format of kombu's Redis transport.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +33,7 @@ def call_of(message: Message) -> str:
 
 
 def sendable_headers(message: Message) -> dict[str, Any]:
-    """The headers that fit `message.body`, which kombu has decompressed if it could. RabbitMQ counts returns anew."""
+    """The headers that match `message.body`, which kombu may have decompressed, without RabbitMQ's delivery counts."""
     stale = ('x-delivery-count', 'x-acquired-count', *([] if message.errors else ['compression']))
     return {name: value for name, value in message.headers.items() if name not in stale}
 

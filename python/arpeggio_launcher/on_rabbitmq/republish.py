@@ -1,7 +1,7 @@
-"""Returns a message to a quorum queue as a new one if it has come back before.
+"""Requeues an unstarted message by publishing a copy, if a quorum queue has already redelivered it.
 
-Such a queue deletes a message that comes back more often than its delivery limit allows. A policy may set any limit,
-and a worker cannot ask for it. The same as in `io/brokers/rabbitmq/queue-reader.ts`.
+Such a queue deletes a message that exceeds its delivery limit. A policy may set any limit, and a worker cannot query
+it. `io/brokers/rabbitmq/queue-tap.ts` does the same.
 """
 
 from __future__ import annotations
@@ -21,8 +21,8 @@ PROPERTIES = ('correlation_id', 'reply_to', 'priority', 'message_id', 'type')
 
 
 def requeue_or_republish(reject: Callable[..., None], message: Message, requeue: bool = False) -> None:
-    # A task that rejects its own message must meet the delivery limit, or it would repeat for ever. Without its
-    # connection, RabbitMQ has returned the message already.
+    # A task that rejects its own message must hit the delivery limit, or it would repeat forever. If the connection is
+    # closed, RabbitMQ has requeued the message already.
     if not (hasattr(message, 'is_unbegun') and message.headers.get('x-delivery-count') and message.channel.connection):
         return reject(message, requeue)
     try:
@@ -35,7 +35,7 @@ def requeue_or_republish(reject: Callable[..., None], message: Message, requeue:
 
 
 def mark_if_republished(make: Callable[..., None], message: Message, raw: Any, *args: Any, **kwargs: Any) -> None:
-    """Such a message may be the copy of one that another worker runs, like one that RabbitMQ has returned."""
+    """Marks a republished message as redelivered, since it may be a copy of one that another worker runs."""
     make(message, raw, *args, **kwargs)
     if message.headers.get('compression') and not message.errors:
         message.compressed_body = raw.body  # For `parking.py`.
@@ -44,7 +44,7 @@ def mark_if_republished(make: Callable[..., None], message: Message, raw: Any, *
 
 
 def _send_copy(message: Message) -> None:
-    # While the worker's own connection waited for the confirmation, it would deliver further messages.
+    # Use a separate connection: the worker's own would deliver further messages while it waits for the confirm.
     connection = message.channel.connection.client.clone()
     try:
         connection.ensure_connection(max_retries=0)

@@ -1,4 +1,8 @@
-"""The queues to which the worker listens on one connection."""
+"""Starts and cancels the worker's RabbitMQ consumers, one for each queue, on one connection.
+
+The intake cancels them while the worker is full or cordoned, and for a queue that has reached a limit. A keyed queue is
+consumed only to park its messages (`parking.py`).
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,7 @@ from kombu.message import Message
 
 from .queue_limits import QueueLimits
 
-# What was on its way when the worker stopped listening has arrived by then.
+# How long deliveries may still arrive after the worker has cancelled its subscriptions.
 IN_FLIGHT_SECONDS = 1
 
 
@@ -21,7 +25,7 @@ class Subscriptions:
         self._limits = limits
         self._stopped_at: float | None = None
         self._to_park: Queue = None
-        # That of the next subscription.
+        # The prefetch count of the next subscription.
         self.prefetch_count = 0
 
     @property
@@ -43,14 +47,14 @@ class Subscriptions:
             self.consumer.channel.basic_cancel(tag, nowait=True)
 
     def stop(self) -> None:
-        """Parking takes no slot, so it goes on."""
+        """Cancels all subscriptions except those for parking, which takes no slot."""
         for queue in list(self.consumer._active_tags):
             if not self._limits.is_keyed_queue(queue):
                 self.leave(queue)
         self._stopped_at = time.monotonic()
 
     def listen(self) -> bool:
-        """Listens to all queues whose limits let a task begin now. Returns whether it has begun with any."""
+        """Subscribes to all queues whose limits let a task begin now. Returns whether it added a subscription."""
         consumer, before = self.consumer, len(self.consumer._active_tags)
         for queue in list(consumer._queues.values()):
             is_wanted = queue.name not in consumer._active_tags and not self._limits.is_keyed_queue(queue.name)
@@ -60,7 +64,7 @@ class Subscriptions:
         return len(consumer._active_tags) > before
 
     def listen_to_park(self, name: str, prefetch_count: int) -> None:
-        """Waits for no answer: with greenlets, another one reads from the connection."""
+        """Subscribes without waiting for a reply: with greenlets, another one reads from the connection."""
         consumer = self.consumer
         if name in consumer._active_tags or name not in consumer._queues:
             return
@@ -73,7 +77,10 @@ class Subscriptions:
             self._to_park = None
 
     def consume(self, consume: Callable[..., Any], consumer: Consumer, queue: Queue, *args: Any, **kwargs: Any) -> Any:
-        """Celery listens to all its queues. Beside the operator, that would change the order of parked messages."""
+        """Keeps Celery from subscribing to keyed queues.
+
+        Consuming beside the operator would reorder parked messages.
+        """
         if consumer is self.consumer and queue is not self._to_park and self._limits.is_keyed_queue(queue.name):
             return None
         return consume(consumer, queue, *args, **kwargs)

@@ -1,1 +1,1 @@
-"""What only a worker needs whose broker is Redis."""
+"""The parts of the launcher that only a worker with Redis as its broker needs. Start reading at `intake.py`."""

@@ -1,6 +1,7 @@
-"""Takes the messages of tasks in place of kombu's BRPOP, after which a message is only in the worker's memory.
+"""Fetches task messages from Redis with a Lua script that also records them as in flight, instead of kombu's BRPOP.
 
-The request goes over kombu's own connection, so kombu's loop waits for the answer and notices a broken connection.
+After BRPOP, a message would exist only in the worker's memory. `intake.py` creates one fetcher for each connection.
+Requests use kombu's own connection, so kombu's loop waits for the reply and detects a broken connection.
 """
 
 from __future__ import annotations
@@ -24,9 +25,9 @@ from .waiting_acks import WaitingAcks
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
 MAX_BATCH_SIZE = 64
 IDLE_POLL_SECONDS = 1
-# For lists that no connection watches.
+# The poll interval for lists that no connection watches.
 POLL_SECONDS = 0.1
-# A message wakes all idle workers. One that was woken in vain so often in a row polls once before it watches again.
+# A message wakes all idle workers. After this many wake-ups in a row without a message, a worker polls once instead.
 MAX_EMPTY_WAKES = 3
 
 
@@ -38,7 +39,7 @@ class Fetcher:
         self.hub = consumer.hub
         self.watch = ListWatch(in_flight.client, self.hub, self.channel.connection.cycle, self._wake)
         self.acks = WaitingAcks(in_flight, self.hub)
-        # The request whose answer has not been read.
+        # The request whose reply has not been read.
         self.request: Request | None = None
         # By the monotonic clock, when the next request is due.
         self.due_at = 0.0
@@ -100,7 +101,9 @@ class Fetcher:
             self.request = None
 
     def on_task_ended(self) -> None:
-        """A queue or a key that `maxInFlight` has shut may have a place now, or this worker room for a suspect."""
+        """A queue or key at its `maxInFlight` may have a free permit now, or this worker may be
+        able to run a suspect.
+        """
         self._has_ended_since_request = True
         if self.waits_for_capacity:
             self.due_at = 0
@@ -144,14 +147,14 @@ class Fetcher:
         # A list with a message that this worker may not take would wake it at once, again and again.
         polls = 'rests' in facts or 'leavesSome' in facts or (is_empty_wake and self._empty_wakes > MAX_EMPTY_WAKES)
         is_watched = not polls and self.watch.watch(self._lists_of(set(request.queues) - set(waits)))
-        # What waits by its key is in no list, so nothing wakes the worker when it may begin.
+        # Messages in per-key queues are in no list, so nothing wakes the worker when one may begin.
         for_key_queues = facts.get('againMs', math.inf) / 1000
         self.due_at = time.monotonic() + min(
             IDLE_POLL_SECONDS if is_watched else POLL_SECONDS, for_key_queues, *waits.values()
         )
 
     def _lists_of(self, queues: set[str]) -> list[str]:
-        """Those that had a message lately come first, then those without a priority."""
+        """The lists to watch. Those that recently had a message come first, then those without a priority."""
         lists = [self._prefix + queue + step for step in self._steps for queue in sorted(queues)]
         if len(lists) > MAX_CONNECTIONS:
             lists.sort(key=lambda name: -self._last_used.get(name, -1))

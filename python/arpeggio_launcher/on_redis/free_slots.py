@@ -1,7 +1,7 @@
-"""Wakes the worker when a slot is free, or when its next request for messages is due.
+"""Wakes kombu's loop when a slot becomes free, or when the next fetch from Redis is due.
 
-Nothing else does in some pools: if they prefetch no messages, they pause for a second or more after each task. With
-this, a worker need not hold messages that another one could run.
+Without this, some pools pause for a second or more after each task unless they prefetch. With it, a worker need not
+hold messages that another one could run.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from ..pod import Pod
 from .fetcher import Fetcher
 from .intake import RedisIntake
 
-# kombu asks for messages at the start of the loop's next turn.
+# kombu fetches messages at the start of the loop's next pass.
 NEXT_PASS_SECONDS = 0.001
 
 
@@ -25,7 +25,7 @@ class FreeSlots:
         self._intake = intake
         self._pod = pod
         self._full_since: float | None = None
-        # The timer that counts: for which connection it was set, and when it ends.
+        # The active timer: the fetcher for which it was set, and when it fires.
         self._timer: tuple[Fetcher | None, float] = (None, math.inf)
 
     def read_and_set_timer(self, on_readable: Callable[..., Any], poller: MultiChannelPoller, fileno: int) -> Any:
@@ -46,7 +46,7 @@ class FreeSlots:
         return drain_events(transport, connection, timeout=min(seconds, timeout) if seconds and timeout else timeout)
 
     def _seconds_until_poll(self, fetcher: Fetcher) -> float | None:
-        """None if an answer of Redis will wake the worker. While all slots are taken, a tenth of that time."""
+        """None if a reply from Redis will wake the worker. While all slots are busy, a tenth of the time since then."""
         if fetcher.request or not fetcher.channel.active_queues:
             self._full_since = None
             return None

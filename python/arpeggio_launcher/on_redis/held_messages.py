@@ -1,6 +1,8 @@
-"""Moves messages between the lists of Redis and this worker's books, with the scripts that TypeScript workers call too.
+"""Moves messages atomically between the Redis lists of queues and this worker's in-flight record.
 
-`io/brokers/redis/in-flight/claim.lua` explains the inputs and the answer.
+The fetchers build their requests and parse the replies here. After a lost reply or a failover, `compare_record`
+requeues what the worker never received. TypeScript workers call the same scripts, and
+`io/brokers/redis/held-messages/take.lua` documents the inputs and the reply.
 """
 
 from __future__ import annotations
@@ -16,7 +18,7 @@ from ..dead_letters import message_in
 from ..in_flight_record import InFlightRecord
 from ..stored_revokes import remember_revoked
 
-# No further message is added to an answer of this length. Redis serves nobody else while it copies them.
+# No further message is added to a reply of this size. Redis serves nobody else while it copies them.
 MAX_BYTES = 1 << 20
 TAG = re.compile(r'[^:]*:[^:]*:(?P<queue>.+):(?P<number>\d+)', re.DOTALL)
 
@@ -33,16 +35,16 @@ class Request(NamedTuple):
 class Taken(NamedTuple):
     tag: str
     queue: str
-    # The ending of the list that it came from.
+    # The priority suffix of the list that it came from.
     step: str
     text: bytes
 
 
 class HeldMessages:
-    """The thread of Celery's consumer asks and reads. Any thread may give up and compare."""
+    """Only the thread of Celery's consumer builds requests and reads replies. Any thread may abandon and compare."""
 
     def __init__(self, in_flight: InFlightRecord, uses_wake_lists: bool = False) -> None:
-        # The request whose answer has not been read.
+        # The request whose reply has not been read.
         self.request: Request | None = None
         self._in_flight = in_flight
         self._head = shared.TAG_START + in_flight.incarnation + ':'
@@ -67,7 +69,7 @@ class HeldMessages:
         is_round_robin: bool,
         ended: list[str],
     ) -> list[Any]:
-        """Returns what follows the script in the command. `ended`: tags of `InFlightRecord.to_remove` to remove too."""
+        """Returns the arguments of the script. `ended`: tags of `InFlightRecord.to_remove` that it also removes."""
         self.abandon_request()
         self.request = Request(queues, steps, self._known_below, most, at_work, ended)
         in_flight = self._in_flight
@@ -75,7 +77,7 @@ class HeldMessages:
         return [2, in_flight.messages_key, in_flight.index_key, self._worker[is_round_robin], request]
 
     def read(self, request: Request, answer: list[Any]) -> tuple[list[Taken], dict[str, Any]]:
-        """Returns the messages, which this worker holds from now on, and the facts of the answer."""
+        """Returns the messages, which this worker holds from now on, and the metadata of the reply."""
         messages = []
         for number, (list_index, text) in enumerate(zip(answer[1::2], answer[2::2]), request.first):
             step, queue = divmod(list_index, len(request.queues))
@@ -94,14 +96,14 @@ class HeldMessages:
         return messages, facts
 
     def abandon_request(self) -> None:
-        """Redis may have moved messages into the books for it, or may still do so."""
+        """Abandons the open request. Redis may have moved messages into the record for it, or may still do so."""
         if self.request:
             self._known_below = self._void_below = self.request.first + self.request.most
             self.abandon([])
             self.request = None
 
     def abandon(self, tags: Iterable[str]) -> None:
-        """If the books still have these messages, the next comparison returns them to their queues."""
+        """Stops holding these messages. If the record still has them, the next comparison requeues them."""
         self._in_flight.held.difference_update(tags)
         self._doubts += 1
 
@@ -109,11 +111,10 @@ class HeldMessages:
         return self._compared != (self._doubts, self._in_flight.connections)
 
     def compare_record(self, list_of: Callable[[str, bytes], str]) -> None:
-        """Returns what the books have and the worker has not to the front of its list, which `list_of` names.
+        """Requeues recorded messages that the worker does not hold, to the front of the list that `list_of` names.
 
-        An answer may have been lost, or a message could not go back. And after a fail-over the new master may not know
-        that a task has ended. It may lack the result as well, so that task runs again,
-        unless it was acknowledged early.
+        A reply may have been lost, or a requeue may have failed. And after a failover, the new master may not know that
+        a task has ended. It may lack the result as well, so that task runs again, unless it was acknowledged early.
         """
         if not self.is_unsure():
             return
@@ -129,14 +130,14 @@ class HeldMessages:
             self._compared = state
 
     def requeue(self, tag: str, queue: str, list_name: str, text: bytes) -> None:
-        """Moves a message from the books to the front of a list."""
+        """Moves a message from the in-flight record to the front of a list."""
         in_flight = self._in_flight
         move = [tag, in_flight.prefix + list_name, in_flight.prefix + shared.BELL_KEY + queue, text]
         self._requeue_script(keys=[in_flight.messages_key, in_flight.index_key], args=move)
         in_flight.held.discard(tag)
 
     def _unknown(self) -> list[tuple[str, str]]:
-        """The tags with their queues, in the order in which they were taken."""
+        """The recorded tags that the worker does not hold, with their queues, in the order in which they were taken."""
         in_flight, known_below = self._in_flight, self._known_below
         request = {'podHead': self._head, 'void': self._void_key, 'voidBelow': self._void_below}
         tags = [tag.decode() for tag in self._list_tags(keys=[in_flight.messages_key], args=[json.dumps(request)])]
@@ -163,7 +164,7 @@ class HeldMessages:
 
 
 def _text_in(entry: bytes) -> bytes:
-    """The bytes that were in the list. The books have them as a JSON string if they are no object."""
+    """The bytes that were in the list. The record stores them as a JSON string if they are not a JSON object."""
     whole = entry.decode(errors='surrogateescape')
     text = json.loads(message_in(whole)) if whole.startswith('["') else whole[1 : whole.rindex(', "", "')]
     return str(text).encode(errors='surrogateescape')

@@ -1,7 +1,9 @@
-"""Asks Redis for as many messages as the worker may begin, and hands them to Celery.
+"""Controls consumption from a Redis broker: fetches as many messages as the worker may start, and
+delivers them to Celery.
 
-A message is in the books before the worker hears of it (`held_messages.py`). Other channels than that for tasks, such
-as those of remote control and of the application's own consumers, stay as kombu made them.
+These methods wrap kombu's Redis transport. A message is in the in-flight record before the worker receives it
+(`held_messages.py`), so a crash cannot lose it. Only the channel for tasks is affected, and not those of remote control
+or of the application's own consumers.
 """
 
 from __future__ import annotations
@@ -61,7 +63,7 @@ class RedisIntake(Intake):
             self.compare_record()
 
     def fetch_if_due(self, brpop_start: Callable[..., None], channel: Channel, *args: Any, **kwargs: Any) -> None:
-        """kombu calls this in each turn of its loop in which it waits for no answer and has room for a message."""
+        """kombu calls this in each pass of its loop in which no reply is pending and the prefetch count allows more."""
         fetcher: Fetcher | None = getattr(channel, 'arpeggio_fetcher', None)
         if fetcher is None:
             brpop_start(channel, *args, **kwargs)
@@ -84,7 +86,7 @@ class RedisIntake(Intake):
         return (fetcher is not None and fetcher.watch.read(fileno)) or handle(poller, fileno, event)
 
     def count_as_delivered(self, append: Callable[..., None], qos: QoS, message: virtual.Message, tag: str) -> None:
-        """kombu books only the messages that the script has not taken, such as those of a broadcast queue."""
+        """Lets kombu record only the messages that the script has not taken, such as those of a broadcast queue."""
         if self._delivering is None or self._delivering[0] is not message._raw:
             return append(qos, message, tag)
         message.delivery_tag, self._delivering = self._delivering[1], None
@@ -111,7 +113,7 @@ class RedisIntake(Intake):
         return fetcher if fetcher and fetcher.channel in poller._channels else None
 
     def abandon(self, request: Request) -> None:
-        """kombu moves the message from the books to its queue."""
+        """Nothing to do: kombu moves the message from the in-flight record to its queue."""
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
         tag = request.message.delivery_tag
@@ -168,7 +170,7 @@ class RedisIntake(Intake):
         return str(self._channel._q_for_pri(queue, priority))
 
     def _lists_without_rules(self, consumer: Consumer) -> Iterator[str]:
-        """Somebody may have told the worker to leave a queue alone. What waits in a queue with rules may have to."""
+        """The lists of the consumed queues, except queues with rules, whose messages may have good reason to wait."""
         tasks = consumer.task_consumer
         for queue in tasks.queues if tasks else []:
             if queue.name not in self._orders.queue_rules:

@@ -1,7 +1,7 @@
-"""Wakes an idle worker when a list gets a message, without taking that message.
+"""Wakes an idle worker when a Redis list gets a message, without taking that message. The fetchers use it.
 
-Redis can wait for several lists at once only with a command that removes the message. `BLMOVE list list RIGHT RIGHT`
-leaves the list as it was, and needs one connection for each list.
+Redis can block on several lists only with a command that removes the message. `BLMOVE list list RIGHT RIGHT` leaves the
+list unchanged, but needs one connection for each list.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from ..redis_errors import REDIS_ERRORS
 
 MAX_CONNECTIONS = 16
 BLOCK_SECONDS = 10
-# For so long after an error no list is watched anew: the server may be full, or have no room for more clients.
+# How long no new list is watched after an error: the server may be out of memory, or at its client limit.
 PAUSE_SECONDS = 2
 
 
@@ -84,7 +84,7 @@ class ListWatch:
 
     def _connect(self, name: str) -> Watcher:
         connection = self._pool.connection_class(**self._pool.connection_kwargs)
-        # What TLS sends after its handshake would look like an answer.
+        # What TLS sends after its handshake would look like a reply, so consume it first.
         connection.send_command('PING')
         connection.read_response()
         watcher = self._watchers[name] = Watcher(connection, connection._sock.fileno())

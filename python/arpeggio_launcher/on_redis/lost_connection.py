@@ -1,7 +1,7 @@
-"""A task that runs while the connection to Redis breaks, or while the worker shuts down, runs once.
+"""Keeps a running task from running twice when the connection to Redis breaks or the worker shuts down.
 
-Celery would put its message back into the queue although the task goes on. Here the message stays in the books, and
-leaves them when the task has ended.
+Celery would requeue its message although the task continues. With these wrappers of kombu, the message stays in the
+in-flight record until the task has ended.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ class LostConnection:
         self._orders = orders
         self._is_restoring = False
         self._requeued_tag: str | None = None
-        # Messages that could not go back and that kombu itself has booked, such as those of the app's own consumers.
+        # Messages that kombu itself has recorded and failed to requeue, such as those of the app's own consumers.
         self._left_behind: set[str] = set()
 
     def remove_now_or_later(self, ack: Callable[..., None], qos: QoS, tag: str) -> None:
@@ -47,7 +47,7 @@ class LostConnection:
         tags, self._is_restoring = list(qos._delivered), True
         try:
             return restore(qos, *args, **kwargs)
-        except Exception:  # The broker itself is away.
+        except Exception:  # The broker is unreachable.
             self._left_behind.update(tag for tag in tags if not tag.startswith(TAG_START))
             qos._delivered.clear()
             return None
@@ -58,9 +58,10 @@ class LostConnection:
     def keep_key_queue_position(
         self, restore: Callable[..., Any], channel: Channel, payload: dict[str, Any], *args: Any, **kwargs: Any
     ) -> Any:
-        """Without a count of deaths, the lines take a redelivered message for one that its task has requeued.
+        """Marks a requeued message so that its per-key queue can tell who requeued it.
 
-        With one, they need its tag for that.
+        Without a count of deaths, the queue assumes that the task requeued its own message. With a count, it needs the
+        message's tag to see that.
         """
         headers, (_exchange, queue) = payload.get('headers'), args[:2]
         if isinstance(headers, dict) and self._orders.has_key_rules(queue):

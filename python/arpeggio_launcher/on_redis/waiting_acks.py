@@ -1,6 +1,6 @@
-"""Lets the acknowledgement of an ended task travel with the next request for messages, if that follows at once.
+"""Delays the acknowledgement of an ended task briefly, so that it shares a Redis round trip with the next fetch.
 
-Its tag is in `InFlightRecord.to_remove` until Redis has confirmed it. So if all else fails, the next report removes
+Its tag stays in `InFlightRecord.to_remove` until Redis confirms. So if all else fails, the next lease renewal removes
 the entry.
 """
 
@@ -12,7 +12,7 @@ from kombu.asynchronous import Hub
 
 from ..in_flight_record import InFlightRecord
 
-# For so much longer, the death of the worker lets an ended task run again.
+# The maximum delay. If the worker dies within it, the ended task runs again.
 MAX_WAIT_SECONDS = 0.005
 
 
@@ -42,7 +42,7 @@ class WaitingAcks:
             self._in_flight.forget(tag)
 
     def _on_timer(self) -> None:
-        """One timer serves many acknowledgements, because each timer costs a turn of the loop."""
+        """One timer serves many acknowledgements, because each timer costs a pass of the loop."""
         seconds = self._until - time.monotonic()
         self._has_timer = bool(self._tags) and seconds > 0
         if self._has_timer:

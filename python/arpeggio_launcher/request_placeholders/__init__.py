@@ -1,1 +1,4 @@
-"""Stands in for the chain, callbacks and chord that the message of a step lacks (`core/celery/continuation-placeholders.ts`)."""
+"""Emulates `self.request.chain`, `.callbacks` and `.chord` in Workflow steps (`core/celery/stand-ins.ts`).
+
+The message of a step lacks these fields, because the operator sends the next steps.
+"""

@@ -1,7 +1,7 @@
-"""`add_to_chord` in a step.
+"""Implements `Task.add_to_chord` for a Workflow step, whose chord is run by the operator and not by Celery.
 
-The task becomes the first member of a chord of Celery's own, and Celery adds to that one. Its body takes over the id of
-the step, as a replacement does, and stores the task's value with those of the others beside it.
+The task becomes the first member of a new native chord, to which Celery adds the others. The body of that chord takes
+over the id of the step, as a replacement does, and stores the task's value together with those of the added members.
 """
 
 from __future__ import annotations
@@ -63,7 +63,7 @@ def leave_result_to_body(task: Task, value: object) -> Ignore:
 
 
 def _body_for(task: Task) -> Signature:
-    """It goes to the queue of the task, because the app's default queue may have no workers."""
+    """Builds the chord's body. It goes to the task's queue, because the app's default queue may have no workers."""
     request = task.request
     way = request.delivery_info or {}
     destination = {'exchange': way['exchange'], 'routing_key': way['routing_key']} if way.get('exchange') else {}

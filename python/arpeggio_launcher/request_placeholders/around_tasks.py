@@ -1,4 +1,8 @@
-"""Shows the placeholders while the code of the application runs, and reports what it did with them."""
+"""Wraps each task so that a Workflow step sees placeholders in `self.request.chain`, `.callbacks` and `.chord`.
+
+The placeholders exist only while the application's code runs, so Celery never sends them. If the task clears them or
+adds chord members, that is reported to the operator in its stored result.
+"""
 
 from __future__ import annotations
 
@@ -67,7 +71,7 @@ def _with_placeholders(task: Task, call: Callable[[], Any]) -> Any:
     try:
         return call()
     finally:
-        # A step of a worker-driven run gets its placeholders when it is handed to the engine.
+        # A step of a worker-driven run gets its placeholders when the engine takes over.
         if placeholders.is_shown(request):
             placeholders.hide(request)
 
@@ -107,7 +111,7 @@ def _last_of_replacement(request: Context) -> dict[str, Any] | None:
 
 
 def _end_replacement(task: Task, last: dict[str, Any], value: object) -> None:
-    """A task within a replacement has cleared its chain. In Celery that also holds the steps after it."""
+    """A task within a replacement has cleared its chain. In Celery that also stops the steps after the replacement."""
     request = Context(last['headers'], id=last['task_id'], **{CLEARED_FIELD: 'chain'})
     task.backend.store_result(last['task_id'], value, states.SUCCESS, request=request)
 

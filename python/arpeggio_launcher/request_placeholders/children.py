@@ -1,4 +1,8 @@
-"""Celery notes what a worker starts after a task among its `children`. For a step, the operator says what follows."""
+"""Fills `AsyncResult.children` of a Workflow step with the tasks that follow it.
+
+Celery lists there what the worker sends after a task. For a step the operator sends those tasks, and names them in a
+header.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ from .placeholders import cleared_of
 
 
 class Child:
-    """Has what a result store asks of a child. A `GroupResult` would subscribe to all its members."""
+    """The minimum that a result backend needs of a child. A `GroupResult` would subscribe to all its members."""
 
     def __init__(self, stored: list[Any]) -> None:
         (client_id, self._parent), self._members = stored

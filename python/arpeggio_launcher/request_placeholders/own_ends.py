@@ -1,4 +1,8 @@
-"""A task may store an end with `update_state`. Celery goes on by what the task returns, the operator by the store."""
+"""Defers a final state that a Workflow step stores itself with `update_state`, until the task has ended.
+
+Celery continues a canvas based on what the task returns, but the operator does so based on the stored state. So that
+state is stored only if the task then raises Ignore or Reject, for which Celery stores none.
+"""
 
 from __future__ import annotations
 

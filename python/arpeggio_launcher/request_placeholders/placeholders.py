@@ -1,4 +1,9 @@
-"""What a task finds in `self.request.chain`, `.callbacks` and `.chord`. Celery itself must never see it."""
+"""Puts placeholder signatures into `self.request.chain`, `.callbacks` and `.chord` of a Workflow
+step, and removes them.
+
+The operator sends the real successors, so Celery itself must never see the placeholders. A task may read or clear them;
+any other change raises ChainChanged.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +41,7 @@ class ChainChanged(Exception):
 
 
 def cleared_of(request: Context) -> list[str]:
-    """An earlier try of the task, or the task that it replaces, has said it in a header of the same name."""
+    """The fields that were cleared. An earlier try, or the replaced task, passes them on in a header."""
     return str(request.get(CLEARED_FIELD) or '').split()
 
 
@@ -57,7 +62,7 @@ def show(request: Context) -> None:
 
 
 def hide(request: Context) -> None:
-    """Notes what the task has cleared. Raises ChainChanged for any other change, which the operator cannot follow."""
+    """Removes the placeholders and records which were cleared. Raises ChainChanged for any other change."""
     shown = vars(request).pop('arpeggio_shown', {})
     left = {name: list(request.get(name) or ()) for name in shown}
     for name in shown:
@@ -77,7 +82,7 @@ def is_shown(request: Context) -> bool:
 
 @contextlib.contextmanager
 def hidden(request: Context) -> Iterator[None]:
-    """For a call of Celery from within the task."""
+    """Hides the placeholders while the task calls into Celery."""
     was_shown = is_shown(request)
     if was_shown:
         hide(request)
@@ -89,5 +94,5 @@ def hidden(request: Context) -> Iterator[None]:
 
 
 def headers_of(request: Context) -> dict[str, Any]:
-    """For the message that takes the place of this one."""
+    """The headers to pass on to a retry or a replacement of this task."""
     return {name: request.get(name) for name in (FOLLOWS_HEADER, CLEARED_FIELD) if request.get(name)}

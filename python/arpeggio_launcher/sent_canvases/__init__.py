@@ -1,1 +1,3 @@
-"""Continues the canvases of worker-driven runs, whose steps travel in Celery's own fields (`core/sent-canvases/`)."""
+"""Continues worker-driven runs: small canvases whose workers send each next step, as in Celery
+(`core/sent-canvases/`).
+"""

@@ -1,4 +1,8 @@
-"""Asks Redis whether this worker may send what follows a step (`core/sent-canvases/step-claim.ts`)."""
+"""Claims the end of a step of a worker-driven run in Redis. Only a worker whose claim succeeds sends the next steps.
+
+`step_endings.py` calls it. The claim fails for a duplicate execution, and after the operator has taken the run over
+(`core/sent-canvases/step-claim.ts`).
+"""
 
 from __future__ import annotations
 
@@ -60,7 +64,7 @@ class Claims:
         result_key = self._result_key_prefix + step.encoded_id
         member = '1' if is_chord_member else ''
         args = [self._prefix, step.header['uid'], step.plan_index, outcome, result_key, member]
-        # The main process must not wait where it stores nothing. The audit finds such an end by its note.
+        # The main process must not block where it stores nothing. The audit finds such an end by its attempt event.
         claim = functools.partial(call_when_back, self._claim) if current_task or outcome != STOPPED else self._claim
         try:
             verdict: bytes = claim(args=args)[0]

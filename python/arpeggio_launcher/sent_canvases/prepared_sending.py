@@ -1,7 +1,9 @@
-"""Sends the prepared signatures of worker-driven runs (`arpeggio_celery/prepared.py`).
+"""Sends the next steps of a worker-driven run, whose routing the client has already resolved
+(`arpeggio_celery/prepared.py`).
 
-Such a signature goes to its queue as it is. One from an app with hooks also has the call as the app made it. That call
-takes Celery's own way, so the hooks run when the step is due. Its message then gets the step's queue and headers.
+These methods wrap `Signature.apply_async`. A prepared signature goes to its queue unchanged. If the app has hooks, the
+signature also carries the original call, which is sent through Celery so that the hooks run when the step is due. Its
+message then gets the step's recorded queue and headers.
 """
 
 from __future__ import annotations
@@ -26,7 +28,7 @@ if TYPE_CHECKING:
 
     from ..retrying_publisher import RetryingPublisher
 
-# The options that say where a task stands in its canvas. Celery adds some of them as it sends a group or a chord.
+# The options that give a task's position in its canvas. Celery adds some of them as it sends a group or a chord.
 POSITION_OPTIONS = (
     'task_id', 'link', 'link_error', 'chain', 'chord', 'group_id', 'group_index', 'root_id', 'parent_id', 'reply_to',
 )  # fmt: skip
@@ -68,7 +70,7 @@ class PreparedSending:
         return result
 
     def _push(self, app: Celery, body: object, options: dict[str, Any]) -> bool:
-        """The short way on Redis. After an error, kombu sends the message and waits for the broker."""
+        """Pushes directly to a Redis broker. After an error, kombu sends the message and waits for the broker."""
         if self._broker is None:
             return False
         self._lists = self._lists or RedisLists(app.conf.broker_transport_options)
@@ -112,7 +114,7 @@ class PreparedSending:
 
 
 def _inherit(options: dict[str, Any], parent: Any) -> None:
-    """What follows a task belongs to its family and to its trace, unless the signature names others."""
+    """A successor inherits the task's root id, parent id and trace, unless its signature sets others."""
     options['root_id'] = options.get('root_id') or parent.root_id or parent.id
     options['parent_id'] = options.get('parent_id') or parent.id
     headers = options.get('headers') or {}

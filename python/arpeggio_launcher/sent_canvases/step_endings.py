@@ -1,8 +1,9 @@
-"""Claims each end of a step of a worker-driven run, before Celery sends what follows or stores the result.
+"""Claims the end of each step of a worker-driven run (`claims.py`), before Celery sends the next
+steps or stores the result.
 
 If the claim is granted, Celery continues the canvas as it does natively. Otherwise the successors are removed from the
-request, and the engine continues it. A step whose task does something that the record of the run cannot express is
-handed to the engine at that moment.
+request, and the operator's engine continues it. If a task does something that the run's record cannot express, the
+engine takes over at that moment. These methods wrap Celery (`celery_replacements.py`).
 """
 
 from __future__ import annotations
@@ -33,7 +34,7 @@ if TYPE_CHECKING:
     from ..endings.ending import Ending
 
 STEP_HEADERS = (KEY_HEADER, CANVAS_HEADER, STEP_ID_HEADER)
-# Only the engine knows what follows these. For example, it repeats an attempt whose process was lost.
+# Only the engine knows what follows these errors. For example, it repeats an attempt whose process was lost.
 STOPPING_ERRORS = (WorkerLostError, Terminated, Reject, NotRegistered)
 ALWAYS_STORABLE = (type(None), str, int, float)
 STOPPED_STATES = ('Stopped', 'Ignored', 'Rejected')
@@ -69,7 +70,7 @@ class StepEndings:
             try:
                 value = call(*args, **kwargs)
             finally:
-                if placeholders.is_shown(request):  # A task that was registered late has no stand-ins to do this.
+                if placeholders.is_shown(request):  # A task that was registered late has no other wrapper to do this.
                     placeholders.hide(request)
             if not isinstance(value, ALWAYS_STORABLE) and _step_of(request):
                 # Celery would raise this EncodeError only after the success has been claimed.
@@ -177,7 +178,7 @@ class StepEndings:
         request = request or task.request
         if not _step_of(request):
             return make(task, request, *args, **options)
-        # The audit looks for the step in its recorded queue, and the workers of another may not claim.
+        # The audit expects the step in its recorded queue, and the workers of another queue may not claim steps.
         if options.get('queue') not in (None, _queue_of(request)) or has_changed_successors(request):
             self._request_takeover(request)
         sig = make(task, request, *args, **options)

@@ -1,4 +1,8 @@
-"""What follows a step in its request: finds changes that the task made, and turns the step into one of the engine."""
+"""Manages the successors of a step (`chain`, `callbacks`, `chord`) in the Celery request of a worker-driven run.
+
+`step_endings.py` uses it to detect that a task has changed them, and to remove them when the operator's engine takes
+over, so that Celery does not send them as well.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +42,7 @@ def drop_successors(request: Context) -> None:
 
 
 def hand_to_engine(request: Context) -> None:
-    """Makes the request look as if the engine had sent its message. The stand-ins then report what the task does.
+    """Makes the request look as if the engine had sent its message. Placeholders then report what the task does.
 
     Raises ChainChanged if the task has changed its chain or callbacks in another way than by clearing them.
     """

@@ -1,1 +1,4 @@
-"""Tasks that may have killed a worker. The operator marks their messages (`core/celery/redelivery.ts`)."""
+"""Isolates suspects: tasks that were running when a worker died.
+
+The operator marks them (`core/celery/redelivery.ts`).
+"""

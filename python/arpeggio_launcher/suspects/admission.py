@@ -1,7 +1,8 @@
-"""The last look at a task before Celery's pool gets it, as in Arpeggio's own workers.
+"""Admission control: decides for each received task whether it runs now, waits or fails, before Celery's pool gets it.
 
-A suspect runs alone. A task that has killed too many workers fails, with its errbacks and its chord, and is kept as a
-dead letter. A task that was cancelled while its message waited does not run. One with a `rate_limit` waits its turn.
+A suspect (a task that may have killed a worker) runs alone. A task that has killed too many workers fails, with its
+errbacks and its chord, and becomes a dead letter. A task that was cancelled while its message waited does not run. A
+task with a `rate_limit` waits for a token. Arpeggio's own workers have the same rules.
 """
 
 from __future__ import annotations
@@ -35,7 +36,7 @@ RECHECK_SECONDS = 0.2
 
 
 class NotRun:
-    """Stands in for a request that does not run now. Celery then frees the slot that it had taken for it."""
+    """A placeholder for a request that does not run now. It makes Celery free the slot that it had reserved."""
 
     def execute_using_pool(self, _pool: object) -> NoReturn:
         raise TaskRevokedError()
@@ -62,7 +63,7 @@ class Admission:
         return process_task(worker, request) if may_run else self._free_slot(process_task, worker)
 
     def _free_slot(self, process_task: Callable[..., Any], worker: WorkController) -> None:
-        """A loop: Celery gives the slot to the next request within the call, and hundreds in a row may not run."""
+        """Loops instead of recursing: Celery passes the slot on within the call, and hundreds in a row may not run."""
         self._unused_slots += 1
         if self._unused_slots > 1:
             return
@@ -97,7 +98,10 @@ class Admission:
         return True
 
     def _has_rate(self, worker: WorkController, request: Request) -> bool:
-        """A task that waits for its rate is no suspect of a death. The rate also holds while Redis is away."""
+        """A task that waits for a token is no suspect if the worker dies.
+
+        The limit also applies while Redis is down.
+        """
         limits = self.intake.rate_limits
         may_begin = limits.may_begin(worker, request)
         with contextlib.suppress(*REDIS_ERRORS):
@@ -110,7 +114,7 @@ class Admission:
         return may_begin
 
     def _may_run_without_redis(self, worker: WorkController, request: Request, error: Exception) -> bool:
-        """Where a suspect is near, a task waits: nobody could tell afterwards which one has killed the worker."""
+        """A task waits if it or another task here is a suspect: nobody could tell later which one killed the worker."""
         headers, isolation = request.message.headers or {}, self.isolation
         has_waited = hasattr(request, 'arpeggio_has_waited')
         is_marked = shared.SUSPECT_HEADER in headers or why_not_run(headers)
@@ -143,7 +147,9 @@ class Admission:
             worker.process_task(request)
 
     def _give_up(self, worker: WorkController, request: Request, error: Exception) -> None:
-        """A container may be back before the operator has heard of its end, so the latest cause is waited for."""
+        """Fails the task, after waiting for the cause of the last death: a container may restart
+        before it is recorded.
+        """
         headers = request.message.headers
         workers = lost_workers_in(headers, deaths_in(headers) if isinstance(error, PoisonMessage) else 1)
         cause, is_awaited = read_cause(self.in_flight.client, self.in_flight.prefix, workers)

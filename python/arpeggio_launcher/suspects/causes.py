@@ -1,4 +1,7 @@
-"""Why the workers died that had a task before. The operator writes that down (`io/brokers/redis/death-causes.ts`)."""
+"""Reads why the workers that previously ran a task died, for the error message of that task (`admission.py`).
+
+The operator stores the causes in Redis (`io/brokers/redis/death-causes.ts`).
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ if TYPE_CHECKING:
 
 
 def record_start(client: Redis, prefix: str, pod_uid: str, start: int) -> None:
-    """By this time the operator finds the container of this worker."""
+    """Records when this worker started. The operator uses that time to identify its container."""
     key, old = prefix + shared.LIVES_KEY + pod_uid, start - shared.KEPT_STARTS
     write_bounded(client, ('HSET', key, start, int(time.time() * 1000)))
     if old > 0:
@@ -22,7 +25,7 @@ def record_start(client: Redis, prefix: str, pod_uid: str, start: int) -> None:
 
 
 def lost_workers_in(headers: Mapping[str, Any], count: int) -> list[str | None]:
-    """The last so many, the earliest first. None stands for one that an older release did not name."""
+    """The last `count` workers that died with this message, oldest first. None if an older release named none."""
     value = headers.get(shared.LOST_WITH_HEADER)
     is_current = isinstance(value, list) and value[:1] == [headers.get('retries') or 0]
     named: list[str | None] = [each for each in value if isinstance(each, str)] if value and is_current else []

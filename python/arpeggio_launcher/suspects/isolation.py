@@ -1,4 +1,8 @@
-"""The suspects that run in this worker, and the requests that wait so that a suspect has the worker for itself."""
+"""Tracks the suspects that run in this worker, and the requests that wait so that a suspect can run in isolation.
+
+A suspect is a task that was running when a worker died. `admission.py` and the intake limit concurrency while one runs,
+so that another death identifies the task that causes it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the headers of a message say about the workers that had it before."""
+"""Reads from a message's headers how many workers died while they held it, and decides whether it may run again."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def count_in(headers: Mapping[str, Any], name: str) -> int | None:
 
 def deaths_in(headers: Mapping[str, Any]) -> int:
     deliveries, deaths = count_in(headers, shared.DELIVERIES_HEADER) or 0, count_in(headers, shared.DEATHS_HEADER)
-    # Deliveries that the deaths do not explain were counted by an older release, which took each for a death.
+    # Deliveries beyond the deaths were counted by an older release, which treated each as a death.
     return deliveries if deaths is None else deaths + max(0, deliveries - max(1, deaths))
 
 

@@ -1,1 +1,1 @@
-"""`unique` of a TaskQueue: a survivor reports its end, and the messages merged into it end in the same way."""
+"""Deduplication (`unique` of a TaskQueue): the primary call runs, and the duplicates merged into it get its outcome."""

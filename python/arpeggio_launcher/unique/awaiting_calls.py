@@ -1,6 +1,7 @@
-"""Finds the unique calls that wait for a task, and marks the tasks of a replacement with them.
+"""Finds the deduplicated (`unique`) calls whose outcome depends on a task, from the headers of its message.
 
-`core/celery/running-primary.ts` describes the header and the roles.
+If such a task calls `self.replace`, every task of the replacement gets a header that lists those calls, so that the
+last one can report the outcome. `core/celery/running-survivor.ts` describes the header and the roles.
 """
 
 from __future__ import annotations
@@ -82,7 +83,7 @@ def hide_replaced_calls(request: Any) -> None:
 
 
 def drop_headers(headers: dict[str, Any], **_: object) -> None:
-    """Receives `before_task_publish`. The queue decides anew which message survives, but a retry keeps its calls."""
+    """Receives `before_task_publish`. The queue deduplicates each new message again, but a retry keeps its calls."""
     headers.pop(UNIQUE_HEADER, None)
     headers.pop(MERGED_HEADER, None)
     request = current_task.request if current_task else None

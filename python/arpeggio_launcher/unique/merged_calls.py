@@ -1,8 +1,8 @@
-"""Ends a merged message as its survivor has ended, in the place of Celery's tracer.
+"""Completes a duplicate of a `unique` call with the outcome of the primary call, without running the task.
 
-What belongs to the call goes on: its result, callbacks, chain, chord and errbacks, and the signals `task_prerun` and
-`task_postrun`, with which apps prepare and clean up for those. What belongs to the run has happened once, for the
-survivor: the task, its handlers, and the signals `task_success` and `task_failure`.
+It replaces Celery's tracer for such a merged message. What belongs to each call still happens: its result, callbacks,
+chain, chord and errbacks, and the signals `task_prerun` and `task_postrun`, with which apps prepare and clean up for
+those. The task, its handlers, and the signals `task_success` and `task_failure` run only for the primary call.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 
 
 class MergedFailure(Exception):
-    """What the main process hears. After some exceptions, such as WorkerLostError, it would run the call again."""
+    """The error that the main process gets. After some real ones, such as WorkerLostError, it would rerun the call."""
 
     def __repr__(self) -> str:
         return str(self.args[0])
@@ -62,7 +62,7 @@ def end_merged_calls(
 
 
 def add_primary_id(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
-    """Adds the id of its survivor to the result of a merged call."""
+    """Adds the id of the primary call to the result of a merged call."""
     meta, request = get_meta(*args, **kwargs), kwargs.get('request')
     into = getattr(request, 'arpeggio_merged_into', None)
     if not into:

@@ -1,4 +1,8 @@
-"""The outcome of a survivor as a text, in the format of `core/celery/merged-call.ts`."""
+"""Serializes the result or exception of a `unique` task, so that the duplicates merged into that call can share it.
+
+`primary_calls.py` encodes the outcome, and `merged_calls.py` decodes it from a header. The format is that of
+`core/celery/merged-call.ts`.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,7 @@ class Outcome(NamedTuple):
 
 
 class Unencodable:
-    """Stands for a value that no message can hold. It fails a merged call only if that stores it or passes it on."""
+    """A placeholder for a value that no message can hold. A merged call fails only if it stores it or passes it on."""
 
 
 class _ArraysAsLists(JSONEncoder):
@@ -45,11 +49,11 @@ class _ArraysAsLists(JSONEncoder):
 
 
 class NotShared(Exception):
-    """Only a run of their own gives the merged calls the right value. The argument says why."""
+    """The outcome cannot be shared, so the merged calls have to run themselves. The argument says why."""
 
 
 class OutcomeNotShared(EncodeError):
-    """The failure of merged calls that can neither get their survivor's outcome nor run. 0.4.0 raised its base."""
+    """Fails merged calls that can neither share the primary call's outcome nor run. 0.4.0 raised its base class."""
 
     __module__ = 'arpeggio'
 
@@ -73,7 +77,7 @@ def text_of(outcome: Outcome, task: Task, is_binary_step: bool = False) -> str:
 
 
 def text_of_unshared(into: str, reason: object, task: Task) -> str:
-    """The failure of the merged calls that may not run in the place of their survivor."""
+    """The failure for merged calls that cannot share the outcome, and may not run instead of the primary call."""
     text = f'this call was merged into the task {into}, whose outcome cannot be shared: {reason}. {UNSHARED_ADVICE}'
     return text_of(Outcome(into, states.FAILURE, OutcomeNotShared(text)), task)
 
@@ -89,7 +93,7 @@ def outcome_in(text: Any, task: Task, is_binary_step: bool = False) -> Outcome:
         if is_error and isinstance(result, dict) and 'exc_type' in result:
             result = _error_in(result)
         elif is_error and isinstance(result, BaseException) and all(isinstance(each, str) for each in result.args):
-            result.args = tuple(fields['result']['exc_message'])  # Its constructor may have added words once more.
+            result.args = tuple(fields['result']['exc_message'])  # Its constructor may have added its text again.
         if fields['status'] == states.FAILURE and not isinstance(result, BaseException):
             raise ValueError('the failure has no exception')
         status = states.REVOKED if fields.get('isRevoked') else fields['status']

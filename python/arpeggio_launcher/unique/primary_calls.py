@@ -1,8 +1,8 @@
-"""Reports the final end of a survivor to the lines of its queue (`io/brokers/keyed-queues/end-unique.lua`).
+"""Reports the outcome of a `unique` task to its queue in Redis, which passes it on to the merged duplicates.
 
-That comes before its result is stored and its callbacks are sent: whoever learns of the end and calls the task again
-gets a new run. A replaced survivor ends with its replacement (`awaiting_calls.py`).
-What Celery's tracer sees is reported where the task runs, any other end by the main process.
+The report (`io/brokers/key-lines/end-unique.lua`) comes before the result is stored and the callbacks are sent, so
+whoever sees the end and calls the task again gets a new run. A task that replaces itself ends with its replacement
+(`awaiting_calls.py`). Ends that Celery's tracer sees are reported where the task runs, and others by the main process.
 """
 
 from __future__ import annotations
@@ -62,7 +62,7 @@ class PrimaryCalls:
         self.watcher = Watcher(in_flight, self._send)
 
     def watch_all_tasks(self, app: Celery) -> None:
-        """Around the outermost code of the app, which may still change the value or retry."""
+        """Wraps the outermost code of each task, which may still change the value or retry."""
         for task in app.tasks.values():
             if task_has_custom(task, '__call__'):
                 type(task).__call__ = self._reporting(task, type(task).__call__)
@@ -75,7 +75,7 @@ class PrimaryCalls:
         if is_awaited(request):
             error = info.retval
             trace = ''.join(traceback.format_exception(type(error), error, error.__traceback__))
-            # The merged calls have their own arguments, and their own place for a result.
+            # The merged calls have their own arguments, and their own location for a result.
             if isinstance(error, ValueUnavailable):
                 self.report(task, request, None)
             elif isinstance(error, ValueNotStored):
@@ -117,12 +117,12 @@ class PrimaryCalls:
         return fail(backend, callback, exc)
 
     def report_if_final(self, request: Request, ending: Ending) -> None:
-        """In the main process, before Celery hears of an end."""
+        """Runs in the main process, before Celery handles an end."""
         if is_awaited(request.request_dict) and not _may_run_again(request.task, ending):
             self.report_end(request, ending)
 
     def report_end(self, request: Request, ending: Ending) -> None:
-        """In the main process, when it is known what becomes of the task."""
+        """Runs in the main process, once it is known whether the task will run again."""
         if not is_awaited(request.request_dict) or state.should_terminate is not None:
             return
         self.watcher.on_end(request, ending)
@@ -152,7 +152,7 @@ class PrimaryCalls:
     def report(
         self, task: Task, request: Context, outcome: Outcome | NotShared | None, has_cleared_chain: bool = False
     ) -> None:
-        """Only once: by the time of a second report, a new call may run under the same id."""
+        """Reports only once: by the time of a second report, a new call may run under the same id."""
         if request.get('arpeggio_is_reported'):
             return
         request.arpeggio_is_reported = True

@@ -1,4 +1,7 @@
-"""Copies the stored state of a running survivor to the ids of its merged calls."""
+"""Copies the progress of a running `unique` task to the result keys of its duplicates, so that all callers see it.
+
+`watcher.py` calls it after each poll. A copy never overwrites a final state.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +39,7 @@ def copy_state(backend: Backend, primary_id: str, merged_ids: list[str]) -> None
 
 
 def store_revoked(backend: Backend, primary_id: str) -> None:
-    """For a survivor whose replacement is terminated before the task that has its id."""
+    """Stores REVOKED for a primary call whose replacement is terminated before the task that has its id."""
     if isinstance(backend, RedisBackend):
         _store_unless_final(backend, backend.client, {primary_id: _revoked(backend)})
 
@@ -45,7 +48,7 @@ def _shared_state(backend: RedisBackend, primary_id: str) -> dict[str, Any] | No
     """None for a final state: each merged call ends by itself, so that its callbacks run."""
     text = backend.get(backend.get_key_for_task(primary_id))
     meta = backend.decode(text) if text else None
-    # A survivor that has taken the place of another may still have a copy of that one's state.
+    # A duplicate that has become the primary call may still have a copy of the former one's state.
     if not meta or MERGED_INTO_FIELD in meta:
         return {'status': states.PENDING, **NO_DETAILS}
     if meta['status'] in states.READY_STATES:

@@ -1,7 +1,8 @@
-"""Polls the unique calls of a worker once a second, from a thread of its main process.
+"""Polls Redis once a second for each deduplicated (`unique`) call that this worker runs, from a
+thread of the main process.
 
-A poll copies the survivor's state to the merged calls, renews the lease of a replacement, and terminates the tasks of a
-call that was revoked for all callers. A task that ends within a second is never polled.
+A poll copies the primary call's state to its duplicates, renews the lease of a replacement, and terminates the tasks of
+a call that was revoked for all callers. A task that ends within a second is never polled.
 """
 
 from __future__ import annotations
@@ -61,7 +62,7 @@ class Watcher:
         self._last_error = ''
 
     def on_start(self, on_accepted: Callable[..., Any], request: Request, *args: Any, **kwargs: Any) -> Any:
-        # With prefork, the end of a short task may be heard before its start.
+        # With prefork, the end of a short task may arrive before its start.
         if is_awaited(request.request_dict) and not getattr(request, 'arpeggio_has_ended', False):
             with self._lock:
                 for call in awaiting_calls_of(request.request_dict):
@@ -81,7 +82,7 @@ class Watcher:
     def handle_command(
         self, handle: Callable[..., Any], node: Node, method: str, arguments: dict[str, Any] | None = None
     ) -> Any:
-        """Turns `revoke_unique` into Celery's `revoke` of the survivor."""
+        """Turns `revoke_unique` into Celery's `revoke` of the primary call."""
         if method != shared.REVOKE_UNIQUE_COMMAND:
             return handle(node, method, arguments)
         given = maybe_list((arguments or {}).get('task_id'))
@@ -121,7 +122,7 @@ class Watcher:
         try:
             poll = json.loads(self._poll(args=[self._prefix, *key, 'Active' if is_active else 'Idle']))
             with self._lock:
-                # A survivor that runs elsewhere is watched there.
+                # A primary call that runs on another worker is watched there.
                 if poll['status'] in ('Ended', 'Running') and not is_active and not watch.running:
                     self._watches.pop(key, None)
             self._act(watch, poll, running)
@@ -145,7 +146,7 @@ class Watcher:
                 self._report_end(task, call, outcome)
 
     def _terminate(self, task: Task, running: list[Request]) -> None:
-        """By remote control: only Celery's own loop can be sure that a process has not gone on to another task."""
+        """Terminates by remote control: only Celery's loop can be sure that a process has not started another task."""
         for request in running:
             if not getattr(request, 'arpeggio_is_terminated', False):
                 task.app.control.revoke(request.id, terminate=True, destination=[request.hostname])

@@ -1,1 +1,1 @@
-"""Messages that Celery cannot read become dead letters, and the worker goes on."""
+"""Turns messages that Celery cannot decode into dead letters, so that the worker keeps running."""

@@ -1,7 +1,7 @@
-"""Finds out why Celery could not run a message. The reasons are those of `core/celery/decode-error.ts`.
+"""Validates a message, and says why Celery could not run it. `screening.py` calls it for every message.
 
-Everything that Celery can run passes: protocol 1, and each serializer that the application accepts. A sentence never
-contains a value that a user passed.
+Everything that Celery can run passes: protocol 1, and each serializer that the application accepts. An explanation
+never contains a value that a user passed. The reasons are those of `core/celery/decode-error.ts`.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ def envelope_in(text: bytes) -> Any:
 
 
 def fault_in_envelope(envelope: object) -> Fault | None:
-    """Judges an item of a Redis list: kombu must be able to make a message of it."""
+    """Validates an item of a Redis list: kombu must be able to make a message of it."""
     if not isinstance(envelope, dict):
         return Fault('NotJson', 'the message is not a JSON object')
     if not isinstance(envelope.get('headers') or {}, dict):
@@ -89,7 +89,7 @@ def fault_in(message: Message) -> Fault | None:
 
 
 def headers_of(message: Message) -> dict[str, Any]:
-    """In protocol 1 the body has them. Call it only for a message whose body was decoded."""
+    """The task's headers, which protocol 1 has in the body. Call this only for a message whose body was decoded."""
     body = message.payload
     return {**body, **message.headers} if isinstance(body, dict) else dict(message.headers)
 

@@ -1,7 +1,7 @@
-"""Looks at each message before Celery does, which would drop an unreadable one, or end with an exception.
+"""Validates each message before Celery handles it, because Celery would drop a malformed one or crash.
 
-As in `worker-image/runtime/unreadable-message.ts`, such a message is kept as a dead letter. If its task id can be read,
-a FAILURE is stored under that id, so that nobody waits for the result in vain.
+As in `worker-image/runtime/unreadable-message.ts`, such a message becomes a dead letter. If its task id can be read, a
+FAILURE is stored under that id, so that nobody waits for the result forever.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ from .faults import Fault, envelope_in, fault_in, fault_in_envelope
 
 # The same as `messageId` in `io/brokers/message-text.ts`.
 ID_PATTERNS = [re.compile(rf'"{name}":\s*"([^"\\]+)"') for name in ('id', 'correlation_id')]
-# Celery acknowledges these messages and rejects the others, so that a dead-letter exchange gets them.
+# Celery acknowledges messages with these faults. It rejects others, so that a dead-letter exchange gets them.
 UNDECODED = ('MalformedBody', 'UnsupportedCompression')
 
 
