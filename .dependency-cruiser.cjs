@@ -109,7 +109,7 @@ module.exports = {
     ),
     rule(
       'only-the-local-mode-takes-shells',
-      { path: '^cli/', pathNot: '^cli/(local/|testing/|kubectl/init/asking-pod)' },
+      { path: '^cli/', pathNot: '^cli/(local/|testing/|kubectl/init/inspection-pod)' },
       { path: '^(operator|worker-image)/' },
       'The shells of other programs run in one process in the local mode, and nowhere else.',
     ),

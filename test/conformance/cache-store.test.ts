@@ -188,7 +188,7 @@ test('the operator removes a deleted Workflow from the users of a cached value, 
   };
   const list = () => [{ metadata: { uid: 'live' }, spec: {} }];
   const reflectors = { workflows: { list, listUncached: list, subscribe: () => () => undefined } };
-  const objectless = { without: (uids: string[]) => uids };
+  const objectless = { selectUnknownUids: (uids: string[]) => uids };
   const bench = benchOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
   bench.open(connection);
   await bench.clock.turn(5_000);

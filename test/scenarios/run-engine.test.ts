@@ -67,8 +67,8 @@ describe('a run', () => {
     const results = Object.assign(Object.create(world.results) as MemoryResultStore, {
       store: world.results.store.bind(world.results),
       read: world.results.read.bind(world.results),
-      glance: world.results.preview.bind(world.results),
-      hear: deaf.subscribe.bind(deaf),
+      preview: world.results.preview.bind(world.results),
+      subscribe: deaf.subscribe.bind(deaf),
     });
     const driver = await world.begin(await world.engine({ results }), chain);
     for (let i = 0; i < 3; i += 1) {
@@ -94,8 +94,8 @@ describe('a run', () => {
     const results = Object.assign(Object.create(world.results) as MemoryResultStore, {
       store: world.results.store.bind(world.results),
       read,
-      glance: world.results.preview.bind(world.results),
-      hear: world.results.subscribe.bind(world.results),
+      preview: world.results.preview.bind(world.results),
+      subscribe: world.results.subscribe.bind(world.results),
     });
     const driver = await world.begin(await world.engine({ results }), canvas);
     await world.clock.turn(6_000);

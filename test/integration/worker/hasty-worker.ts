@@ -12,7 +12,7 @@ import { QueuesFeed } from '#io/brokers/rabbitmq/queues-feed.ts';
 const HEARD_WITHIN_MS = 5_000;
 
 const take = Reflect.get<QueuesFeed, 'take'>(QueuesFeed.prototype, 'take');
-const enter = Reflect.get<InFlightRecorder, 'enter'>(InFlightRecorder.prototype, 'enter');
+const record = Reflect.get<InFlightRecorder, 'record'>(InFlightRecorder.prototype, 'record');
 
 QueuesFeed.prototype.take = async function (this: QueuesFeed, ...given) {
   const deliveries = await take.apply(this, given);
@@ -25,7 +25,7 @@ InFlightRecorder.prototype.record = async function (this: InFlightRecorder, mess
     await rest(HEARD_WITHIN_MS);
     process.kill(process.pid, 'SIGKILL');
   }
-  return enter.call(this, messages);
+  return record.call(this, messages);
 };
 
 await import('../../../worker-image/main.ts');

@@ -25,7 +25,7 @@ async function countedSince(uids: readonly (string | undefined)[]): Promise<numb
       pods: { group: () => [] },
     },
     config: {},
-    heldPods: { note: () => undefined },
+    heldPods: { setHolds: () => undefined },
     stuckPools: new StuckPools(),
     taskTimes: { meanOf: () => undefined, forget: () => undefined },
     lastTasks: { forget: () => undefined },

@@ -18,7 +18,7 @@ test('large values are looked for although Workflows are deleted all the time', 
       return () => undefined;
     },
   };
-  const objectless = { without: (uids: string[]) => uids };
+  const objectless = { selectUnknownUids: (uids: string[]) => uids };
   const bench = benchOf({ deleteStaleValues }, { reflectors: { workflows }, objectless, config: {} });
   bench.open(connection);
   for (let seconds = 0; seconds < 60; seconds += 0.5) {
@@ -40,7 +40,7 @@ test('a run whose state stays hastens the scans for a minute only', async () => 
     exists: () => Promise.resolve(1),
   };
   const reflectors = { workflows: { list: () => [], subscribe: () => () => undefined } };
-  const objectless = { without: (uids: string[]) => uids };
+  const objectless = { selectUnknownUids: (uids: string[]) => uids };
   const bench = benchOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
   const connection = { ref: { namespace: 'ml', name: 'arpeggio' }, settings, results };
   bench.open(connection);

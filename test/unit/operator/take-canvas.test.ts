@@ -21,7 +21,7 @@ async function taking(readings: readonly ParsedCanvas[]) {
     events: { recordEvent: (event: object) => events.push(event) },
     log: { warn: (fields: object) => logged.push(fields) },
     nowMs: () => 0,
-    objectless: { has: () => false, knows: () => Promise.resolve(false) },
+    objectless: { has: () => false, hasRunNamed: () => Promise.resolve(false) },
     reflectors: { workflows: { expected: { add: () => undefined } } },
     client: { call: () => Promise.resolve('{"metadata": {}}') },
   };
@@ -68,7 +68,7 @@ test('a canvas whose Workflow may have been made does not begin without it when 
     client: { call },
     objectless: {
       has: () => false,
-      knows: () => Promise.resolve(false),
+      hasRunNamed: () => Promise.resolve(false),
       add: (_: unknown, run: unknown) => added.push(run),
     },
     reflectors: { workflows: { get: () => undefined, expected: { list: () => [] } } },

@@ -22,9 +22,9 @@ const json = (value: unknown): JsonText => JSON.stringify(value) as JsonText;
 const context = { nowMs: 0, newId: () => 'new', arityOf: () => undefined, origin: 'here' };
 const boom = { exception: { type: 'Boom', messageText: json([1]), module: 'app' }, traceback: 'there' };
 
-function portsOf(endSurvivor: Consumer['endPrimary']) {
+function portsOf(endPrimary: Consumer['endPrimary']) {
   const [clock, warn] = [new HandClock(), vi.fn<() => void>()];
-  const ports = { consumer: { endSurvivor }, log: { warn }, after: clock.after.bind(clock) };
+  const ports = { consumer: { endPrimary }, log: { warn }, after: clock.after.bind(clock) };
   return { clock, warn, ports: ports as unknown as WorkerPorts };
 }
 
@@ -94,8 +94,8 @@ describe('a survivor', () => {
   test.each([
     ['refuses', () => Promise.reject(new Error('no'))],
     ['never answers', () => new Promise<void>(() => undefined)],
-  ])('ends although the broker %s', async (_name, endSurvivor) => {
-    const { clock, warn, ports } = portsOf(endSurvivor);
+  ])('ends although the broker %s', async (_name, endPrimary) => {
+    const { clock, warn, ports } = portsOf(endPrimary);
     const reported = reportPrimaryEnd(survivor({ kind: 'Failed', ...boom }), ports);
     await clock.pause(0);
     await clock.turn(10_000);

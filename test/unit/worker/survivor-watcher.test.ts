@@ -13,9 +13,9 @@ test.each([
   ['ends within a second', { mayRunAgain: false }, 0],
   ['waits for its retry', { mayRunAgain: true }, 1],
 ])('a task that %s (%j) is polled %i times in the next second', async (_name, end, polls) => {
-  const [clock, pollSurvivor] = [new HandClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
+  const [clock, pollPrimary] = [new HandClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
   let nowMs = 0;
-  const ports = { survivors: { pollSurvivor }, nowMs: () => nowMs, after: clock.after.bind(clock) };
+  const ports = { survivors: { pollPrimary }, nowMs: () => nowMs, after: clock.after.bind(clock) };
   const watcher = new PrimaryWatcher(ports as unknown as PrimaryWatcherPorts);
   watcher.began(message);
   nowMs = 900;
@@ -23,7 +23,7 @@ test.each([
   watcher.ended(message, end);
   nowMs = 1_900;
   await clock.turn(1_000);
-  expect(pollSurvivor).toHaveBeenCalledTimes(polls);
+  expect(pollPrimary).toHaveBeenCalledTimes(polls);
 });
 
 const stored = (status: string, result: unknown = null, more = {}): string =>
