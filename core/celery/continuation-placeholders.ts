@@ -1,5 +1,5 @@
 // Messages from the engine carry no chain, callbacks or chord, but Celery tasks may inspect or change them. So the
-// launcher gives a running task placeholders for them (`python/arpeggio_launcher/stand_ins/`), and reports with the
+// launcher gives a running task placeholders for them (`python/arpeggio_launcher/request_placeholders/`), and reports with the
 // result what the task changed. This file defines the header and the result fields for that.
 
 /**

@@ -107,7 +107,7 @@ export interface BrokerDepths {
   readonly rules: ReadonlyMap<string, StoredRules>;
 }
 
-/** The traffic rules of a queue as stored in the broker (`rulesText`), and when the next task may start. */
+/** The traffic rules of a queue as stored in the broker (`encodeTrafficRules`), and when the next task may start. */
 export interface StoredRules {
   /** Empty if the queue's only rule is to retain failed messages. */
   readonly text: string;

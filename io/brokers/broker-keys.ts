@@ -72,7 +72,7 @@ export class BrokerKeys {
   }
 
   /**
-   * The traffic rules (`rulesText`), by queue. Keys with this prefix record what workers have claimed under those
+   * The traffic rules (`encodeTrafficRules`), by queue. Keys with this prefix record what workers have claimed under those
    * rules.
    */
   get traffic(): string {
@@ -281,7 +281,7 @@ export interface InFlightRecord {
 /** Maximum length of a wake-up list. One entry is enough, because a worker that wakes up wakes the next. */
 export const MAX_WAKE_LIST_LENGTH = 64;
 
-export const BELL_SECONDS = 86_400;
+export const WAKE_LIST_TTL_SECONDS = 86_400;
 
 /** How long the keys of a connection, a queue or a beat outlast their owner. Dead letters are among them, so it is long. */
 export const ORPHANED_SECONDS = 90 * 86_400;

@@ -1,6 +1,6 @@
 -- Enforces a queue's traffic rules inside Redis: pause, concurrency limit and rate limit
 -- (`core/traffic/traffic-rules.ts`). The scripts that claim messages include this file. `key` is the hash of the rules
--- (`rulesText`).
+-- (`encodeTrafficRules`).
 --
 -- The permits (`places`) of a queue's in-flight tasks are in a sorted set. A permit is in use only while its message is
 -- in an in-flight record (`book`), so a crash cannot leak one.
@@ -45,7 +45,7 @@ local function startsOf(key, queue, time)
   if not rule then return math.huge, 0 end
   local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
   most, every = tonumber(most or 0), tonumber(every or 0)
-  -- `rulesText` says "paused" in one of three positions. With rules by key, the first number only shuts out older workers,
+  -- `encodeTrafficRules` says "paused" in one of three positions. With rules by key, the first number only shuts out older workers,
   -- and the sixth counts. If the sixth has to shut out workers of 0.4.0, the digit after the JSON counts.
   if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0

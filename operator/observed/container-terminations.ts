@@ -12,7 +12,7 @@ import {
 import { isNodeLost } from './lost-node.ts';
 import type { ContainerStatus, ObservedCondition, Pod, TerminatedState } from './observed-objects.ts';
 import { isEndedPod, workerContainerOf } from './pod-facts.ts';
-import { stopExitCodes, wasToldToStop } from './worker-exit.ts';
+import { stopExitCodes, endedAfterStopRequest } from './worker-exit.ts';
 
 /**
  * The terminations of the worker container that a pod's status shows, the earlier first. `isGone` means that the pod is
@@ -48,7 +48,7 @@ function lastCause(ended: TerminatedState, pod: Pod): DeathCause {
 }
 
 function wasStopRequested(ended: TerminatedState, pod: Pod): boolean {
-  if (pod.status?.reason === 'Evicted' || wasToldToStop(ended, pod)) return true;
+  if (pod.status?.reason === 'Evicted' || endedAfterStopRequest(ended, pod)) return true;
   const markedAtMs = Date.parse(disruptionTargetOf(pod)?.lastTransitionTime ?? '');
   return markedAtMs <= Date.parse(ended.finishedAt ?? '') || (isFinalPodVersion(pod) && ended.exitCode !== 137);
 }

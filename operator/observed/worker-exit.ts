@@ -19,7 +19,7 @@ export function workerEndOf(pod: Pod): WorkerEnd {
   const ended = container?.state?.terminated;
   const hasDied =
     pod.status?.reason === 'Evicted' ||
-    (ended === undefined ? waitsToStartAgain(container) : endedByItself(ended) || !wasToldToStop(ended, pod));
+    (ended === undefined ? waitsToStartAgain(container) : endedByItself(ended) || !endedAfterStopRequest(ended, pod));
   return hasDied ? 'Died' : 'Stopped';
 }
 
@@ -38,7 +38,7 @@ export function isWorkerDown(pod: Pod): boolean {
 }
 
 /** Whether the container was told to stop before it exited. Times are whole seconds, and a tie counts as true. */
-export function wasToldToStop({ finishedAt }: TerminatedState, { metadata, status }: Pod): boolean {
+export function endedAfterStopRequest({ finishedAt }: TerminatedState, { metadata, status }: Pod): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = metadata;
   // When a node shuts down or preempts a pod, it gives the reason in the pod's status.
   if (deletionTimestamp === undefined) return status?.reason !== undefined;

@@ -108,7 +108,7 @@ class CanvasQueue:
 
 
 def takes_canvases(queue_rules: bytes | None) -> bool:
-    """Reads a value of `QUEUE_RULES_KEY` (`rulesText` in `core/traffic/traffic-rules.ts`)."""
+    """Reads a value of `QUEUE_RULES_KEY` (`encodeTrafficRules` in `core/traffic/traffic-rules.ts`)."""
     return len((queue_rules or b'').split()) > CANVASES_WORD
 
 

@@ -75,6 +75,6 @@ def has_redis_backend(app: Celery) -> bool:
 
 
 def broker_prefix(results_prefix: str, vhost: str) -> str:
-    """The prefix of the Redis keys for a RabbitMQ broker (`booksPrefix` in `core/connection/amqp-broker.ts`)."""
+    """The prefix of the Redis keys for a RabbitMQ broker (`inFlightKeyPrefix` in `core/connection/amqp-broker.ts`)."""
     escaped = re.sub(r'[%\s*?\[\]\\^\x00-\x1f\x7f-\x9f]', lambda found: quote(found[0], safe=''), vhost)
-    return results_prefix + shared.RABBITMQ_BOOKS_PREFIX.format(vhost=escaped)
+    return results_prefix + shared.RABBITMQ_IN_FLIGHT_PREFIX.format(vhost=escaped)

@@ -25,7 +25,7 @@ NOT_ORIGINAL = {'producer', 'publisher', 'router', 'result_cls', 'add_to_parent'
 
 
 def new_uid(tag: str) -> str:
-    """Generates the uid of a run, in the format of `newObjectlessUid`."""
+    """Generates the uid of a run, in the format of `newCanvasRunUid`."""
     digits = os.urandom(10).hex()
     return f'{digits[:8]}-{digits[8:12]}-8a7e-8{digits[12:15]}-{digits[15:19]}{tag}'
 

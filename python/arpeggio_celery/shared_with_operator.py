@@ -2,7 +2,7 @@
 
 QUEUE_RULES_KEY = "arp:traffic"
 DIRECT_RULE_KEY = "arp:traffic:direct:"
-RABBITMQ_BOOKS_PREFIX = "arp:amqp:{vhost}:"
+RABBITMQ_IN_FLIGHT_PREFIX = "arp:amqp:{vhost}:"
 RESULT_KEY = "celery-task-meta-"
 RULE_CACHE_MS = 5000
 KEY_HEADER = "arpeggio_key"

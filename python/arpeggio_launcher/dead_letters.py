@@ -15,7 +15,7 @@ from .in_flight_record import InFlightRecord
 def keep_dead_letter(in_flight: InFlightRecord, queue: str, reason: str, why: str, text: str) -> None:
     """`text` is the message as it would be in a Redis list."""
     client = in_flight.client
-    limit = int(client.hget(in_flight.prefix + shared.KEPT_FAILURES_KEY, queue) or shared.MOST_DEAD_LETTERS)
+    limit = int(client.hget(in_flight.prefix + shared.KEPT_FAILURES_KEY, queue) or shared.MAX_DEAD_LETTERS)
     at = time.strftime('%Y-%m-%dT%H:%M:%S.000Z', time.gmtime())
     key = in_flight.prefix + shared.DEAD_LETTERS_KEY + queue
     with client.pipeline() as pipe:

@@ -1,6 +1,6 @@
 """Writes the message of a failed task to the dead letters, if its TaskQueue has `keepFailed` or the task is unknown.
 
-The dead letter is written before the message is acknowledged. `core/execution/failed-letter.ts` has the same rule.
+The dead letter is written before the message is acknowledged. `core/execution/failed-dead-letter.ts` has the same rule.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ class FailedMessages:
     def keep(self, request: Request, ending: Ending) -> None:
         """A task that reached the requeue limit is kept for any queue, like one that has killed too many workers."""
         title, fields = f'{request.name}[{request.id}]', request.request_dict
-        if ending.why_given_up and shared.MOST_DEATHS_HEADER not in fields:
+        if ending.why_given_up and shared.MAX_DEATHS_HEADER not in fields:
             self._write(request.message, title, 'Poison', ending.why_given_up)
         elif not is_of_workflow(request.id, fields):
             self._write(request.message, title, 'Failed', str(ending.details['error']), needs_keep_failed=True)
@@ -40,7 +40,7 @@ class FailedMessages:
     ) -> Any:
         task = unknown_task_in(message)
         if not is_of_workflow(task.id, task.fields):
-            self._write(message, f'{task.name}[{task.id}]', 'Failed', task.error[: shared.MOST_ERROR_CHARACTERS])
+            self._write(message, f'{task.name}[{task.id}]', 'Failed', task.error[: shared.MAX_ERROR_CHARACTERS])
         return on_unknown(consumer, body, message, error)
 
     def _write(self, message: Message, title: str, reason: str, why: str, *, needs_keep_failed: bool = False) -> None:

@@ -1,7 +1,7 @@
 """The in-flight record: the Redis keys that list the unacknowledged messages of one start of a worker container.
 
 The record is registered before the worker takes its first message, so the operator can requeue exactly what a dead pod
-held (`io/brokers/redis/celery-books.ts`). With Redis as broker, `on_redis/held_messages.py` writes the entries, and
+held (`io/brokers/redis/unacked-sets.ts`). With Redis as broker, `on_redis/held_messages.py` writes the entries, and
 `app_settings.py` makes them kombu's unacked keys. With RabbitMQ, `on_rabbitmq/rabbit_record.py` writes them.
 """
 
@@ -39,8 +39,8 @@ class InFlightRecord:
         self.incarnation = f'{pod.uid}.{start}'
         self.name = ':'.join([pod.cluster, pod.namespace, pod.worker_pool, self.incarnation])
         # A hash of the messages by their tags, and a sorted set of the tags by the time at which each task began.
-        self.messages_key = prefix + shared.BOOK_MESSAGES_KEY + self.name
-        self.index_key = prefix + shared.BOOK_INDEX_KEY + self.name
+        self.messages_key = prefix + shared.UNACKED_MESSAGES_KEY + self.name
+        self.index_key = prefix + shared.UNACKED_INDEX_KEY + self.name
         self.lease_key = prefix + shared.LEASE_KEY + self.incarnation
         self.cordon_key = prefix + shared.REST_KEY + pod.uid
         # Counts connections. After a reconnect, the server may have lost recent writes.
@@ -54,7 +54,7 @@ class InFlightRecord:
         # Tags of ended tasks whose entries still exist. The next lease renewal removes them.
         self.to_remove: set[str] = set()
         # The arguments of the HSETNX that registers this record.
-        self.enlisting = (prefix + shared.BOOKS_KEY, self.name, about)
+        self.enlisting = (prefix + shared.UNACKED_SETS_KEY, self.name, about)
         self._counter = (prefix + shared.STARTS_KEY + pod.uid, start)
         self._forget = client.register_script(FORGET)
 
@@ -99,7 +99,7 @@ class InFlightRecord:
                 self.remove(pipe, tag)
             pipe.delete(self.lease_key).hlen(self.messages_key)
             if pipe.execute()[-1] == 0:
-                self.client.hdel(self.prefix + shared.BOOKS_KEY, self.name)
+                self.client.hdel(self.prefix + shared.UNACKED_SETS_KEY, self.name)
                 self.client.delete(self.index_key)
 
     def _count_connection(self) -> None:

@@ -2,7 +2,7 @@
 
 Celery gives up after a few attempts, and then fails the task that has just succeeded. Here the sender retries
 indefinitely. With RabbitMQ it soon stores the message in Redis instead, and the operator sends it
-(`io/brokers/rabbitmq/send-back.ts`). So the task can end, and neither its time limit nor the end of its pod loses the
+(`io/brokers/rabbitmq/republish.ts`). So the task can end, and neither its time limit nor the end of its pod loses the
 message.
 """
 

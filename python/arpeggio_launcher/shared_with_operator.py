@@ -1342,9 +1342,9 @@ REPLACED_SETTINGS = {
 }
 
 # Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.
-BOOKS_KEY = "arp:books"
-BOOK_MESSAGES_KEY = "unacked:"
-BOOK_INDEX_KEY = "unacked_index:"
+UNACKED_SETS_KEY = "arp:books"
+UNACKED_MESSAGES_KEY = "unacked:"
+UNACKED_INDEX_KEY = "unacked_index:"
 REPORTED_MEMBER = "arp:reported"
 STARTS_KEY = "arp:i:"
 LIVES_KEY = "arp:lives:"
@@ -1353,7 +1353,7 @@ LEASE_KEY = "arp:w:"
 REST_KEY = "arp:rest:"
 BATCHING_KEY = "arp:batching:"
 VOID_KEY = "arp:void:"
-BELL_KEY = "arp:bell:"
+WAKE_LIST_KEY = "arp:bell:"
 EARLY_TAGS_KEY = "arp:early:"
 TAG_START = "arp:"
 WITHDRAWN_KEY = "arp:marked"
@@ -1371,13 +1371,13 @@ PRIORITY_STEPS = [0,3,6,9]
 LEASE_MS = 10000
 KEY_OVERHEAD_BYTES = 100
 KEY_RULES_VERSION = 2
-MOST_DEATHS = 3
+MAX_DEATHS = 3
 KEPT_STARTS = 100
 CAUSE_WAIT_MS = 5000
 UNKNOWN_CAUSE = "cause unknown"
-MOST_DEAD_LETTERS = 10000
+MAX_DEAD_LETTERS = 10000
 LOCKED_OUT_SECONDS = 30
-MOST_VALUE_BYTES = 268435456
+MAX_VALUE_BYTES = 268435456
 
 # Headers of messages (core/celery/task-message.ts)
 KEY_HEADER = "arpeggio_key"
@@ -1385,25 +1385,25 @@ STEP_ID_HEADER = "arpeggio_step_id"
 CANVAS_HEADER = "arpeggio_canvas"
 UNIQUE_HEADER = "arpeggio_unique"
 MERGED_HEADER = "arpeggio_merged"
-MOST_MERGED_RESULT_BYTES = 8388608
+MAX_MERGED_RESULT_BYTES = 8388608
 UNSHARED_ADVICE = "With keep: Last no older call runs after it, so read the result of that task"
 REPLACED_CALLS_HEADER = "arpeggio_replaced_calls"
 MERGED_INTO_FIELD = "merged_into"
 REVOKE_UNIQUE_COMMAND = "revoke_unique"
-SURVIVOR_POLL_MS = 1000
+PRIMARY_POLL_MS = 1000
 MAX_WATCHED_CALLS = 10000
 MAX_COPIED_STATE_BYTES = 32768
 COPY_RESULTS_HEADER = "arpeggio_copy_results"
 COPY_RESULTS_TASK = "celery.accumulate"
 COPY_FIELD = "arpeggio_copy"
-MOST_GIVEN_VALUE_BYTES = 16777216
+MAX_CLIENT_ID_RESULT_BYTES = 16777216
 ERRBACK_HEADER = "arpeggio_errback"
 ON_LOST_HEADER = "arpeggio_on_lost"
 DELIVERIES_HEADER = "arpeggio_deliveries"
 DEATHS_HEADER = "arpeggio_deaths"
 YIELDED_HEADER = "arpeggio_yielded"
 LOST_WITH_HEADER = "arpeggio_lost_with"
-MOST_DEATHS_HEADER = "arpeggio_most_deaths"
+MAX_DEATHS_HEADER = "arpeggio_most_deaths"
 SUSPECT_HEADER = "arpeggio_suspect"
 NAME_WORKER_HEADER = "arpeggio_name_worker"
 SENT_AGAIN_HEADER = "arpeggio_sent_again"
@@ -1426,7 +1426,7 @@ BINARY_HEADER = "arpeggio_binary"
 TENSOR_KEY = "$tensor"
 STREAM_HEADER = "arpeggio_stream"
 LIST_AHEAD_BYTES = 16777216
-VALUES_AT_ONCE = 8
+VALUE_READ_CONCURRENCY = 8
 UNREAD_RESULTS = "an argument cannot be had"
 GONE_RESULTS = "results of its list are not in the Redis of the run"
 BINARY_NEEDS_STORE = "its step has binary, and the connection of this worker has no value store; add the key values to the Secret of the connection, or remove binary"
@@ -1521,7 +1521,7 @@ ADDED_FIELD = "arpeggio_added"
 OPEN_PARTS_KEY = "arp:parts:"
 PART_RAN_SUFFIX = r"""
 ran"""
-NOTE_KEPT_MS = {
+EVENT_TTL_MS = {
     "Begun": 15000,
     "Returned": 15000,
     "Raised": 15000,
@@ -1534,18 +1534,18 @@ NOTE_KEPT_MS = {
     "Stopped": 86400000,
     "Replaced": 604800000,
 }
-NOTE_BATCH_MS = 250
-TELL_BEGUN_AFTER_MS = 1000
+EVENT_BATCH_MS = 250
+REPORT_BEGUN_AFTER_MS = 1000
 REPEAT_BEGUN_MS = 3000
-MOST_ERROR_CHARACTERS = 200
+MAX_ERROR_CHARACTERS = 200
 ROLL_CALL_MS = 10000
-MOST_IN_ROLL_CALL = 2000
-MOST_TRACEBACK_CHARACTERS = 3000
-MOST_TRACEBACKS = 40
-MOST_TRACEBACKS_OF_KIND = 10
-MOST_NOTES_IN_BATCH = 500
-MOST_WAITING_NOTES = 20000
-WRITE_NOTES_LUA = r"""
+MAX_IN_ROLL_CALL = 2000
+MAX_TRACEBACK_CHARACTERS = 3000
+MAX_TRACEBACKS = 40
+MAX_TRACEBACKS_OF_KIND = 10
+MAX_EVENTS_IN_BATCH = 500
+MAX_WAITING_EVENTS = 20000
+WRITE_EVENTS_LUA = r"""
 local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
 local function isRedisFull(key)
   local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
@@ -1587,11 +1587,11 @@ redis.call('EXPIRE', bytesKey, 86400)
 
 # The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.
 LOG_KEYS = ["arp:logs:{namespace}:texts","arp:logs:{namespace}:index","arp:logs:{namespace}:sizes","arp:logs:{namespace}:ages"]
-MOST_LOG_BYTES = 16384
+MAX_LOG_BYTES = 16384
 SAVE_RUNNING_LOGS_MS = 2000
 SEND_LOGS_MS = 250
-MOST_WAITING_LOGS = 500
-MOST_LOGS_IN_WRITE = 50
+MAX_WAITING_LOGS = 500
+MAX_LOGS_IN_WRITE = 50
 
 # The scripts in .lua files (scripts/generated/lua-scripts.ts)
 TAKE_FROM_RABBIT_LUA = r"""
@@ -2992,7 +2992,7 @@ for _, tag in ipairs(redis.call('HKEYS', book)) do
 end
 return tags
 """
-HAND_BACK_LUA = r"""
+REQUEUE_LUA = r"""
 local function ring(bell)
   if redis.call('LPUSH', bell, '1') == 1 then redis.call('EXPIRE', bell, 86400)
   else redis.call('LTRIM', bell, 0, 64 - 1) end
@@ -3037,7 +3037,7 @@ lines.close()
 if lines.count() > 0 then ring(prefix .. 'arp:bell:' .. queue) end
 return 'Done'
 """
-POLL_SURVIVOR_LUA = r"""""" + _OPEN_LINES_LUA + r"""local function isoTimeMs(text)
+POLL_PRIMARY_LUA = r"""""" + _OPEN_LINES_LUA + r"""local function isoTimeMs(text)
   if type(text) ~= 'string' then return end
   local year, month, day, hour, minute, second, zone = string.match(text, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
   local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')

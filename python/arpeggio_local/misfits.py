@@ -1,6 +1,6 @@
 """Checks the arguments of a Workflow's calls against the signatures of the app's tasks, for `arpeggio check --app`.
 
-A misfit is a call that does not match. `cli/check/app-answer.ts` describes the fields of the report.
+A misfit is a call that does not match. `cli/check/inspect-app.ts` describes the fields of the report.
 """
 
 from __future__ import annotations

@@ -32,5 +32,5 @@ def test_an_idle_worker_writes_only_to_tell_a_loss():
 def test_a_storm_of_one_error_leaves_room_for_the_traceback_of_another():
     storm = [attempt(str(at), 'Raised', error=f'E({at})') for at in range(100)]
     [batch] = Batches(Pod({})).make([*storm, attempt('rare', 'Raised', error='F()')], [], LATER_MS)
-    assert len(batch['tracebacks']) == shared.MOST_TRACEBACKS_OF_KIND + 1
+    assert len(batch['tracebacks']) == shared.MAX_TRACEBACKS_OF_KIND + 1
     assert 'rare' in batch['tracebacks']

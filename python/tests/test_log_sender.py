@@ -32,12 +32,12 @@ def test_the_logs_of_tasks_that_run_or_succeed_do_not_push_out_that_of_a_failure
     sender = LogSender(redis, '', 'shop')
     sender.add(log_of('bad', 'Failed'))
     for state in ('Unfinished', 'Succeeded'):
-        for at in range(shared.MOST_WAITING_LOGS + 1):
+        for at in range(shared.MAX_WAITING_LOGS + 1):
             sender.add(log_of(f'{state}-{at}', state))
         assert not sender.send()
     redis.is_full = False
     assert sender.send()
-    assert (len(redis.ids), redis.ids[0]) == (shared.MOST_WAITING_LOGS, 'bad')
+    assert (len(redis.ids), redis.ids[0]) == (shared.MAX_WAITING_LOGS, 'bad')
 
 
 @pytest.mark.parametrize(

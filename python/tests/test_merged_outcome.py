@@ -4,7 +4,7 @@ import pytest
 from celery import Celery
 from kombu.exceptions import DecodeError
 
-from arpeggio_launcher.shared_with_operator import MOST_MERGED_RESULT_BYTES
+from arpeggio_launcher.shared_with_operator import MAX_MERGED_RESULT_BYTES
 from arpeggio_launcher.unique.outcome import NotShared, Outcome, Unencodable, outcome_in, primary_of, text_of
 
 PICKLES = {'result_serializer': 'pickle', 'accept_content': ['json', 'pickle']}
@@ -49,7 +49,7 @@ def test_a_value_that_the_merged_calls_would_not_get_as_it_is_is_not_shared():
         with pytest.raises(NotShared, match='accept_content'):
             sent(value, task_with(**PICKLES_ONLY_RESULTS))
     with pytest.raises(NotShared, match='8 MiB'):
-        sent('x' * MOST_MERGED_RESULT_BYTES, task_with())
+        sent('x' * MAX_MERGED_RESULT_BYTES, task_with())
 
 
 def test_bytes_of_a_step_with_binary_reach_such_a_step_as_they_are_and_a_plain_call_as_it_can_store_them():

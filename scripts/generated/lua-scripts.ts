@@ -17,7 +17,7 @@ import { logLimits } from '#core/logs/stored-log.ts';
 import { ignoredHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
 import {
-  MAX_WAKE_LIST_LENGTH, BELL_SECONDS, ORPHANED_SECONDS,
+  MAX_WAKE_LIST_LENGTH, WAKE_LIST_TTL_SECONDS, ORPHANED_SECONDS,
   BrokerKeys,
   MARKED_SECONDS,
   MAX_REVOKE_AGE_MS,
@@ -31,7 +31,7 @@ import { ROOT } from '../command.ts';
 
 export const luaScriptsPath = 'io/brokers/lua-scripts.ts';
 
-/** The scripts that both runtimes call. `requeue` is `handBackLua` in TypeScript and `HAND_BACK_LUA` in Python. */
+/** The scripts that both runtimes call. `requeue` is `requeueLua` in TypeScript and `REQUEUE_LUA` in Python. */
 const shared: Readonly<Record<string, string>> = {
   takeFromRabbit: 'io/brokers/rabbitmq/in-flight/claim.lua',
   finishOnRabbit: 'io/brokers/rabbitmq/in-flight/finish.lua',
@@ -39,9 +39,9 @@ const shared: Readonly<Record<string, string>> = {
   parkFromRabbit: 'io/brokers/rabbitmq/in-flight/park.lua',
   takeFromRedis: 'io/brokers/redis/in-flight/claim.lua',
   listTags: 'io/brokers/redis/in-flight/list-tags.lua',
-  handBack: 'io/brokers/redis/in-flight/requeue.lua',
+  requeue: 'io/brokers/redis/in-flight/requeue.lua',
   endUnique: 'io/brokers/keyed-queues/end-unique.lua',
-  pollSurvivor: 'io/brokers/keyed-queues/poll-primary.lua',
+  pollPrimary: 'io/brokers/keyed-queues/poll-primary.lua',
   revokeUnique: 'io/brokers/keyed-queues/revoke-unique.lua',
   countJoined: 'io/values/redis/count-joined.lua',
   writeLogs: 'io/logs/write-logs.lua',
@@ -118,16 +118,16 @@ const keys = new BrokerKeys('');
 const constants: Readonly<Record<string, number | string>> = {
   PROTOCOL_HEADERS: protocolHeaders.join(' '),
   IGNORED_HEADERS: ignoredHeaders.join(' '),
-  ...{ BELL_BYTES: MAX_WAKE_LIST_LENGTH, CATCH_UP_MS, HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, MARK_LENGTH: markLength },
+  ...{ MAX_WAKE_LIST_LENGTH, CATCH_UP_MS, HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, MARK_LENGTH: markLength },
   ...{ FETCHED_BYTES: limits.fetchedBytes, DROPS_KEY: keys.drops, KEY_HEADER: keyHeader },
   ...{ GIVEN_VALUES_TASK: largeValuesTask, GIVEN_LISTS_TASK: largeListsTask, GIVEN_VALUES_HEADER: referenceArgumentsHeader },
   ...{ MESSAGES_A_CALL: MESSAGE_BATCH_SIZE, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
   ...{ LINES_KEY: keys.keyQueues('').slice(0, -1), LINED_QUEUES_KEY: keys.keyedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
-  ...{ BELL_KEY: keys.wakeList(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
+  ...{ WAKE_LIST_KEY: keys.wakeList(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
   ...{ YIELDED_HEADER: yieldedHeader, UNBEGUN_HEADER: unstartedHeader, DEATHS_HEADER: deathsHeader },
   ...{ PARKED_KEY: keys.parked(''), PARKED_QUEUES_KEY: keys.parkedQueues, UNPARKED_KEY: keys.unparked('') },
   ...{ WISHES_KEY: keys.queueDeclarations, UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
-  BELL_SECONDS,
+  WAKE_LIST_TTL_SECONDS,
   ORPHANED_SECONDS,
   MARKED_SECONDS,
   MAX_REVOKE_AGE_MS,
@@ -141,7 +141,7 @@ const constants: Readonly<Record<string, number | string>> = {
   REPLACED_CALLS_HEADER: replacedCallsHeader,
   REPLACEMENT_LEASE_MS,
   CANCELLED_LEASE_MS,
-  SURVIVOR_POLL_MS: PRIMARY_POLL_MS,
+  PRIMARY_POLL_MS,
   CANVAS_RECORD_KEY: new RunKeys('').record(''),
   RECORD_SECONDS: endedRunTtlSeconds,
   TOMBSTONE_SECONDS: tombstoneSeconds,

@@ -20,7 +20,7 @@ const keys = new BrokerKeys('');
 const values: Readonly<Record<string, unknown>> = {
   QUEUE_RULES_KEY: keys.traffic,
   DIRECT_RULE_KEY: keys.directRule(''),
-  RABBITMQ_BOOKS_PREFIX: inFlightKeyPrefix('', { vhost: '{vhost}' }),
+  RABBITMQ_IN_FLIGHT_PREFIX: inFlightKeyPrefix('', { vhost: '{vhost}' }),
   RESULT_KEY: resultKeyPrefix,
   RULE_CACHE_MS,
   KEY_HEADER: keyHeader,

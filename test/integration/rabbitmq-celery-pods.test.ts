@@ -163,7 +163,7 @@ test.each<readonly [CeleryRelease, LaunchOptions['pool']]>([
   const monitor = await client.monitor();
   onTestFinished(() => monitor.disconnect());
   onTestFinished(() => transport.close());
-  // The ids in the calls of `take.lua`.
+  // The ids in the calls of `claim.lua`.
   const asked = new Set<string>();
   monitor.on('monitor', (_at, args: string[]) => {
     const id = /"id": "(\w+)".*"nowMs"/.exec(args[6] ?? '')?.[1];

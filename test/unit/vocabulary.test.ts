@@ -21,7 +21,7 @@ const replacements: Readonly<Record<string, string>> = {
   'mends?|mended|mending|tends?': 'repair or maintain',
   'notes?|noted': 'event, warning or record',
   objectless: 'CanvasRun',
-  'places?': 'permit, position, path, location or context',
+  '(?<!in )places?': 'permit, position, path, location or context',
   resting: 'cordoned',
   'rooms?': 'capacity or budget',
   'shelf|shelved': 'store or list',
@@ -50,18 +50,11 @@ function namesIn(path: string): readonly string[] {
   return [...path.replace(/\.\w+$/, '').split('/'), ...names];
 }
 
-/** Names that were there before the check. Remove a line when you rename one, and never add any. */
-const older = readFileSync(new URL('older-names.txt', import.meta.url), 'utf8')
-  .trim()
-  .split('\n');
-
-test('no new file name or exported name has a retired word', () => {
+test('no file name or exported name has a retired word', () => {
   const folders = '{core,io,operator,worker-image,cli,sdk,dashboard,python/arpeggio_*}';
   const paths = globSync(`${folders}/**/*.{ts,tsx,lua,py}`, { cwd: ROOT, exclude: ['**/node_modules'] });
   const found = [...new Set(paths.flatMap(namesIn))].filter((name) => adviceFor(name) !== undefined);
-  const added = found.filter((name) => !older.includes(name));
-  expect(added.map((name) => `${name}: say ${adviceFor(name)}`)).toEqual([]);
-  expect(older.filter((name) => !found.includes(name))).toEqual([]);
+  expect(found.map((name) => `${name}: say ${adviceFor(name)}`)).toEqual([]);
 });
 
 test.each([
@@ -70,6 +63,7 @@ test.each([
   ['live-shelf', 'store or list'],
   ['lookUpQueue', undefined],
   ['replacement', undefined],
+  ['decideInPlace', undefined],
 ])('the advice for %s is %s', (name, advice) => {
   expect(adviceFor(name)).toBe(advice);
 });

@@ -41,5 +41,5 @@ elseif lines.endSurvivor(name, id, outcome, how == 'Unshared') then
   return 'Wanted'
 end
 lines.close()
-if lines.count() > 0 then ring(prefix .. 'BELL_KEY' .. queue) end
+if lines.count() > 0 then ring(prefix .. 'WAKE_LIST_KEY' .. queue) end
 return 'Done'

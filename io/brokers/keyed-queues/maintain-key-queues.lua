@@ -15,7 +15,7 @@ local prefix, queue = request.prefix, request.queue
 local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
 lines.tend(request.endings)
 if lines.isOpen and lines.putBackDue(200) then lines.hasWorkLeft = true end
-local bell, nextInMs = prefix .. 'BELL_KEY' .. queue, lines.nextInMs()
+local bell, nextInMs = prefix .. 'WAKE_LIST_KEY' .. queue, lines.nextInMs()
 if (lines.hasTurns() or lines.hasMerged()) and redis.call('EXISTS', bell) == 0 then ring(bell) end
 local reading = {
   parked = lines.count(), unsorted = lines.unsorted, startable = lines.startsWithin(request.withinMs),

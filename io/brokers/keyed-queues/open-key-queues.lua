@@ -21,7 +21,7 @@
 --include ../redis/wake-worker.lua
 --include ../../redis/bounded-writes.lua
 
--- Whether a string from `rulesText` contains key rules.
+-- Whether a string from `encodeTrafficRules` contains key rules.
 local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
 
 -- Returns an object for the per-key queues of one queue. Call its `close` last. Without key rules, it only returns
@@ -37,7 +37,7 @@ local function openLines(prefix, queue, rule, time)
 
   local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
   most, every = tonumber(most or 0), tonumber(every or 0)
-  -- A 0 after the JSON means that the queue is paused only for workers of 0.4.0 (`rulesText`).
+  -- A 0 after the JSON means that the queue is paused only for workers of 0.4.0 (`encodeTrafficRules`).
   local lines = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
 
   -- The fields of the hash `state`:

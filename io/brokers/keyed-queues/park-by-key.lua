@@ -130,7 +130,7 @@ local function unparkBatch()
     bytes = bytes - #text
     if bytes <= 0 then break end
   end
-  ring(prefix .. 'BELL_KEY' .. queue)
+  ring(prefix .. 'WAKE_LIST_KEY' .. queue)
 end
 
 local function removeAll()

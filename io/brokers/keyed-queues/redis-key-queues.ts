@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { queueKeySuffixes } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, MESSAGE_BATCH_SIZE } from '../broker-keys.ts';
-import { endUniqueLua, parkedByIdLua, pollSurvivorLua, revokeUniqueLua, maintainKeyQueuesLua } from '../lua-scripts.ts';
+import { endUniqueLua, parkedByIdLua, pollPrimaryLua, revokeUniqueLua, maintainKeyQueuesLua } from '../lua-scripts.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
 import type { KeyQueuesReading, RunningPrimaries, PrimaryEnd, PrimaryPoll } from './key-queues.ts';
@@ -14,7 +14,7 @@ const [tend, byId, endUnique] = [
   redisScript(parkedByIdLua),
   redisScript(endUniqueLua),
 ];
-const [poll, revoke] = [redisScript(pollSurvivorLua), redisScript(revokeUniqueLua)];
+const [poll, revoke] = [redisScript(pollPrimaryLua), redisScript(revokeUniqueLua)];
 
 export interface RedisKeyQueuesOptions {
   readonly client: Redis;

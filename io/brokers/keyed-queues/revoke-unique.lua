@@ -23,7 +23,7 @@ if not survivor then
     if isFound then
       survivor = runningId
       lines.close()
-      ring(prefix .. 'BELL_KEY' .. queue)
+      ring(prefix .. 'WAKE_LIST_KEY' .. queue)
       break
     end
   end

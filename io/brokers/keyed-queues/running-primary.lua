@@ -74,7 +74,7 @@ function lines.pollSurvivor(name, group, isActive)
   local survivor = group.running
   if isActive and survivor.isReplaced and survivor.awayUntil then survivor.awayUntil = leaseEndOf(survivor) end
   local ids = {}
-  if now - (survivor.polledAt or 0) >= SURVIVOR_POLL_MS * 0.9 then ids, survivor.polledAt = nextDuplicateIds(survivor), now end
+  if now - (survivor.polledAt or 0) >= PRIMARY_POLL_MS * 0.9 then ids, survivor.polledAt = nextDuplicateIds(survivor), now end
   settleGroup(name, group)
   return ids[1] and ids or nil
 end

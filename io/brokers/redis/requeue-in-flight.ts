@@ -9,13 +9,13 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { WorkerEnd } from '../broker.ts';
 import { DEATH_INVESTIGATION_SECONDS, type InFlightRecord, type BrokerKeys } from '../broker-keys.ts';
 import { lossOf } from '../lost-messages.ts';
-import { handBackLua } from '../lua-scripts.ts';
+import { requeueLua } from '../lua-scripts.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 import { readUnackedEntries, type UnackedEntry } from './unacked-entries.ts';
 import type { QueueLists } from './queue-lists.ts';
 import { messageInEntry, requeueMoveOf, type LostMessage, type RequeueMove } from './requeue-target.ts';
 
-const requeueScript = redisScript(handBackLua);
+const requeueScript = redisScript(requeueLua);
 
 /** The in-flight messages of a pod's dead worker processes. */
 export interface DeadWorkerMessages {

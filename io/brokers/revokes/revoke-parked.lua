@@ -16,7 +16,7 @@ local function revokeParked(prefix, ids, time)
         lines.expedite(mark, id)
       end
     end
-    if lines.expedited then ring(prefix .. 'BELL_KEY' .. queue) end
+    if lines.expedited then ring(prefix .. 'WAKE_LIST_KEY' .. queue) end
     lines.close()
   end
 end

@@ -1,6 +1,6 @@
 """Packs a worker's attempt events (task started, task ended) into the batches that `record.py` writes to Redis.
 
-Periodically a batch also has a snapshot of all running attempts. The format is that of `core/attempts/note-batch.ts`.
+Periodically a batch also has a snapshot of all running attempts. The format is that of `core/attempts/event-batch.ts`.
 """
 
 from __future__ import annotations
@@ -38,13 +38,13 @@ class Batches:
         is_snapshot = abs(at_ms - self._snapshot_at_ms) >= shared.ROLL_CALL_MS
         if is_snapshot:
             self._tracebacks.clear()
-        limit = shared.MOST_NOTES_IN_BATCH
+        limit = shared.MAX_EVENTS_IN_BATCH
         batches = [self._batch_of(changed[at : at + limit], at_ms) for at in range(0, len(changed), limit)]
         snapshot = [attempt.event for attempt in running if not attempt.is_end_written] if is_snapshot else []
         if is_snapshot and (batches or snapshot or self._lost_since_ms):
             self._snapshot_at_ms = at_ms
             batches = batches or [self._batch_of([], at_ms)]
-            if len(snapshot) <= shared.MOST_IN_ROLL_CALL:
+            if len(snapshot) <= shared.MAX_IN_ROLL_CALL:
                 batches[-1]['running'] = snapshot
         if batches and self._lost_since_ms:
             batches[0]['lostSinceMs'], self._lost_since_ms = self._lost_since_ms, None
@@ -70,8 +70,8 @@ class Batches:
 
     def _may_add_traceback(self, event: dict[str, Any]) -> bool:
         kind = (event['task'], str(event['error']).partition('(')[0])
-        is_full = sum(self._tracebacks.values()) >= shared.MOST_TRACEBACKS
-        if is_full or self._tracebacks[kind] >= shared.MOST_TRACEBACKS_OF_KIND:
+        is_full = sum(self._tracebacks.values()) >= shared.MAX_TRACEBACKS
+        if is_full or self._tracebacks[kind] >= shared.MAX_TRACEBACKS_OF_KIND:
             return False
         self._tracebacks[kind] += 1
         return True

@@ -41,7 +41,7 @@ class ClientIdResults:
         step_id = step_of_client_id(task_id, request)
         if not step_id or hasattr(backend, 'is_of_app'):
             return store(task_id, result)
-        if isinstance(result, Reference) and not result.is_binary and result.size <= shared.MOST_GIVEN_VALUE_BYTES:
+        if isinstance(result, Reference) and not result.is_binary and result.size <= shared.MAX_CLIENT_ID_RESULT_BYTES:
             # The operator passes the reference on. The client cannot read it, so it gets the value.
             store(step_id, result)
             self._whole_values.add(task_id)

@@ -14,7 +14,7 @@ from kombu.message import Message
 
 from ..endings.ending import Ending
 from ..message_origin import origin_of
-from ..shared_with_operator import MOST_ERROR_CHARACTERS
+from ..shared_with_operator import MAX_ERROR_CHARACTERS
 from ..unique.outcome import primary_of
 from ..unknown_task import unknown_task_in
 from .record import Attempt, Record
@@ -51,7 +51,7 @@ class AttemptObserver:
         finally:
             task = unknown_task_in(message)
             event = self._first_event(task.id, task.name, origin_of(message), task.fields)
-            self._record.ended(Attempt(event, None, None), 'Raised', error=task.error[:MOST_ERROR_CHARACTERS])
+            self._record.ended(Attempt(event, None, None), 'Raised', error=task.error[:MAX_ERROR_CHARACTERS])
 
     def _first_event(self, task_id: str, task: str, queue: str, fields: dict[str, Any]) -> dict[str, Any]:
         return {

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 # After these states, another message continues under the same task id.
 GOES_ON = ('Retrying', 'Requeued', 'Replaced')
-KEPT_MS = shared.NOTE_KEPT_MS['Replaced']
+KEPT_MS = shared.EVENT_TTL_MS['Replaced']
 
 
 class OpenParts:

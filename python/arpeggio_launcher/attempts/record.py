@@ -24,7 +24,7 @@ from .step_ids import record_id_of
 if TYPE_CHECKING:
     from redis import Redis
 
-BRIEF_MS = shared.NOTE_KEPT_MS['Begun']
+BRIEF_MS = shared.EVENT_TTL_MS['Begun']
 LATEST_MS = 2**53
 
 
@@ -45,7 +45,7 @@ class Attempt:
     def step_to_report(self) -> str | None:
         """The Workflow step that needs the current event because no stored result conveys it, or None."""
         state = self.event['attempt']
-        is_decisive = shared.NOTE_KEPT_MS[state] > BRIEF_MS
+        is_decisive = shared.EVENT_TTL_MS[state] > BRIEF_MS
         if self.replaced_step:
             # The step stays Replaced until a part of its replacement ends in a way after which no result can come.
             is_inner_without_result = state == 'Unstored' and self.step != self.replaced_step
@@ -60,7 +60,7 @@ class Attempt:
     def is_due(self, now: float) -> bool:
         """Whether it is time to report, or to report again, that this attempt is running."""
         if self.reported_at is None:
-            return bool(now * 1000 - self.event['beganAtMs'] >= shared.TELL_BEGUN_AFTER_MS)
+            return bool(now * 1000 - self.event['beganAtMs'] >= shared.REPORT_BEGUN_AFTER_MS)
         return abs(now - self.reported_at) * 1000 >= shared.REPEAT_BEGUN_MS
 
 
@@ -69,13 +69,13 @@ class Record:
 
     def __init__(self, client: Redis, results_prefix: str, pod: Pod) -> None:
         self._batches = Batches(pod)
-        self._write_events = client.register_script(shared.WRITE_NOTES_LUA)
+        self._write_events = client.register_script(shared.WRITE_EVENTS_LUA)
         self.open_parts = OpenParts(client, results_prefix)
         self._keys = [results_prefix + shared.RECORD_KEY, results_prefix + shared.RECORD_BYTES_KEY]
         self._start_of_results = start_of_results(results_prefix)
         self._running: set[Attempt] = set()
-        self._changed: deque[Attempt] = deque(maxlen=shared.MOST_WAITING_NOTES)
-        self._for_steps: deque[Attempt] = deque(maxlen=shared.MOST_WAITING_NOTES)
+        self._changed: deque[Attempt] = deque(maxlen=shared.MAX_WAITING_EVENTS)
+        self._for_steps: deque[Attempt] = deque(maxlen=shared.MAX_WAITING_EVENTS)
         self._is_urgent = threading.Event()
         self._writing = threading.Lock()
         self._has_warned = False
@@ -95,14 +95,14 @@ class Record:
 
     def write_for_ever(self) -> None:
         while True:
-            self._is_urgent.wait(shared.NOTE_BATCH_MS / 1000)
+            self._is_urgent.wait(shared.EVENT_BATCH_MS / 1000)
             self._is_urgent.clear()
             self.write()
 
     def write(self) -> None:
         with self._writing:
             at_ms, running = int(time.time() * 1000), self._running.copy()
-            if len(self._changed) == shared.MOST_WAITING_NOTES:  # The deque has dropped the oldest.
+            if len(self._changed) == shared.MAX_WAITING_EVENTS:  # The deque has dropped the oldest.
                 self._batches.record_loss(self._changed[0].event['beganAtMs'])
             ended, changed = _take_all(self._for_steps), _take_all(self._changed)
             batches = self._batches.make(changed, running, at_ms)
@@ -115,7 +115,7 @@ class Record:
                 # The operator needs the ends of its steps, so retry those. The other events are lost.
                 self._for_steps.extend(ended)
                 if batches:
-                    self._batches.record_loss(batches[0].get('lostSinceMs', at_ms - shared.NOTE_BATCH_MS))
+                    self._batches.record_loss(batches[0].get('lostSinceMs', at_ms - shared.EVENT_BATCH_MS))
                 if not self._has_warned:
                     log(f'the record of attempts has a gap: {error}')
                 self._has_warned = True
@@ -128,7 +128,7 @@ class Record:
                 yield attempt
 
     def _send(self, for_steps: list[Attempt], batches: list[dict[str, Any]]) -> None:
-        limit = shared.MOST_NOTES_IN_BATCH
+        limit = shared.MAX_EVENTS_IN_BATCH
         for at in range(0, max(len(for_steps), len(batches) * limit), limit):
             batch = batches[at // limit] if at < len(batches) * limit else None
             keys, args = list(self._keys), [_text_of(batch) if batch else '']
@@ -136,7 +136,7 @@ class Record:
                 step_id, event = attempt.step_to_report(), attempt.event
                 if step_id:
                     keys.append(self._start_of_results + record_id_of(step_id))
-                    args += [_text_of(event), str(attempt.order()), str(shared.NOTE_KEPT_MS[event['attempt']])]
+                    args += [_text_of(event), str(attempt.order()), str(shared.EVENT_TTL_MS[event['attempt']])]
             if batch or len(args) > 1:
                 self._write_events(keys=keys, args=args)
 

@@ -2,7 +2,7 @@
 
 With Redis, the script that advances the entry's cursor also pushes them. With RabbitMQ, it puts them into an outbox,
 from which they are sent until RabbitMQ confirms. Workers drop the duplicates that this may cause
-(`held-messages/take.lua`).
+(`in-flight/claim.lua`).
 """
 
 from __future__ import annotations

@@ -18,7 +18,7 @@ from celery.exceptions import Ignore, Reject, Retry
 from celery.utils.serialization import UnpickleableExceptionWrapper
 
 from ..pod_status import log
-from ..shared_with_operator import MOST_ERROR_CHARACTERS, MOST_TRACEBACK_CHARACTERS
+from ..shared_with_operator import MAX_ERROR_CHARACTERS, MAX_TRACEBACK_CHARACTERS
 
 # Marks the Ignore that `Task.replace` raises. It is an argument, because only `args` survive leaving a pool process.
 REPLACED_BY = 'arpeggio: replaced by '
@@ -81,7 +81,7 @@ def ending_by(info: ExceptionInfo, was_traced: bool) -> Ending:
     except Exception as trouble:  # An application can put anything into its exceptions.
         log(f'the end of a task could not be described: {trouble!r}')
         state, details = 'Raised', {'error': type(error).__name__}
-    traceback = str(info.traceback or '')[-MOST_TRACEBACK_CHARACTERS:]
+    traceback = str(info.traceback or '')[-MAX_TRACEBACK_CHARACTERS:]
     was_traced = was_traced and not isinstance(error, Reject)
     return Ending(state, details, error, traceback, info, is_stored=was_traced, was_traced=was_traced)
 
@@ -114,6 +114,6 @@ def brief(error: object) -> str:
     try:
         # Celery wraps an exception that cannot be pickled, and keeps its repr.
         is_wrapped = isinstance(error, UnpickleableExceptionWrapper)
-        return str(getattr(error, 'text', None) if is_wrapped else repr(error))[:MOST_ERROR_CHARACTERS]
+        return str(getattr(error, 'text', None) if is_wrapped else repr(error))[:MAX_ERROR_CHARACTERS]
     except Exception:
         return type(error).__name__

@@ -16,7 +16,7 @@ from celery.worker.request import Request
 
 from ..named_settings import is_late_in_app
 from ..redis_errors import REDIS_ERRORS
-from ..shared_with_operator import MOST_DEATHS, ON_LOST_HEADER
+from ..shared_with_operator import MAX_DEATHS, ON_LOST_HEADER
 
 if TYPE_CHECKING:
     from ..app_settings import AppSettings
@@ -65,7 +65,7 @@ class Requeues:
         is_late = self.is_late(request.task)
         if not isinstance(error, (WorkerLostError, TimeLimitExceeded)):  # The application's own code has asked for it.
             return None if is_late else MAX_REJECTIONS
-        return MOST_DEATHS if is_late else 1
+        return MAX_DEATHS if is_late else 1
 
     def _key_of(self, request: Request) -> str:
         return f'{self._in_flight.prefix}{RUNS_KEY}{request.id}.{request.request_dict.get("retries") or 0}'

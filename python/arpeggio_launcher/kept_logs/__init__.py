@@ -1,1 +1,1 @@
-"""Stores the tail of each task attempt's output in Redis, so that it outlives the pod (`core/logs/kept-log.ts`)."""
+"""Stores the tail of each task attempt's output in Redis, so that it outlives the pod (`core/logs/stored-log.ts`)."""

@@ -134,7 +134,7 @@ class LogManager:
             'pod': self._pod.name,
             'pool': self._pod.worker_pool,
             'state': state,
-            'isCut': slot.written() > shared.MOST_LOG_BYTES,
+            'isCut': slot.written() > shared.MAX_LOG_BYTES,
             'text': slot.text(),
         }
 

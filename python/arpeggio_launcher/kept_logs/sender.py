@@ -26,8 +26,8 @@ class LogSender:
         self._client = client
         self._write = client.register_script(shared.WRITE_LOGS_LUA)
         self._keys = [results_prefix + key.format(namespace=namespace) for key in shared.LOG_KEYS]
-        self._failures: deque[dict[str, Any]] = deque(maxlen=shared.MOST_WAITING_LOGS)
-        self._spare: deque[dict[str, Any]] = deque(maxlen=shared.MOST_WAITING_LOGS)
+        self._failures: deque[dict[str, Any]] = deque(maxlen=shared.MAX_WAITING_LOGS)
+        self._spare: deque[dict[str, Any]] = deque(maxlen=shared.MAX_WAITING_LOGS)
         # The latest log of each attempt.
         self._waiting: dict[tuple[str, int], dict[str, Any]] = {}
         self._sending = threading.Lock()
@@ -36,7 +36,7 @@ class LogSender:
     def add(self, kept: dict[str, Any]) -> None:
         """A log without text removes what was saved while its attempt ran."""
         added = self._spare if kept['state'] in SPARE_STATES else self._failures
-        if len(added) == shared.MOST_WAITING_LOGS:
+        if len(added) == shared.MAX_WAITING_LOGS:
             self._warn('too many logs wait for Redis')
         added.append(kept)
 
@@ -57,12 +57,12 @@ class LogSender:
         key = (kept['id'], kept['beganAtMs'])
         if kept['state'] != 'Unfinished' or self._waiting.get(key, kept)['state'] == 'Unfinished':
             self._waiting[key] = kept
-        if len(self._waiting) > shared.MOST_WAITING_LOGS:
+        if len(self._waiting) > shared.MAX_WAITING_LOGS:
             spare = (each for each, held in self._waiting.items() if held['state'] in SPARE_STATES)
             del self._waiting[next(spare, next(iter(self._waiting)))]
 
     def _send_some(self) -> None:
-        part = list(self._waiting.items())[: shared.MOST_LOGS_IN_WRITE]
+        part = list(self._waiting.items())[: shared.MAX_LOGS_IN_WRITE]
         args = self._read_memory()
         for _, kept in part:
             text = kept['text'] and json.dumps(kept, separators=(',', ':'), ensure_ascii=False)

@@ -13,14 +13,14 @@ import os
 import struct
 from typing import Iterator, NamedTuple
 
-from ..shared_with_operator import MOST_LOG_BYTES
+from ..shared_with_operator import MAX_LOG_BYTES
 
 # The header: when the attempt began, in nanoseconds (0 in a free slot), and how many bytes it has written.
 NUMBER = struct.Struct('Q')
 HEAD = struct.Struct('QQ')
 LABEL = struct.Struct('H1006s')
 RING_AT = HEAD.size + LABEL.size
-SLOT_BYTES = RING_AT + MOST_LOG_BYTES
+SLOT_BYTES = RING_AT + MAX_LOG_BYTES
 MAX_NAME_CHARACTERS = 253
 
 
@@ -52,9 +52,9 @@ class Slot:
         if owner != self.began_ns:  # The attempt was ended, and its code goes on.
             return
         written += len(data)
-        data = data[-MOST_LOG_BYTES:]
-        start = (written - len(data)) % MOST_LOG_BYTES
-        ring, over = at + RING_AT, start + len(data) - MOST_LOG_BYTES
+        data = data[-MAX_LOG_BYTES:]
+        start = (written - len(data)) % MAX_LOG_BYTES
+        ring, over = at + RING_AT, start + len(data) - MAX_LOG_BYTES
         if over > 0:
             memory[ring : ring + over] = data[-over:]
             data = data[:-over]
@@ -75,8 +75,8 @@ class Slot:
 
     def text(self) -> str:
         written, ring = self.written(), self._memory[self._at + RING_AT : self._at + SLOT_BYTES]
-        end = written % MOST_LOG_BYTES
-        return (ring[:end] if written < MOST_LOG_BYTES else ring[end:] + ring[:end]).decode('utf-8', 'ignore')
+        end = written % MAX_LOG_BYTES
+        return (ring[:end] if written < MAX_LOG_BYTES else ring[end:] + ring[:end]).decode('utf-8', 'ignore')
 
     def is_held(self) -> bool:
         return bool(NUMBER.unpack_from(self._memory, self._at)[0] == self.began_ns)

@@ -114,7 +114,7 @@ class ValueReader:
     def _contents(self, references: deque[Reference]) -> Iterator[bytes]:
         while references:
             few = [references.popleft()]
-            while references and len(few) < shared.VALUES_AT_ONCE and _fit([*few, references[0]]):
+            while references and len(few) < shared.VALUE_READ_CONCURRENCY and _fit([*few, references[0]]):
                 few.append(references.popleft())
             contents = deque(self._fetch_all(few))
             while contents:

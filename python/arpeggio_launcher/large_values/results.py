@@ -126,8 +126,8 @@ class LargeResults:
         return int(backend.client.eval(shared.COUNT_JOINED_LUA, 1, counts, key, member, size))
 
     def _put(self, backend: RedisBackend, content: bytes, run: str, pauses_seconds: Sequence[float]) -> str:
-        if len(content) > shared.MOST_VALUE_BYTES:
-            size = f'it has {len(content)} bytes, and a task can return {shared.MOST_VALUE_BYTES}'
+        if len(content) > shared.MAX_VALUE_BYTES:
+            size = f'it has {len(content)} bytes, and a task can return {shared.MAX_VALUE_BYTES}'
             raise StoreRefused(f'{size}; store it yourself, and return its address')
         if not is_run(run):
             raise StoreRefused('its message does not name the run of the task')
@@ -150,7 +150,7 @@ class LargeResults:
         backend.client.sadd(self._runs_key, run)
 
     def _report(self, backend: RedisBackend, trouble: str | None) -> None:
-        """Reports a problem with a volume to the operator, as `io/values/volume/reported-volume.ts` does."""
+        """Reports a problem with a volume to the operator, as `io/values/volume/report-volume-errors.ts` does."""
         if not isinstance(self._store, Volume) or not (trouble or self._has_reported):
             return
         self._has_reported = bool(trouble)

@@ -1,6 +1,6 @@
 """Fetches and caches temporary AWS credentials for the pod's identity, from STS or the container credentials endpoint.
 
-`object_store.py` signs its requests with them. `io/values/s3/temporary-keys.ts` does the same.
+`object_store.py` signs its requests with them. `io/values/s3/temporary-credentials.ts` does the same.
 """
 
 from __future__ import annotations

@@ -22,7 +22,7 @@ from ..on_redis.list_watch import ListWatch
 from ..orders import Orders
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
-from ..shared_with_operator import BELL_KEY, TAKE_FROM_REDIS_LUA
+from ..shared_with_operator import WAKE_LIST_KEY, TAKE_FROM_REDIS_LUA
 from .keyed_messages import KeyedMessages
 from .loop_waker import LoopWaker
 from .parking import keyed_queues_of
@@ -57,7 +57,7 @@ class KeyQueueFetcher:
         self._orders = orders
         self._consumer = consumer
         self._capacity = capacity
-        self._wake_list_prefix = in_flight.prefix + BELL_KEY
+        self._wake_list_prefix = in_flight.prefix + WAKE_LIST_KEY
         pool = in_flight.client.connection_pool
         # A raw connection: a client might retry a request whose reply was lost, and overwrite its tags.
         self._connection = pool.connection_class(**pool.connection_kwargs)

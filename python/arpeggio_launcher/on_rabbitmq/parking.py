@@ -1,7 +1,7 @@
 """Parks messages: moves those of a queue with `perKey` or `unique` from RabbitMQ into per-key queues in Redis.
 
 A worker does this only while the operator does not, and only one worker at a time, to keep the order. Parking takes no
-slot, and Celery does not see these messages. `io/brokers/rabbitmq/held-messages/park.lua` has the rules.
+slot, and Celery does not see these messages. `io/brokers/rabbitmq/in-flight/park.lua` has the rules.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 redeliveries do not run twice.
 
 `held_messages.py`, `keyed_messages.py` and `parking.py` call it. It runs the same Lua scripts as TypeScript workers.
-They are in `io/brokers/rabbitmq/held-messages/`, and document their requests and replies.
+They are in `io/brokers/rabbitmq/in-flight/`, and document their requests and replies.
 """
 
 from __future__ import annotations
@@ -70,7 +70,7 @@ class Held:
 class Batching(NamedTuple):
     # The queues whose tasks may be recorded in batches.
     queues: Collection[str]
-    # How long a reply of `record.lua` is trusted. A new rule or revoke takes at most this long to reach the worker.
+    # How long a reply of `record-batch.lua` is trusted. A new rule or revoke takes at most this long to reach the worker.
     permit_seconds: float
 
 

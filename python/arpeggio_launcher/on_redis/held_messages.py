@@ -2,7 +2,7 @@
 
 The fetchers build their requests and parse the replies here. After a lost reply or a failover, `compare_record`
 requeues what the worker never received. TypeScript workers call the same scripts, and
-`io/brokers/redis/held-messages/take.lua` documents the inputs and the reply.
+`io/brokers/redis/in-flight/claim.lua` documents the inputs and the reply.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ class HeldMessages:
         self._void_key = in_flight.prefix + shared.VOID_KEY + in_flight.incarnation
         self._worker = {round_robin: self._worker_input(round_robin, uses_wake_lists) for round_robin in (False, True)}
         self._list_tags = in_flight.client.register_script(shared.LIST_TAGS_LUA)
-        self._requeue_script = in_flight.client.register_script(shared.HAND_BACK_LUA)
+        self._requeue_script = in_flight.client.register_script(shared.REQUEUE_LUA)
         # Of the tags below this number, `InFlightRecord.held` has those that the worker holds. Others are on their way.
         self._known_below = 0
         self._void_below = 0
@@ -132,7 +132,7 @@ class HeldMessages:
     def requeue(self, tag: str, queue: str, list_name: str, text: bytes) -> None:
         """Moves a message from the in-flight record to the front of a list."""
         in_flight = self._in_flight
-        move = [tag, in_flight.prefix + list_name, in_flight.prefix + shared.BELL_KEY + queue, text]
+        move = [tag, in_flight.prefix + list_name, in_flight.prefix + shared.WAKE_LIST_KEY + queue, text]
         self._requeue_script(keys=[in_flight.messages_key, in_flight.index_key], args=move)
         in_flight.held.discard(tag)
 
@@ -158,7 +158,7 @@ class HeldMessages:
             'enlisting': in_flight.enlisting,
             'takesTurns': is_round_robin,
             'mostBytes': MAX_BYTES,
-            **({'bells': prefix + shared.BELL_KEY} if uses_wake_lists else {}),
+            **({'bells': prefix + shared.WAKE_LIST_KEY} if uses_wake_lists else {}),
         }
         return json.dumps(worker, separators=(',', ':'))
 

@@ -161,7 +161,7 @@ class Admission:
             self._fail(request, type(error)(f'{cause}: {error}'))
 
     def _fail(self, request: Request, error: Exception) -> None:
-        is_poison = isinstance(error, PoisonMessage) and shared.MOST_DEATHS_HEADER not in request.message.headers
+        is_poison = isinstance(error, PoisonMessage) and shared.MAX_DEATHS_HEADER not in request.message.headers
         log(f'{request.name}[{request.id}] is not run: {error}')
         backend, ending = request.task.backend, Ending('Raised', {'error': brief(error)}, error)
         if is_poison:

@@ -29,7 +29,7 @@ def lost_workers_in(headers: Mapping[str, Any], count: int) -> list[str | None]:
     value = headers.get(shared.LOST_WITH_HEADER)
     is_current = isinstance(value, list) and value[:1] == [headers.get('retries') or 0]
     named: list[str | None] = [each for each in value if isinstance(each, str)] if value and is_current else []
-    limit = min(count, shared.MOST_DEATHS)
+    limit = min(count, shared.MAX_DEATHS)
     unnamed: list[str | None] = [None] * limit
     return (unnamed + named)[-limit:]
 

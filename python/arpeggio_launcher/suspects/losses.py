@@ -34,8 +34,8 @@ def why_not_run(headers: Mapping[str, Any]) -> Exception | None:
         lost: Exception = WorkerLostError('the worker that had it before was lost, and retry.onLost is Fail')
         return lost
     deaths = deaths_in(headers)
-    escalates_after = headers.get(shared.MOST_DEATHS_HEADER)
-    if deaths < (escalates_after or shared.MOST_DEATHS):
+    escalates_after = headers.get(shared.MAX_DEATHS_HEADER)
+    if deaths < (escalates_after or shared.MAX_DEATHS):
         return None
     workers = 'a worker' if deaths == 1 else f'{deaths} workers'
     then = 'it is tried again in the queue of retry.escalateTo' if escalates_after else 'it is not run again'

@@ -19,7 +19,7 @@ from kombu.exceptions import DecodeError, EncodeError
 from kombu.utils.json import JSONEncoder, dumps, loads
 
 from ..large_values.binary import decode_stored, encode_binary, is_array
-from ..shared_with_operator import MERGED_HEADER, MOST_MERGED_RESULT_BYTES, UNSHARED_ADVICE
+from ..shared_with_operator import MERGED_HEADER, MAX_MERGED_RESULT_BYTES, UNSHARED_ADVICE
 
 STATUSES = (states.SUCCESS, states.FAILURE, states.IGNORED)
 # A Workflow's `retry.on` and `catch` also match the bases of a stored exception.
@@ -71,8 +71,8 @@ def text_of(outcome: Outcome, task: Task, is_binary_step: bool = False) -> str:
     else:
         fields = (is_binary_step and _as_binary(outcome.result)) or _fields_of_value(outcome.result, task)
     text: str = dumps({**head, **fields})
-    if len(text) > MOST_MERGED_RESULT_BYTES:
-        raise NotShared(f'it has more than {MOST_MERGED_RESULT_BYTES >> 20} MiB')
+    if len(text) > MAX_MERGED_RESULT_BYTES:
+        raise NotShared(f'it has more than {MAX_MERGED_RESULT_BYTES >> 20} MiB')
     return text
 
 

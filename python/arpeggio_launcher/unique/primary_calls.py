@@ -1,6 +1,6 @@
 """Reports the outcome of a `unique` task to its queue in Redis, which passes it on to the merged duplicates.
 
-The report (`io/brokers/key-lines/end-unique.lua`) comes before the result is stored and the callbacks are sent, so
+The report (`io/brokers/keyed-queues/end-unique.lua`) comes before the result is stored and the callbacks are sent, so
 whoever sees the end and calls the task again gets a new run. A task that replaces itself ends with its replacement
 (`awaiting_calls.py`). Ends that Celery's tracer sees are reported where the task runs, and others by the main process.
 """

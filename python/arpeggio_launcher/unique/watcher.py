@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from ..endings.ending import Ending
     from ..in_flight_record import InFlightRecord
 
-POLL_SECONDS = shared.SURVIVOR_POLL_MS / 1000
+POLL_SECONDS = shared.PRIMARY_POLL_MS / 1000
 # The thread pauses after each batch of polls, so that it takes a fifth of the process's time at most.
 PAUSE_SECONDS, BATCH_SECONDS = 0.2, 0.05
 # After these ends of a task, another message continues it.
@@ -52,7 +52,7 @@ class Watch:
 class Watcher:
     def __init__(self, in_flight: InFlightRecord, report_end: ReportEnd) -> None:
         self._prefix = in_flight.prefix
-        self._poll = in_flight.client.register_script(shared.POLL_SURVIVOR_LUA)
+        self._poll = in_flight.client.register_script(shared.POLL_PRIMARY_LUA)
         self._revoke = in_flight.client.register_script(shared.REVOKE_UNIQUE_LUA)
         self._report_end = report_end
         # By header and id, in the order in which they are due.

@@ -69,7 +69,7 @@ export class LinedBroker extends MemoryBroker {
     this.lines.get(queue)?.calls.endSurvivor(name, id, outcome, isUnshared);
   }
 
-  /** As `take.lua`. A worker whose queue has rules by key must have no other queue, and no tasks. */
+  /** As `claim.lua`. A worker whose queue has rules by key must have no other queue, and no tasks. */
   claim(request: ClaimRequest): readonly Delivery[] {
     const [queue = ''] = request.queues;
     const rules = this.traffic.rulesOf(queue);

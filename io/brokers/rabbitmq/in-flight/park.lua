@@ -115,7 +115,7 @@ for at, message in ipairs(request.messages) do
     answers[at], hasParked = {verdict = 'Parked'}, true
   end
 end
-if hasParked then ring(prefix .. 'BELL_KEY' .. queue) end
+if hasParked then ring(prefix .. 'WAKE_LIST_KEY' .. queue) end
 local room = (isShut or lines.hasWorkLeft) and 0 or lines.room()
 if isRefused then room = math.min(room, math.max(0, MAX_BYTES_WHEN_FULL - lines.state.bytes)) end
 local reading = {answers = answers[1] and answers, room = room, listens = room > 0 and isAlone}

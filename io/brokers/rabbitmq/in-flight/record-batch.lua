@@ -43,7 +43,7 @@ if not (isResting or isFull) and redis.call('ZCARD', marked) + redis.call('ZCARD
   withdrawn = redis.call('ZRANGE', marked, 0, -1)
   for _, member in ipairs(redis.call('ZRANGE', revoked, 0, -1)) do withdrawn[#withdrawn + 1] = member end
   for _, queue in ipairs(request.queues) do
-    -- A rule that begins with three zeros has no pause, limit or key, but only a weight (`rulesText`).
+    -- A rule that begins with three zeros has no pause, limit or key, but only a weight (`encodeTrafficRules`).
     local rule = redis.call('HGET', rules, queue)
     if not rule or string.find(rule, '^0 0 0') then queues[#queues + 1] = queue end
   end

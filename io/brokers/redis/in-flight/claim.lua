@@ -181,7 +181,7 @@ end
 local function mayDiscardNext(list)
   local queue = list.queue
   if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or freeSlots() <= 0 then return false end
-  -- The text of the rules (`rulesText`) starts with 1 if the queue is paused. A queue without rules has no limit to
+  -- The text of the rules (`encodeTrafficRules`) starts with 1 if the queue is paused. A queue without rules has no limit to
   -- bypass.
   if not queue.rule or string.sub(queue.rule, 1, 1) == '1' then return false end
   return discardReason(queue, redis.call('LINDEX', list.key, -1) or '')
