@@ -22,7 +22,7 @@ from ..on_redis.list_watch import ListWatch
 from ..orders import Orders
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
-from ..shared_with_operator import WAKE_LIST_KEY, TAKE_FROM_REDIS_LUA
+from ..shared_with_operator import TAKE_FROM_REDIS_LUA, WAKE_LIST_KEY
 from .keyed_messages import KeyedMessages
 from .loop_waker import LoopWaker
 from .parking import keyed_queues_of

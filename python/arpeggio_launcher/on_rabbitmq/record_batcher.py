@@ -1,8 +1,8 @@
 """Lets plain RabbitMQ tasks begin without a call to Redis, and writes their in-flight record in batches from a thread.
 
-A worker may skip `claim.lua` only while it has a permit from `record-batch.lua`, which says which first deliveries the script
-would let run. Each batch renews the permit. A worker requests one only when messages arrive in quick succession: a
-batch of one saves nothing, and so an idle worker neither polls Redis nor has an unrecorded task.
+A worker may skip `claim.lua` only while it has a permit from `record-batch.lua`, which says which first deliveries the
+script would let run. Each batch renews the permit. A worker requests one only when messages arrive in quick succession:
+a batch of one saves nothing, and so an idle worker neither polls Redis nor has an unrecorded task.
 
 `claim.lua` also stops a first delivery whose connection has broken and whose copy has begun elsewhere. So whenever a
 copy may have begun, the permit is valid only after RabbitMQ has replied on the channel of the message.

@@ -19,7 +19,7 @@ from kombu.exceptions import DecodeError, EncodeError
 from kombu.utils.json import JSONEncoder, dumps, loads
 
 from ..large_values.binary import decode_stored, encode_binary, is_array
-from ..shared_with_operator import MERGED_HEADER, MAX_MERGED_RESULT_BYTES, UNSHARED_ADVICE
+from ..shared_with_operator import MAX_MERGED_RESULT_BYTES, MERGED_HEADER, UNSHARED_ADVICE
 
 STATUSES = (states.SUCCESS, states.FAILURE, states.IGNORED)
 # A Workflow's `retry.on` and `catch` also match the bases of a stored exception.
