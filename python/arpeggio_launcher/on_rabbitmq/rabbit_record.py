@@ -70,7 +70,8 @@ class Held:
 class Batching(NamedTuple):
     # The queues whose tasks may be recorded in batches.
     queues: Collection[str]
-    # How long a reply of `record-batch.lua` is trusted. A new rule or revoke takes at most this long to reach the worker.
+    # How long a reply of `record-batch.lua` is trusted.
+    # A new rule or revoke takes at most this long to reach the worker.
     permit_seconds: float
 
 
