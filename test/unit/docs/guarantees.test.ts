@@ -8,9 +8,9 @@ import { silenceNoticedMs } from '../../../tools/simulation/servers/watch-stream
 const root = new URL('../../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8');
 
-test('the page of guarantees has a sentence for each allowance of the judges, and for no other', () => {
-  const [, exceptions = ''] = read('docs/look-up/guarantees.md').split('\n## Exceptions\n');
-  const entries = exceptions.split('\n').filter((line) => line.startsWith('- '));
+test('the page of allowances has a sentence for each allowance of the judges, and for no other', () => {
+  const page = read('docs/contribute/allowances.md');
+  const entries = page.split('\n').filter((line) => line.startsWith('- '));
   expect(entries.map((line) => /^- `(\w+)`: \S/.exec(line)?.[1] ?? line)).toEqual(allowanceNames);
 });
 

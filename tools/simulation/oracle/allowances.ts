@@ -12,7 +12,7 @@ interface Allowance {
 
 /**
  * Every case in which a judge excuses a broken promise or does not look.
- * docs/look-up/guarantees.md tells users of each, and a test holds this list to that page.
+ * docs/contribute/allowances.md describes each, and a test compares this list with that page.
  */
 export const allowances = {
   LostAttempt: { promises: ['P2'], worlds: 0 },
