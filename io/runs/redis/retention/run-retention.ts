@@ -2,6 +2,7 @@
 // `operator/maintenance/collect-runs.ts` decides which runs, and when. Every call is idempotent and may be interrupted,
 // and none changes a run that is registered as live.
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import { latestAttemptEventIdOf, run48Of, shardOf } from '#core/base/task-id.ts';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
@@ -80,7 +81,8 @@ export class RunRetention {
       '+inf',
     );
     const ttlsMs = await this.stateTtlsMs(past);
-    for (const batch of batchesOf(past.filter((_, at) => ttlsMs[at] !== 0)))
+    const stored = past.filter((_, at) => ttlsMs[at] !== 0);
+    for (const batch of chunksOf(stored, batchSize))
       await Promise.all(batch.map((uid) => client.hsetnx(this.#index, uid, '')));
   }
 
@@ -147,14 +149,15 @@ export class RunRetention {
   }
 
   async #deleteResults(run: EndedRun, ids: readonly string[]): Promise<boolean> {
-    for (const keys of batchesOf(ids.map((id) => this.#resultPrefix + id)))
+    const resultKeys = ids.map((id) => this.#resultPrefix + id);
+    for (const keys of chunksOf(resultKeys, batchSize))
       if ((await this.#runIfUnchanged(scripts.deleteResults, run.head.uid, run, keys)) === null) return false;
     return true;
   }
 
   async #ttlsMs(keys: readonly string[]): Promise<readonly number[]> {
     const found: number[] = [];
-    for (const batch of batchesOf(keys))
+    for (const batch of chunksOf(keys, batchSize))
       found.push(...((await scripts.timesToLive.run(this.#options.client, batch, [])) as number[]));
     return found.map((ms) => (ms === -1 ? Infinity : Math.max(ms, 0)));
   }
@@ -172,10 +175,4 @@ export class RunRetention {
     const reply = script.run(client, [...ofRun, ...others], [uid, run48, run?.head.rev ?? '', ...args]);
     return reply as Promise<number | null>;
   }
-}
-
-function batchesOf<T>(all: readonly T[]): readonly (readonly T[])[] {
-  return Array.from({ length: Math.ceil(all.length / batchSize) }, (_, at) =>
-    all.slice(at * batchSize, (at + 1) * batchSize),
-  );
 }
