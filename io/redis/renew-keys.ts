@@ -7,6 +7,8 @@ import { claimKey, claimUseKey } from './claim.ts';
 import { readMemory } from './read-memory.ts';
 import { redisScript } from './redis-script.ts';
 
+export { ORPHANED_SECONDS };
+
 const expireQueues = redisScript(expireQueuesLua);
 /** ARGV: the keys. An account may lack the right to some of them, such as those of remote control. */
 const renew = redisScript(`for _, key in ipairs(ARGV) do redis.pcall('EXPIRE', key, ${ORPHANED_SECONDS}) end`);

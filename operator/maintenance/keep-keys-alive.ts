@@ -1,6 +1,6 @@
 // Keeps the long-lived keys of a connection, its queues and pods from expiring, and warns of dead letters whose TaskQueue is gone.
-import { ORPHANED_SECONDS } from '#io/brokers/broker-keys.ts';
 import { nameOf } from '#io/kube/object.ts';
+import { ORPHANED_SECONDS } from '#io/redis/renew-keys.ts';
 import { connectionKeyOf } from '../connections/connection-state.ts';
 import { isEndedPod } from '../observed/pod-facts.ts';
 import { wireNameOf } from '../observed/routed-queue.ts';

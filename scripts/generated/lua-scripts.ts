@@ -17,7 +17,9 @@ import { logLimits } from '#core/logs/kept-log.ts';
 import { ignoredHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
 import {
-  BELL_BYTES, BELL_SECONDS, ORPHANED_SECONDS,
+  BELL_BYTES,
+  BELL_SECONDS,
+  ORPHANED_SECONDS,
   BrokerKeys,
   MARKED_SECONDS,
   MAX_REVOKE_AGE_MS,
