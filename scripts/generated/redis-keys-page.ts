@@ -11,7 +11,7 @@ the UID of a namespace, or its name in logs and trends.
 
 The operator deletes keys only while it can reach the connection. If the connection's Secret or namespace is deleted first, the keys of ended runs expire after
 seven days, while live runs, waiting messages and the rules of queues stay. Every hour it renews the keys that last for 90 days.
-On a server with an eviction policy it removes their expiry instead, which would make them evictable.`;
+On a server with an eviction policy it removes their expiry instead, because Redis may evict a key that has one.`;
 
 export function buildRedisKeysPage(): string {
   const titles = ['Keys', 'Content', 'Owner', 'Lifetime', 'Cap', 'Deleted by'];

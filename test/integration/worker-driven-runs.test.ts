@@ -202,11 +202,12 @@ describe.concurrent('a worker-driven run', () => {
     );
     await expect.poll(() => site.hasEndedSmall(id)).toBe(true);
     const run = (await statusOf(id))?.run ?? '';
-    const keys = await site.client.keys(`celery-task-meta-${run.slice(0, 8)}-${run.slice(8)}-*`);
-    // A worker also stores a short-lived note about a task that takes more than a second.
-    const encoded = keys.filter((key) => decodeTaskId(key.slice(-36))?.kind !== 'Record');
+    const keysOfRun = () => site.client.keys(`celery-task-meta-${run.slice(0, 8)}-${run.slice(8)}-*`);
+    // A worker also stores a note about a task that takes more than a second. That expires after 15 seconds.
+    const encoded = (await keysOfRun()).filter((key) => decodeTaskId(key.slice(-36))?.kind !== 'Record');
     const kept = await Promise.all([...ids, id].map(async (each) => (await site.resultOf(each)).status));
     expect([encoded, kept]).toEqual([[], [undefined, 'SUCCESS', 'SUCCESS', undefined]]);
+    await expect.poll(keysOfRun).toEqual([]);
   });
 
   test('waits for a queue whose key has the wrong type, and holds up no other', async ({ expect }) => {
@@ -346,14 +347,14 @@ test('canvases beyond the capacity of the engine wait in Redis, and block none o
   const ids = await Promise.all(
     Array.from({ length: 1_150 }, () => site.send(call('gate', 'open', { queue: 'stuck' }))),
   );
-  await expect.poll(() => site.client.llen('patient'), { timeout: 400_000 }).toBe(0);
+  await expect.poll(() => site.client.llen('patient')).toBe(0);
   await expect.poll(() => site.kindOf(ids.at(-1) ?? '')).toBe('small');
   const other = await site.send(call('gate', 'open', { queue: 'served' }));
   await expect.poll(() => site.client.rpoplpush('served', 'default')).not.toBeNull();
   await site.untilEnd(other, 'SUCCESS');
   const worker = await lab.startWorker({ queues: 'stuck', podUid: 'stuck', concurrency: 16 });
   await site.untilEnd(ids.at(-1) ?? '', 'SUCCESS').finally(() => worker.stop('SIGKILL'));
-}, 600_000);
+});
 
 test('on RabbitMQ workers drive runs through a retry, a change of leader and an outage, and one is cancelled', async () => {
   const space = await openTestNamespace(lab.cluster.api, 'small-rabbit', redis.url(1), { broker: rabbit.url });

@@ -17,6 +17,7 @@ import type { Observation } from '#core/workflow/decide/observation.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
 import { readSlot, slotStateAt, ticksSince } from '#core/workflow/state/slots.ts';
 import { readCanvas } from '#operator/controllers/canvas/read-canvas.ts';
+import { drivenQueuesOf } from '#operator/sent-canvases/driven-queues.ts';
 import { ENDING, EngineCapacity } from '#operator/sent-canvases/engine-capacity.ts';
 import { canvasFacts, chain, chord, group, runMessage, sig } from '../../support/sent-canvas.ts';
 
@@ -85,6 +86,21 @@ test.each<{ is: string; canvas: object; driver?: string; kwargs?: object; route?
   { is: 'long arguments', canvas: sig('a', ['x'.repeat(17_000)]) },
 ])('the driver of $is', ({ canvas, driver = 'Engine', ...options }) => {
   expect(driverOf(canvas, options)?.driver).toBe(driver);
+});
+
+test.each([
+  { pools: ['shop', 'shop'], hasApp: true },
+  { pools: ['shop', 'bank'], hasApp: false },
+  { pools: ['shop', 'TypeScript'], hasApp: false },
+  { pools: ['TypeScript'], hasApp: false },
+])('a queue with the pools $pools has one Celery app: $hasApp', ({ pools, hasApp }) => {
+  const poolOf = (app: string) => ({
+    metadata: { generation: 1 },
+    spec: { queues: ['q'], ...(app === 'TypeScript' ? { runtime: app } : { runtime: 'Celery', celery: { app } }) },
+    status: { continuesCanvases: true, observedGeneration: 1 },
+  });
+  const driven = drivenQueuesOf([{ metadata: { name: 'q' }, spec: {} }] as never, pools.map(poolOf) as never);
+  expect(Object.keys(driven.get('q')!)).toEqual(hasApp ? ['app'] : []);
 });
 
 function received(draft: TaskMessageDraft | undefined): TaskMessage {

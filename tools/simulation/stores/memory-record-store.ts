@@ -1,4 +1,4 @@
-// Keeps the records of worker-driven runs and their claims in memory, as the scripts in `../redis/` do. Live records do not expire.
+// Keeps the records of worker-driven runs and their claims in memory, as the scripts in `io/sent-canvases/redis/` do. Live records do not expire.
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import { statusOf } from '#core/celery/result-meta.ts';

@@ -1,4 +1,4 @@
-// What the in-memory store has of worker-driven runs. `../redis/records.lua` describes the same data in Redis.
+// What the in-memory store has of worker-driven runs. `io/sent-canvases/redis/records.lua` describes the same data in Redis.
 import { run48Of } from '#core/base/task-id.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { BacklogEntry, StoredRule } from '#io/sent-canvases/record-store.ts';

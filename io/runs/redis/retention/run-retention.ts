@@ -1,6 +1,7 @@
 // Frees what ended runs hold in Redis. `operator/maintenance/collect-runs.ts` decides which runs, and when. Every call may be
 // repeated or interrupted, and none changes a run that is registered as live.
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import { recordIdOf, run48Of, shardOf } from '#core/base/task-id.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
@@ -73,7 +74,8 @@ export class RunRetention {
     const { client, prefix, owner } = this.#options;
     const past = await client.zrangebyscore(historyKeys(prefix, owner).ended, nowMs - afterlifeSeconds * 1_000, '+inf');
     const leftMs = await this.stateLeftMs(past);
-    for (const batch of batchesOf(past.filter((_, at) => leftMs[at] !== 0)))
+    const stored = past.filter((_, at) => leftMs[at] !== 0);
+    for (const batch of chunksOf(stored, batchSize))
       await Promise.all(batch.map((uid) => client.hsetnx(this.#index, uid, '')));
   }
 
@@ -138,14 +140,15 @@ export class RunRetention {
   }
 
   async #deleteResults(run: EndedRun, ids: readonly string[]): Promise<boolean> {
-    for (const keys of batchesOf(ids.map((id) => this.#resultPrefix + id)))
+    const resultKeys = ids.map((id) => this.#resultPrefix + id);
+    for (const keys of chunksOf(resultKeys, batchSize))
       if ((await this.#change(scripts.deleteResults, run.head.uid, run, keys)) === null) return false;
     return true;
   }
 
   async #leftMs(keys: readonly string[]): Promise<readonly number[]> {
     const found: number[] = [];
-    for (const batch of batchesOf(keys))
+    for (const batch of chunksOf(keys, batchSize))
       found.push(...((await scripts.timesToLive.run(this.#options.client, batch, [])) as number[]));
     return found.map((ms) => (ms === -1 ? Infinity : Math.max(ms, 0)));
   }
@@ -163,10 +166,4 @@ export class RunRetention {
     const reply = script.run(client, [...ofRun, ...others], [uid, run48, run?.head.rev ?? '', ...args]);
     return reply as Promise<number | null>;
   }
-}
-
-function batchesOf<T>(all: readonly T[]): readonly (readonly T[])[] {
-  return Array.from({ length: Math.ceil(all.length / batchSize) }, (_, at) =>
-    all.slice(at * batchSize, (at + 1) * batchSize),
-  );
 }
