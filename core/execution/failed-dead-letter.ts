@@ -19,7 +19,7 @@ export interface DeadLetterCause {
 /**
  * A task of a Workflow gets no dead letter, because the Workflow would not see another result. Nor does a duplicate,
  * because its primary has one. An unregistered task has never run, so its message is kept in any queue.
- * `python/arpeggio_launcher/failed_messages.py` does the same.
+ * `python/arpeggio_launcher/dead_letters/failed_messages.py` does the same.
  */
 export function failedDeadLetterOf({ headers }: TaskMessage, outcome: EndOutcome): DeadLetterCause | undefined {
   if (headers.has(keyHeader) || headers.has(replacesHeader) || headers.has(mergedHeader)) return undefined;

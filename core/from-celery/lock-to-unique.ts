@@ -2,7 +2,7 @@
 // TaskQueue), which `kubectl arpeggio init` suggests.
 import { uniqueSchema } from '#core/resources/key-fields.ts';
 
-/** How a task is locked against equal calls. `python/arpeggio_launcher/app_locks.py` finds it. */
+/** How a task is locked against equal calls. `python/arpeggio_launcher/user_app/app_locks.py` finds it. */
 export interface TaskLock {
   readonly library: 'celery-once' | 'celery-singleton';
   /** The parameters that make two calls equal. Null: all of them. */

@@ -14,13 +14,13 @@ from amqp.exceptions import NotFound
 from celery import Celery
 from kombu import Connection, serialization
 
-from .kept_client import keep_client
+from .cached_client import cache_client
 from .shared_with_operator import QUEUE_RULES_KEY
 from .steps import Options
 from .unsupported import UnsupportedCanvas
 
 RUN_TASK = 'arpeggio.run'
-CANVASES_WORD = 4
+CANVASES_FIELD = 4
 # See `core/celery/result-expiry.ts`. This is a header because an older operator would reject an unknown run setting.
 EXPIRES_HEADER = 'arpeggio_result_expires'
 CHECK_INTERVAL_SECONDS = 5
@@ -46,16 +46,16 @@ class CanvasQueue:
         self._app = app
         self._name = name
         self._fault: str | None = None
-        self._asked_at = -math.inf
+        self._checked_at = -math.inf
 
     def require_reader(self, producer: Any) -> None:
         """Raises UnsupportedCanvas if no TaskQueue consumes the queue: the canvas would stay PENDING forever."""
-        if time.monotonic() - self._asked_at >= CHECK_INTERVAL_SECONDS:
+        if time.monotonic() - self._checked_at >= CHECK_INTERVAL_SECONDS:
             with self._app.producer_or_acquire(producer) as acquired:
                 connection = acquired.connection
                 try:
                     self._fault = self._fault_of(connection)
-                    self._asked_at = time.monotonic()
+                    self._checked_at = time.monotonic()
                 except (*connection.connection_errors, *connection.channel_errors):
                     pass  # Keep the last result. Publishing waits for the broker as the app's settings say.
         if self._fault:
@@ -109,7 +109,7 @@ class CanvasQueue:
 
 def takes_canvases(queue_rules: bytes | None) -> bool:
     """Reads a value of `QUEUE_RULES_KEY` (`encodeTrafficRules` in `core/traffic/traffic-rules.ts`)."""
-    return len((queue_rules or b'').split()) > CANVASES_WORD
+    return len((queue_rules or b'').split()) > CANVASES_FIELD
 
 
 def publish_json(app: Celery, text: str, options: Options, of_call: Options) -> None:
@@ -126,4 +126,4 @@ def publish_json(app: Celery, text: str, options: Options, of_call: Options) -> 
             **options,
         )
         # This comes after `publish`, because accessing the channel would connect without retries.
-        keep_client(producer.channel)
+        cache_client(producer.channel)

@@ -1,6 +1,6 @@
 """Resolves the options that the app's router returned for a task to the one queue that will receive its message.
 
-The sender of canvases and the launcher (`app_routes.py`) both use it. It sends nothing.
+The sender of canvases and the launcher (`user_app/app_routes.py`) both use it. It sends nothing.
 """
 
 from __future__ import annotations

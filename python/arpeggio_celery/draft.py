@@ -113,11 +113,13 @@ class Draft:
         if options.get('link') or options.get('link_error') or options.get('connection'):
             raise UnsupportedCanvas(f'apply_async of {name} adds a callback or names a connection')
         router = options.get('router') or self._app.amqp.router
-        asked = {key: value for key, value in options.items() if key not in NOT_FOR_ROUTER}
-        ask = functools.partial(router.route, asked, options.get('route_name') or name, args, self._call.kwargs, task)
+        router_options = {key: value for key, value in options.items() if key not in NOT_FOR_ROUTER}
+        call_router = functools.partial(
+            router.route, router_options, options.get('route_name') or name, args, self._call.kwargs, task
+        )
         is_table = not is_of_app(router.route) and all(isinstance(each, MapRoute) for each in router.routes or ())
         self._call.has_hooks |= not is_table
-        route = ask() if is_table else self._effects.run(f'the router of {name}', ask)
+        route = call_router() if is_table else self._effects.run(f'the router of {name}', call_router)
         try:
             queue = queue_of(route, self._app.amqp.queues, self._app.conf.task_default_queue)
         except NoSingleQueue as reason:

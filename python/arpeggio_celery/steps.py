@@ -188,7 +188,7 @@ def _last_calls(steps: Steps) -> list[Call]:
 
 def _merged(own: Options, given: Options) -> Options:
     """Merges options. The given ones win, except over stamps. None counts as not set."""
-    kept = ('stamped_headers', *own['stamped_headers']) if own.get('stamped_headers') else ()
+    preserved = ('stamped_headers', *own['stamped_headers']) if own.get('stamped_headers') else ()
     merged = {name: value for name, value in own.items() if value is not None}
-    merged.update((name, value) for name, value in given.items() if value is not None and name not in kept)
+    merged.update((name, value) for name, value in given.items() if value is not None and name not in preserved)
     return merged

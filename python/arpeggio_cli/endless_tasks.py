@@ -21,8 +21,8 @@ DEFAULT_MAX_SENT = 2_000
 class EndlessTasks:
     """Watches one operation on a run, such as `finish` or `clock.advance`."""
 
-    def __init__(self, most_sent: int) -> None:
-        self._max_sent = most_sent
+    def __init__(self, max_sent: int) -> None:
+        self._max_sent = max_sent
         self._sent: Counter[str] = Counter()
 
     @contextlib.contextmanager
@@ -38,7 +38,7 @@ class EndlessTasks:
             signals.after_task_publish.disconnect(self._count)
             undo()
 
-    def objection_to(self, job: dict[str, Any]) -> str | None:
+    def limit_error_for(self, job: dict[str, Any]) -> str | None:
         if job['requeues'] > MAX_REQUEUES:
             return f'a task was put back {MAX_REQUEUES} times; let it end, or replace it'
         if sum(self._sent.values()) <= self._max_sent:

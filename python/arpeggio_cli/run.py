@@ -143,14 +143,14 @@ class Run:
             runner = Runner(self._app, lets_through=OUTCOMES_OF_TESTS)
             try:
                 link.request('move', **move)
-                for handed in iter(lambda: link.request('next'), None):
-                    objection = endless.objection_to(handed['job'])
-                    if objection:
-                        raise WorkflowError(objection)
-                    if 'fate' in handed:
-                        runner.announce(handed['job'], {**handed['fate'], 'traceback': None})
+                for delivery in iter(lambda: link.request('next'), None):
+                    limit_error = endless.limit_error_for(delivery['job'])
+                    if limit_error:
+                        raise WorkflowError(limit_error)
+                    if 'fate' in delivery:
+                        runner.announce(delivery['job'], {**delivery['fate'], 'traceback': None})
                     else:
-                        runner.run(handed['job'])
+                        runner.run(delivery['job'])
             finally:
                 runner.close()
 

@@ -73,7 +73,7 @@ class Workflows:
         __tracebackhide__ = True
         loaded = app_with_tasks(app)
         stubs = {name_of(task): stub for task, stub in (tasks or {}).items()}
-        _demand_usable(stubs, start_at, concurrency=concurrency, most_sent=most_sent)
+        _validate_options(stubs, start_at, concurrency=concurrency, most_sent=most_sent)
         options = {
             'name': name,
             'at': at.isoformat() if isinstance(at, date) else at,
@@ -89,10 +89,10 @@ class Workflows:
             'cache': cache and cache.name,
             **{key: value for key, value in options.items() if value is not None},
         }
-        answer = self._engine.request('start', order=order)
-        if 'refusal' in answer:
-            raise WorkflowError(answer['refusal'])
-        return Run(self._engine, answer['run'], loaded, stubs, most_sent or DEFAULT_MAX_SENT)
+        reply = self._engine.request('start', order=order)
+        if 'refusal' in reply:
+            raise WorkflowError(reply['refusal'])
+        return Run(self._engine, reply['run'], loaded, stubs, most_sent or DEFAULT_MAX_SENT)
 
     def _source_of(self, workflow: GivenWorkflow) -> dict[str, str]:
         __tracebackhide__ = True
@@ -109,7 +109,7 @@ class Workflows:
         raise WorkflowError(f'there is no file {" or ".join(locations)}')
 
 
-def _demand_usable(stubs: Mapping[str, object], start_at: object, **counts: object) -> None:
+def _validate_options(stubs: Mapping[str, object], start_at: object, **counts: object) -> None:
     __tracebackhide__ = True
     for name, stub in stubs.items():
         if not callable(stub):

@@ -8,9 +8,9 @@ import os
 import signal
 import sys
 
-from .image_check import import_celery, refuse_release, require_python
-from .process_title import show_celery_command
 from .shared_with_operator import DESCRIBE_OPTION
+from .startup.image_check import import_celery, refuse_release, require_python
+from .startup.process_title import show_celery_command
 
 
 def main() -> None:
@@ -19,11 +19,11 @@ def main() -> None:
     show_celery_command(sys.argv[1:])
     require_python()
     if sys.argv[1:2] == [DESCRIBE_OPTION]:
-        from .app_description import print_description
+        from .user_app.app_description import print_description
 
         print_description(sys.argv[2])
 
-    from .hang_guard import HangGuard
+    from .liveness.hang_guard import HangGuard
     from .pod import Pod
 
     pod = Pod(os.environ)

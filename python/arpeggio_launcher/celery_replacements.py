@@ -8,11 +8,12 @@ the patches that `arpeggio run` needs too.
 Some attributes of individual objects are patched elsewhere:
 - each task's `run` (`task_wrappers.py`), and its own `__call__` and `before_start`
   (`request_placeholders/around_tasks.py`, `unique/primary_calls.py`, `sent_canvases/step_endings.py`)
-- `store_result` of an app's own result store, and `run` of `celery.accumulate` (`second_result_store.py`)
+- `store_result` of an app's own result store, and `run` of `celery.accumulate` (`results/second_result_store.py`)
 - the consumer's `on_task_request` and `qos` (`on_rabbitmq/intake.py`), and its `timer` while the handler of a task is
   created (`eta_schedule/early_messages.py`)
 
-Prefer what Celery offers: signals (`run_worker.py`), a bootstep (`consumer_step.py`) or `Task.Request` (`endings/`).
+Prefer what Celery offers: signals (`run_worker.py`), a bootstep (`consuming/consumer_step.py`) or
+`Task.Request` (`endings/`).
 """
 
 from __future__ import annotations
@@ -23,11 +24,12 @@ from typing import Iterator
 from celery.worker import control, strategy
 from redis.connection import Connection
 
-from .app_import import find_app_or_refuse
 from .attempts.client_ids import ClientIdResults
 from .attempts.stopping import OwnRevocations
-from .changing_servers import ChangingServers
-from .chord_members import CLAIMS_BODY, replace_earlier_report, waiting_for_claim
+from .connections.changing_servers import ChangingServers
+from .connections.sentinel_failover import SentinelFailover
+from .consuming.message_origin import record_origin
+from .consuming.running_tasks import keep_running_jobs
 from .endings.escaped_errors import end_whatever_escapes
 from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
 from .eta_schedule.entries import EntriesOnRedis
@@ -36,7 +38,6 @@ from .full_redis import refused_calls
 from .full_redis.time_limits import apply_with_gevent_limit
 from .large_values.arguments import restore_task_names
 from .large_values.results import LargeResults, mark_reference
-from .message_origin import record_origin
 from .on_rabbitmq.existing_queues import ExistingQueues
 from .on_rabbitmq.keyed_intake import KeyedIntake
 from .on_rabbitmq.new_servers import make_exclusive
@@ -44,21 +45,21 @@ from .on_rabbitmq.republish import mark_if_republished, requeue_or_republish
 from .on_redis.free_slots import FreeSlots
 from .on_redis.intake import RedisIntake
 from .on_redis.lost_connection import mark_as_unbegun
-from .one_trip_results import OneTripResults
 from .pod import Pod
 from .replacing import Replacement, change, rely_on, wrap
-from .result_store import (
+from .results.chord_members import CLAIMS_BODY, replace_earlier_report, waiting_for_claim
+from .results.one_trip_results import OneTripResults
+from .results.result_store import (
     KEY_PREFIXES,
-    call_when_back,
-    count_member_when_back,
+    call_with_retries,
+    count_member_with_retries,
     prefix_that_celery_omits,
     retry_while_unreachable,
 )
-from .running_tasks import keep_running_jobs
-from .sentinel_failover import SentinelFailover
 from .step_replacements import replacements_for_steps
 from .unique.merged_calls import add_primary_id, end_merged_calls
 from .unique.primary_calls import record_own_end
+from .user_app.app_import import find_app_or_refuse
 from .worker_parts import WorkerParts
 
 
@@ -138,15 +139,17 @@ def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
         yield change('celery.backends.redis:RedisBackend._chord_part_return_script', waiting_for_claim)
     else:
         yield wrap('celery.backends.redis:RedisBackend.on_chord_part_return', replace_earlier_report)
-    yield wrap('celery.backends.redis:RedisBackend.on_chord_part_return', count_member_when_back)
-    given = ClientIdResults()  # Before large values, so that it gets their references.
-    one_trip = OneTripResults(parts.servers.results_url, given.second_keys)
-    yield wrap('celery.backends.redis:RedisBackend.store_result', given.store_twice, one_trip.store)
-    yield wrap('celery.backends.redis:RedisBackend._set', given.set_both)
+    yield wrap('celery.backends.redis:RedisBackend.on_chord_part_return', count_member_with_retries)
+    client_id_results = ClientIdResults()  # Before large values, so that it gets their references.
+    one_trip = OneTripResults(parts.servers.results_url, client_id_results.second_keys)
+    yield wrap('celery.backends.redis:RedisBackend.store_result', client_id_results.store_twice, one_trip.store)
+    yield wrap('celery.backends.redis:RedisBackend._set', client_id_results.set_both)
     if parts.values:
         large = LargeResults(parts.values, parts.servers.results_prefix)
         yield wrap('celery.backends.redis:RedisBackend.store_result', large.store_by_reference)
-        yield wrap('celery.backends.redis:RedisBackend._get_result_meta', given.mark_whole_value, mark_reference)
+        yield wrap(
+            'celery.backends.redis:RedisBackend._get_result_meta', client_id_results.mark_whole_value, mark_reference
+        )
     second = parts.second_store
     if second:
         yield wrap('celery.app.base:Celery._get_backend', second.also_store_here)
@@ -168,7 +171,7 @@ def _for_unreadable_messages(parts: WorkerParts) -> Iterator[Replacement]:
 def _for_sending(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.app.amqp:AMQP._create_task_sender', parts.sending.make_sender)
     for name in ('RedisBackend.set_chord_size', 'RedisBackend.add_to_chord', 'ResultConsumer.consume_from'):
-        yield wrap(f'celery.backends.redis:{name}', call_when_back)
+        yield wrap(f'celery.backends.redis:{name}', call_with_retries)
 
 
 def _for_worker_driven_runs(parts: WorkerParts) -> Iterator[Replacement]:

@@ -38,7 +38,7 @@ def call_with_own_exception(
     )
 
 
-def let_tasks_be_errbacks(app: Celery) -> None:
+def enable_errbacks(app: Celery) -> None:
     for task in app.tasks.values():
         task.run = _run_as_errback(task)
 

@@ -22,7 +22,7 @@ class Pod:
         # Fields of the pool's spec. Tests add shorter times.
         self.options: dict[str, Any] = json.loads(env.get('ARPEGGIO_CELERY') or '{}')
         self.pool_in_spec: str = self.options.get('pool') or 'prefork'
-        # The app's own setting may change it when Celery starts: see `pool_type.py`.
+        # The app's own setting may change it when Celery starts: see `settings/pool_type.py`.
         self.pool_type = self.pool_in_spec
         self.prefetch = int(self.options.get('prefetch') or 1)
         self.acks_late: bool = self.options.get('acks') != 'Early'

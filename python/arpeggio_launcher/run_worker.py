@@ -18,39 +18,39 @@ from celery import signals
 from celery.worker.consumer import Consumer
 from celery.worker.worker import WorkController
 
-from .app_routes import AppRoutes
 from .celery_replacements import replacements_for
-from .certificate_check import wait_for_right_certificates
-from .certificate_rules import disable_strict_check_for_ca_file
-from .consumer_step import follow_connections
-from .devices import share_devices
+from .connections.certificate_check import wait_for_right_certificates
+from .connections.certificate_rules import disable_strict_check_for_ca_file
+from .connections.redis_errors import REDIS_ERRORS
+from .connections.servers import Servers
+from .consuming.consumer_step import follow_connections
+from .consuming.in_flight_record import open_in_flight_record
+from .consuming.intake import is_shutting_down
+from .consuming.running_tasks import has_task
 from .eta_schedule.due_sender import DueSender
-from .hang_guard import HangGuard
-from .image_check import refuse_release
-from .in_flight_record import open_in_flight_record
-from .intake import is_shutting_down
 from .large_values.volume import Volume
-from .lease import RENEW_SECONDS
-from .named_settings import log_notices, notices_of
+from .liveness.hang_guard import HangGuard
+from .liveness.lease import RENEW_SECONDS
+from .liveness.stall_watch import watch_for_stall
 from .on_rabbitmq.expiring_tasks import warn_of_expiring_tasks
 from .on_redis.intake import RedisIntake
 from .pod import Pod
 from .pod_status import clear_online_mark, log, mark_online
-from .pool_type import follow_real_type
-from .redis_errors import REDIS_ERRORS
 from .replacing import missing_targets, replace_all
-from .running_tasks import has_task
-from .servers import Servers
+from .settings.named_settings import log_notices, notices_of
+from .settings.pool_type import follow_real_type
+from .settings.unsafe_settings import concerns_of
 from .spawned_processes import pass_on_launcher
-from .stall_watch import watch_for_stall
+from .startup.devices import share_devices
+from .startup.image_check import refuse_release
 from .task_wrappers import send_canvases, wrap_tasks
 from .unique.awaiting_calls import drop_headers
-from .unsafe_settings import concerns_of
+from .user_app.app_routes import AppRoutes
 from .worker_parts import WorkerParts
 
 
-def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
-    """`words` are the arguments of `celery -A app worker …`. Returns what Celery's `main` returns."""
+def run_worker(pod: Pod, guard: HangGuard, argv: list[str]) -> Any:
+    """`argv` are the arguments of `celery -A app worker …`. Returns what Celery's `main` returns."""
     share_devices(pod)
     disable_strict_check_for_ca_file(pod)
     wait_for_right_certificates(pod)
@@ -66,8 +66,8 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
         replace_all(replacements)
         parts.logs.begin()
         _connect_signals(parts)
-        signals.celeryd_after_setup.connect(functools.partial(pass_on_launcher, in_flight, words[1]), weak=False)
-        sys.argv = command_of(pod, words)
+        signals.celeryd_after_setup.connect(functools.partial(pass_on_launcher, in_flight, argv[1]), weak=False)
+        sys.argv = command_of(pod, argv)
         with contextlib.closing(parts.schedule):
             return _run_celery()
     finally:
@@ -91,11 +91,11 @@ def _run_celery() -> Any:
         return workers[0].exitcode
 
 
-def command_of(pod: Pod, words: list[str]) -> list[str]:
+def command_of(pod: Pod, argv: list[str]) -> list[str]:
     """Our options come after the user's, so that they win, and before the settings that follow `--`."""
-    end = words.index('--') if '--' in words else len(words)
+    end = argv.index('--') if '--' in argv else len(argv)
     ours = ['-Q', ','.join(pod.queues), '-n', pod.node_name, '--prefetch-multiplier', str(pod.prefetch)]
-    return ['celery', *words[:end], *ours, '--without-gossip', *words[end:]]
+    return ['celery', *argv[:end], *ours, '--without-gossip', *argv[end:]]
 
 
 def _connect_signals(parts: WorkerParts) -> None:
@@ -107,7 +107,7 @@ def _connect_signals(parts: WorkerParts) -> None:
     signals.worker_init.connect(functools.partial(_prepare_worker, parts), weak=False)
     signals.worker_init.connect(parts.lease.loading.watch, weak=False)
     signals.worker_init.connect(parts.full_redis.record_consumer_thread, weak=False)
-    signals.celeryd_after_setup.connect(parts.requests.give_to_all_tasks, weak=False)
+    signals.celeryd_after_setup.connect(parts.requests.install_on_all_tasks, weak=False)
     if isinstance(parts.intake, RedisIntake):
         signals.celeryd_init.connect(functools.partial(_follow_connections, parts.intake), weak=False)
     if parts.servers.is_rabbitmq:
@@ -162,7 +162,7 @@ def _maintain_lease(parts: WorkerParts, consumer: Consumer) -> None:
     while True:
         time.sleep(RENEW_SECONDS / 4)
         if parts.pod.acks_late:  # Otherwise nobody would run its tasks again.
-            parts.locked_out.give_up_if_due()
+            parts.locked_out.exit_if_due()
         try:
             if not has_heart or is_shutting_down() or parts.full_redis.waits.is_waiting():
                 parts.lease.renew_if_due()

@@ -17,13 +17,13 @@ from celery.app.utils import find_app
 from celery.worker.worker import WorkController
 
 from .celery_replacements import replacements_for
-from .certificate_rules import disable_strict_check_for_ca_file
-from .devices import share_devices
-from .hang_guard import HangGuard
-from .in_flight_record import InFlightRecord
+from .connections.certificate_rules import disable_strict_check_for_ca_file
+from .connections.servers import Servers
+from .consuming.in_flight_record import InFlightRecord
+from .liveness.hang_guard import HangGuard
 from .pod import Pod
 from .replacing import replace_all
-from .servers import Servers
+from .startup.devices import share_devices
 from .task_wrappers import send_canvases, wrap_tasks
 from .unique.awaiting_calls import drop_headers
 from .worker_parts import WorkerParts

@@ -11,9 +11,9 @@ from typing import Iterator
 from celery import Celery
 
 from .attempts.replacement import replace_and_mark
-from .errbacks import call_with_own_exception, let_tasks_be_errbacks
+from .errbacks import call_with_own_exception, enable_errbacks
 from .large_values.arguments import LargeArguments, retry_with_values
-from .large_values.sources import ReadKept
+from .large_values.sources import ReadResults
 from .large_values.store import ValueStore
 from .large_values.streamed_lists import replace_with_streams
 from .replacing import Replacement, wrap
@@ -38,8 +38,8 @@ def replacements_for_steps(backend: str) -> Iterator[Replacement]:
     yield wrap(f'{backend}._get_result_meta', report_beside_result)
 
 
-def let_tasks_be_steps(app: Celery, values: ValueStore | None, read_kept: ReadKept) -> None:
+def enable_steps(app: Celery, values: ValueStore | None, read_results: ReadResults) -> None:
     """The last wrapper is called first."""
-    LargeArguments(values, read_kept).give_to_all_tasks(app)
+    LargeArguments(values, read_results).install_on_all_tasks(app)
     add_placeholders_to_all_tasks(app)
-    let_tasks_be_errbacks(app)
+    enable_errbacks(app)

@@ -10,14 +10,14 @@ from celery import Celery
 
 import arpeggio_celery
 
-from .large_values.sources import kept_in
-from .step_replacements import let_tasks_be_steps
+from .large_values.sources import results_reader
+from .step_replacements import enable_steps
 from .worker_parts import WorkerParts
 
 
 def wrap_tasks(parts: WorkerParts, app: Celery) -> None:
     parts.primary_calls.watch_all_tasks(app)
-    let_tasks_be_steps(app, parts.values, kept_in(parts.servers.connect_to_results(), parts.servers.results_prefix))
+    enable_steps(app, parts.values, results_reader(parts.servers.connect_to_results(), parts.servers.results_prefix))
     if parts.second_store:
         parts.second_store.copy_on_request(app)
 

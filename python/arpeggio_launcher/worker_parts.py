@@ -8,42 +8,42 @@ from __future__ import annotations
 import os
 from urllib.parse import urlsplit
 
-from .app_settings import AppSettings
 from .attempts.observer import AttemptObserver
 from .attempts.record import Record, start_of_results
 from .attempts.stopping import Withdrawals
+from .connections.locked_out import LockedOut
+from .connections.retrying_publisher import RetryingPublisher
+from .connections.servers import Servers
+from .consuming.in_flight_record import InFlightRecord
+from .consuming.intake import Intake
+from .dead_letters.failed_messages import FailedMessages
 from .endings.conclusion import Conclusion
 from .endings.request_hook import RequestHook
 from .endings.requeues import Requeues
 from .eta_schedule.entries import EntriesOnRabbit, EntriesOnRedis
 from .eta_schedule.schedule import Schedule
-from .failed_messages import FailedMessages
 from .full_redis.policy import FullRedis
-from .hang_guard import HangGuard
-from .in_flight_record import InFlightRecord
-from .intake import Intake
 from .kept_logs.manager import LogManager
 from .large_values.object_store import ObjectStore
 from .large_values.store import ValueStore
 from .large_values.volume import Volume
-from .lease import Lease
-from .locked_out import LockedOut
+from .liveness.hang_guard import HangGuard
+from .liveness.instructions import Instructions
+from .liveness.lease import Lease
+from .liveness.work_done import WorkDone
 from .on_rabbitmq.keyed_intake import KeyedIntake
 from .on_redis.intake import RedisIntake
-from .orders import Orders
 from .pod import Pod
-from .retrying_publisher import RetryingPublisher
-from .second_result_store import SecondResultStore
+from .results.second_result_store import SecondResultStore
 from .sent_canvases.claims import Claims
 from .sent_canvases.prepared_sending import PreparedSending
 from .sent_canvases.step_endings import StepEndings
-from .servers import Servers
+from .settings.app_settings import AppSettings
 from .shared_with_operator import VOLUME_PATH
 from .suspects.admission import Admission
 from .suspects.isolation import Isolation
 from .unique.primary_calls import PrimaryCalls
 from .unreadable.screening import Screening
-from .work_done import WorkDone
 
 
 class WorkerParts:
@@ -63,11 +63,13 @@ class WorkerParts:
         self.failed_messages = FailedMessages(in_flight)
         self.sending = RetryingPublisher(in_flight, servers.broker_url, pod.options.get('leaveSeconds'))
         self.prepared = PreparedSending(self.sending, None if servers.is_rabbitmq else in_flight.client)
-        orders, isolation = Orders(), Isolation(in_flight)
+        instructions, isolation = Instructions(), Isolation(in_flight)
         self.intake: Intake = (
-            KeyedIntake(pod, in_flight, orders, isolation, self.screening, start_of_results(servers.results_prefix))
+            KeyedIntake(
+                pod, in_flight, instructions, isolation, self.screening, start_of_results(servers.results_prefix)
+            )
             if servers.is_rabbitmq
-            else RedisIntake(pod, in_flight, orders, isolation, self.screening)
+            else RedisIntake(pod, in_flight, instructions, isolation, self.screening)
         )
         self.record = Record(servers.connect_to_results(), servers.results_prefix, pod)
         self.attempts = AttemptObserver(self.record, self.intake, pod.node_name)
@@ -85,7 +87,7 @@ class WorkerParts:
             self.canvas_steps,
         )
         self.requests = RequestHook(conclusion, guard.on_request)
-        self.withdrawals = Withdrawals(in_flight, orders)
+        self.withdrawals = Withdrawals(in_flight, instructions)
         self.admission = Admission(
             pod.slots,
             in_flight,
@@ -102,7 +104,7 @@ class WorkerParts:
             if servers.is_rabbitmq
             else EntriesOnRedis(pod.queues, in_flight.prefix)
         )
-        self.lease = Lease(pod, in_flight, orders, self.intake, isolation, self.work)
+        self.lease = Lease(pod, in_flight, instructions, self.intake, isolation, self.work)
 
 
 def _value_store_of(pod: Pod) -> ValueStore | None:

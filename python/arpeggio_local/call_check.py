@@ -11,8 +11,8 @@ from .user_app import load_app
 
 def main() -> None:
     app = load_app()
-    from .misfits import answer  # It imports Celery, which `load_app` has found.
+    from .signature_mismatches import check_calls  # It imports Celery, which `load_app` has found.
 
-    fields = answer(app, link.request('calls'))
+    fields = check_calls(app, link.request('calls'))
     sys.stdout.flush()
     link.request('ready', **fields)

@@ -28,7 +28,7 @@ def offer_prompts(terminal: int) -> None:
     replace_all([wrap('pdb:Pdb.interaction', functools.partial(_with_terminal, terminal))])
 
 
-def give_terminal_back() -> None:
+def restore_terminal() -> None:
     if LineSink.is_direct:
         LineSink.is_direct = False
         _read_from(None)
@@ -52,7 +52,7 @@ def _with_terminal(terminal: int, interact: Callable[..., Any], debugger: pdb.Pd
     finally:
         # Between two steps it keeps the terminal. After an exception there is no frame, and no next step.
         if frame is None or debugger.stoplineno == -1 or debugger.quitting:
-            give_terminal_back()
+            restore_terminal()
 
 
 def _read_from(descriptor: int | None) -> None:

@@ -88,7 +88,7 @@ class LocalValues(ValueStore):
         link.request('putValue', name=name, base64=base64.b64encode(content).decode())
 
 
-def read_kept(run: str, fields: list[str]) -> list[str | None]:
+def read_results(run: str, fields: list[str]) -> list[str | None]:
     return list(link.request('keptTexts', run=run, fields=fields))
 
 

@@ -86,25 +86,25 @@ class LocalBackend(KeyValueStoreBackend):
         if not (request.id and request.group):
             return None
         entry = _text_of(self.encode([1, request.id, state, self.encode_result(result, state)]))
-        whole = link.request(
+        completed = link.request(
             'reportMember', groupId=request.group, taskId=request.id, index=request.group_index, entry=entry
         )
-        if not whole:
+        if not completed:
             return None
         body = maybe_signature(request.chord, app=self.app)
         try:
-            values = self._values_of(whole['entries'], whole.get('nesting'))
+            values = self._values_of(completed['entries'], completed.get('nesting'))
         except ChordError as error:
             return self.chord_error_from_stack(body, error)
         except Exception as error:
-            return self._give_up(body, f'Join error: {error!r}')
+            return self._fail_chord(body, f'Join error: {error!r}')
         try:
             body.delay(values)
         except Exception as error:
-            return self._give_up(body, f'Callback error: {error!r}')
+            return self._fail_chord(body, f'Callback error: {error!r}')
         return None
 
-    def _give_up(self, body: Any, why: str) -> Any:
+    def _fail_chord(self, body: Any, why: str) -> Any:
         """Fails the chord and logs why. No task has failed, so nothing else would report it."""
         link.request('log', level='error', text=f'Celery cannot send {body["task"]}, the body of a chord: {why}')
         return self.chord_error_from_stack(body, ChordError(why))

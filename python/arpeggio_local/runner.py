@@ -27,15 +27,15 @@ from arpeggio_launcher.endings.conclusion import Conclusion
 from arpeggio_launcher.endings.ending import brief
 from arpeggio_launcher.endings.request_hook import RequestHook
 from arpeggio_launcher.large_values.results import mark_reference
+from arpeggio_launcher.liveness.work_done import WorkDone
 from arpeggio_launcher.replacing import replace_all, wrap
-from arpeggio_launcher.step_replacements import let_tasks_be_steps, replacements_for_steps
-from arpeggio_launcher.work_done import WorkDone
+from arpeggio_launcher.step_replacements import enable_steps, replacements_for_steps
 
 from . import link
 from .engine_time import seconds_of
 from .job_request import HOSTNAME, JobReader, fields_of
 from .output import end_lines
-from .pool_parts import LocalLargeResults, LocalRecord, LocalRequeues, LocalValues, NoInFlightRecord, read_kept
+from .pool_parts import LocalLargeResults, LocalRecord, LocalRequeues, LocalValues, NoInFlightRecord, read_results
 from .task_attributes import has_own_store, keep_attributes, use_store_of_app
 
 BACKEND = 'arpeggio_local.result_backend:LocalBackend'
@@ -68,31 +68,31 @@ class Runner:
         request = self._request_of(job)
         if request is None:
             return
-        order = link.request('begin', **self._about(job, request))
-        if order['does'] == 'Wait':
+        instruction = link.request('begin', **self._about(job, request))
+        if instruction['does'] == 'Wait':
             return
-        self._mention_own_store(request.task.name)
+        self._warn_of_own_backend(request.task.name)
         signals.task_received.send(sender=self, request=request)
-        if order['does'] == 'Replay':
-            request.task.backend.mark_as_done(request.id, loads(order['result']), request._context)
+        if instruction['does'] == 'Replay':
+            request.task.backend.mark_as_done(request.id, loads(instruction['result']), request._context)
         else:
-            self._execute(request, is_revoked=order['does'] == 'Revoke')
+            self._execute(request, is_revoked=instruction['does'] == 'Revoke')
         _report_end(job, request)
 
-    def announce(self, job: dict[str, Any], fate: dict[str, Any]) -> None:
+    def announce(self, job: dict[str, Any], outcome: dict[str, Any]) -> None:
         """Does what the main process of a worker does for a task whose process has died."""
         request = self._request_of(job)
         if request is None:
             return
-        request.on_accepted(fate['pid'], time.monotonic())
-        if fate['how'] == 'Terminated':
-            request._announce_revoked('terminated', True, fate['signal'], False)
-        elif fate['how'] == 'TimedOut':  # Prefork reports both.
-            request.on_failure(_info_of(TimeLimitExceeded(fate['seconds'])))
-            request.on_timeout(False, fate['seconds'])
+        request.on_accepted(outcome['pid'], time.monotonic())
+        if outcome['how'] == 'Terminated':
+            request._announce_revoked('terminated', True, outcome['signal'], False)
+        elif outcome['how'] == 'TimedOut':  # Prefork reports both.
+            request.on_failure(_info_of(TimeLimitExceeded(outcome['seconds'])))
+            request.on_timeout(False, outcome['seconds'])
         else:
-            request.on_failure(_info_of(WorkerLostError(f'Worker exited prematurely: {fate["status"]}.')))
-        _report_end(job, request, traceback=fate['traceback'])
+            request.on_failure(_info_of(WorkerLostError(f'Worker exited prematurely: {outcome["status"]}.')))
+        _report_end(job, request, traceback=outcome['traceback'])
 
     def apply_async(self, trace_task: Callable[..., Any], args: tuple[Any, ...], **options: Any) -> None:
         """Celery's request calls this, because the runner acts as its pool."""
@@ -128,11 +128,11 @@ class Runner:
             task.acks_late = True
             if name in self._with_own_store:
                 use_store_of_app(task)
-        let_tasks_be_steps(app, values, read_kept)
+        enable_steps(app, values, read_results)
         for name, task in self._tasks.items():
             task.__trace__ = trace.build_tracer(name, task, app.loader, HOSTNAME, app=app)
 
-    def _mention_own_store(self, name: str) -> None:
+    def _warn_of_own_backend(self, name: str) -> None:
         if name in self._with_own_store:
             self._with_own_store.remove(name)
             on_cluster = 'on a cluster, a Workflow reads only the result store of its connection'
@@ -152,8 +152,8 @@ class Runner:
         except Exception as error:
             self._app.backend.mark_as_failure(fields['id'], error)
             about = {'id': fields['id'], 'task': fields['task'], 'isOfWorkflow': is_of_workflow(fields['id'], fields)}
-            said = 'NotRegistered' if isinstance(error, NotRegistered) else brief(error)
-            link.request('end', tag=job['tag'], state='Raised', error=said, **about)
+            error_text = 'NotRegistered' if isinstance(error, NotRegistered) else brief(error)
+            link.request('end', tag=job['tag'], state='Raised', error=error_text, **about)
             return None
         self._hook.watch(request)
         return request

@@ -17,7 +17,7 @@ def keep_attributes(task: Task) -> Callable[[], None]:
     kind = type(task)
     of_task, of_class = dict(vars(task)), dict(vars(kind))
 
-    def put_back() -> None:
+    def restore() -> None:
         for name in OF_TASK:
             vars(task).pop(name, None)
         vars(task).update({name: of_task[name] for name in OF_TASK if name in of_task})
@@ -27,7 +27,7 @@ def keep_attributes(task: Task) -> Callable[[], None]:
             elif name in vars(kind):
                 delattr(kind, name)
 
-    return put_back
+    return restore
 
 
 def has_own_store(task: Task) -> bool:

@@ -18,7 +18,7 @@ from celery.exceptions import SoftTimeLimitExceeded
 
 from . import link
 from .crash_trace import CrashTrace
-from .debugging import give_terminal_back
+from .debugging import restore_terminal
 from .job_request import HOSTNAME
 from .output import end_lines
 from .runner import Runner
@@ -39,7 +39,7 @@ def serve(app: Celery, runner: Runner, index: int) -> NoReturn:
         jobs = iter(lambda: link.request('next'), None)
         for job in itertools.islice(jobs, app.conf.worker_max_tasks_per_child or None):
             runner.run(job)
-            give_terminal_back()
+            restore_terminal()
         code = 0
     except Terminating:
         code = 128 + signal.SIGTERM

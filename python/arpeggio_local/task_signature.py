@@ -1,7 +1,7 @@
 """Finds the Python signatures that a call of a task must match: those of its decorators, and that of its function.
 
-`misfits.py` checks calls against them. A decorator may add or remove arguments, and `functools.wraps` hides that. So
-the signature behind a decorator counts only if the decorator's source shows that it forwards its arguments.
+`signature_mismatches.py` checks calls against them. A decorator may add or remove arguments, and `functools.wraps`
+hides that. So the signature behind a decorator counts only if the decorator's source shows that it forwards its arguments.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from typing import Any, Callable, NamedTuple
 from celery import Task
 from celery.app.trace import task_has_custom
 
-from arpeggio_launcher.signatures import signature_of
+from arpeggio_launcher.user_app.signatures import signature_of
 
 MAX_DECORATORS = 50
 VARIABLE = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
@@ -114,8 +114,8 @@ def _passing(function: Callable[..., Any], is_inner: Callable[[ast.expr], bool],
     if own.kwonlyargs or _changes(tree, set(variable.values())) or any(words not in same for words in passed):
         return Passing.CHANGED
     # A function that gets the dictionary itself may change it, and a default may replace a missing argument.
-    is_lent = any(variable.get('**') in _words_of(call) for call in calls if not is_inner(call.func))
-    return Passing.SAME if passed and not is_lent and not own.defaults else Passing.UNKNOWN
+    is_passed_elsewhere = any(variable.get('**') in _words_of(call) for call in calls if not is_inner(call.func))
+    return Passing.SAME if passed and not is_passed_elsewhere and not own.defaults else Passing.UNKNOWN
 
 
 def _words_of(call: ast.Call) -> list[str]:

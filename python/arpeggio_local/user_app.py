@@ -103,17 +103,19 @@ def _explain(error: BaseException, app_name: str | None) -> str:
     missing = error.name if isinstance(error, ModuleNotFoundError) else None
     if missing and missing == app_name and ':' in missing:
         error = error.__context__ or error  # For proj:nothing, the module exists and has no such attribute.
-    said = f'{type(error).__name__}: {error}'
+    summary = f'{type(error).__name__}: {error}'
     is_misnamed = missing and f'{app_name}.'.replace(':', '.').startswith(f'{missing}.'.replace(':', '.'))
     if is_misnamed or _is_raised_in(error, 'find_app'):
-        return f'{said}; write it as after celery -A, and run the command in the folder in which you run celery'
+        return f'{summary}; write it as after celery -A, and run the command in the folder in which you run celery'
     if missing:
-        return f'{said}; install it for {sys.executable}, or {OTHER_PYTHON}'
-    if type(error).__name__ == 'AppRegistryNotReady' or 'settings are not configured' in said:
-        return f"{said.rstrip('.')}; Django is set up by the project's Celery app: name that, as in --app mysite.celery"
+        return f'{summary}; install it for {sys.executable}, or {OTHER_PYTHON}'
+    if type(error).__name__ == 'AppRegistryNotReady' or 'settings are not configured' in summary:
+        return (
+            f"{summary.rstrip('.')}; Django is set up by the project's Celery app: name that, as in --app mysite.celery"
+        )
     if isinstance(error, KeyError) or type(error).__name__ == 'ImproperlyConfigured':
-        return f'{said}; if a variable of the environment is missing, set it for this command'
-    return said
+        return f'{summary}; if a variable of the environment is missing, set it for this command'
+    return summary
 
 
 def _is_raised_in(error: BaseException, function: str) -> bool:

@@ -54,7 +54,7 @@ class Processes:
         self._settings = settings
         # The environment and working directory, saved before the app can change them.
         self._start = {'env': dict(os.environ), 'cwd': os.getcwd()}
-        self._words = [sys.executable, *sys.argv[:2]]
+        self._argv = [sys.executable, *sys.argv[:2]]
         self._indexes: dict[int, int] = {}
         # Keeps the `Popen` objects alive. Otherwise `subprocess` would reap these processes itself.
         self._spawned: dict[int, object] = {}
@@ -70,9 +70,11 @@ class Processes:
             start()
         signals.worker_ready.send(sender=worker.consumer)
         link.request('ready', tasks=sorted(worker.app.tasks))
-        for order in iter(lambda: link.request('order', self._report_ends), None):
-            if 'fate' in order:
-                runner.announce(order['job'], {**order['fate'], 'traceback': traceback_of(order['fate']['pid'])})
+        for instruction in iter(lambda: link.request('order', self._report_ends), None):
+            if 'fate' in instruction:
+                runner.announce(
+                    instruction['job'], {**instruction['fate'], 'traceback': traceback_of(instruction['fate']['pid'])}
+                )
             else:
                 start()
         signals.worker_shutting_down.send(sender=worker.hostname, sig='SIGTERM', how='Warm', exitcode=0)
@@ -82,8 +84,8 @@ class Processes:
 
     def spawn(self) -> None:
         index = self._free_index()
-        words = [*self._words, json.dumps({**self._settings, 'index': index})]
-        process = subprocess.Popen(words, pass_fds=[self._settings['terminal']], **self._start)  # type: ignore[call-overload]
+        argv = [*self._argv, json.dumps({**self._settings, 'index': index})]
+        process = subprocess.Popen(argv, pass_fds=[self._settings['terminal']], **self._start)  # type: ignore[call-overload]
         self._indexes[process.pid], self._spawned[process.pid] = index, process
         link.request('started', child=process.pid)
 

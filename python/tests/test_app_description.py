@@ -5,11 +5,11 @@ import pytest
 from celery import Celery, Task
 from kombu import Exchange, Queue
 
-from arpeggio_launcher.app_description import _load, describe
-from arpeggio_launcher.sample_call import sample_call_of
+from arpeggio_launcher.user_app.app_description import _load, describe
+from arpeggio_launcher.user_app.sample_call import sample_call_of
 
 
-def test_queues_have_their_arguments_and_no_password_is_told():
+def test_queues_have_their_arguments_and_no_password_is_reported():
     app = Celery(set_as_current=False, broker='amqp://shop:hunter2@rabbit.invalid', backend='db+mysql://u:hunter2@db')
     mail = Queue('mail', Exchange('post'), max_priority=5, message_ttl=1.5, queue_arguments={'x-overflow': 'drop-head'})
     app.conf.update(task_queues=[mail], worker_pool='threads')

@@ -7,7 +7,7 @@ from celery import Celery
 from kombu import Exchange, Queue, binding
 from kombu.common import Broadcast
 
-from arpeggio_launcher.app_routes import AppRoutes
+from arpeggio_launcher.user_app.app_routes import AppRoutes
 
 JOBS = Exchange('jobs', type='topic')
 PLAIN = Exchange('plain')
@@ -104,7 +104,7 @@ def test_inspect_can_read_the_route_with_its_priority():
 
 
 def test_a_router_that_never_answers_does_not_hold_the_worker_back(monkeypatch):
-    monkeypatch.setattr('arpeggio_launcher.app_routes.MAX_SECONDS', 0.01)
+    monkeypatch.setattr('arpeggio_launcher.user_app.app_routes.MAX_SECONDS', 0.01)
     released = threading.Event()
     app = Celery(set_as_current=False)
     app.conf.task_routes = [lambda *_args, **_options: released.wait() and None]

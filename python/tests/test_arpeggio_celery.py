@@ -157,7 +157,7 @@ def test_a_frozen_canvas_keeps_its_ids(app):
     assert canvas().as_tuple() == frozen
 
 
-def test_receivers_hear_of_one_task_before_and_after_and_then_of_the_next(app):
+def test_receivers_are_called_before_and_after_one_task_and_then_for_the_next(app):
     a, b, c, *_ = signatures(app)
     heard = []
     arpeggio_celery.install(app, queue=app.canvases, trust_hooks=True)
@@ -219,7 +219,7 @@ class RunsHere(Task):
         ({}, {'base': RunsHere}, 'runs the task in the calling process'),
     ],
 )
-def test_what_cannot_go_through_arpeggio_runs_natively_and_is_said_once(app, caplog, settings, of_task, reason):
+def test_what_cannot_go_through_arpeggio_runs_natively_and_is_logged_once(app, caplog, settings, of_task, reason):
     app.conf.update(settings)
     canvas = app.tasks['a'].s() | task(app, 'last', **of_task).s()
     assert [arpeggio_celery.workflow_name(canvas.clone()()) for _ in range(2)] == [None, None]
@@ -474,10 +474,10 @@ def test_settings_of_the_run_go_beside_the_canvas(app):
 
 def test_a_canvas_that_is_longer_than_the_operator_reads_is_not_sent(app):
     limits = (Path(__file__).parents[2] / 'core/base/limits.ts').read_text()
-    most = int(re.search(r'sentCanvasBytes: (\d+) \* 1024 \* 1024', limits)[1])
+    max_mib = int(re.search(r'sentCanvasBytes: (\d+) \* 1024 \* 1024', limits)[1])
     arpeggio_celery.install(app, queue=app.canvases, fallback=False)
-    with pytest.raises(arpeggio_celery.UnsupportedCanvas, match=f'more than {most} MiB'):
-        chain(app.tasks['a'].s('x' * most * 2**20))()
+    with pytest.raises(arpeggio_celery.UnsupportedCanvas, match=f'more than {max_mib} MiB'):
+        chain(app.tasks['a'].s('x' * max_mib * 2**20))()
     assert natively_sent(app) == []
 
 

@@ -20,7 +20,7 @@ def test_an_end_stands_in_one_batch_and_in_no_later_roll_call():
     assert (first['serial'], second['serial']) == (1, 2)
 
 
-def test_an_idle_worker_writes_only_to_tell_a_loss():
+def test_an_idle_worker_writes_only_to_report_a_loss():
     batches = Batches(Pod({}))
     assert batches.make([], [], LATER_MS) == []
     batches.record_loss(5)
@@ -29,7 +29,7 @@ def test_an_idle_worker_writes_only_to_tell_a_loss():
     assert batches.make([], [], 2 * LATER_MS) == []
 
 
-def test_a_storm_of_one_error_leaves_room_for_the_traceback_of_another():
+def test_a_storm_of_one_error_leaves_capacity_for_the_traceback_of_another():
     storm = [attempt(str(at), 'Raised', error=f'E({at})') for at in range(100)]
     [batch] = Batches(Pod({})).make([*storm, attempt('rare', 'Raised', error='F()')], [], LATER_MS)
     assert len(batch['tracebacks']) == shared.MAX_TRACEBACKS_OF_KIND + 1

@@ -1,6 +1,6 @@
 import pytest
 
-from arpeggio_launcher.certificate_rules import describe_refusal
+from arpeggio_launcher.connections.certificate_rules import describe_refusal
 
 
 @pytest.mark.parametrize(

@@ -57,7 +57,7 @@ def test_a_changed_or_deleted_value_fails_the_task(volume):
 
 
 @pytest.mark.parametrize(('error', 'waited'), [(OSError, [1, 2, 3, 4]), (StoreRefused, [1, 2])])
-def test_a_store_that_is_away_is_asked_more_often_than_one_that_refuses(pauses, error, waited):
+def test_an_unreachable_store_is_retried_more_often_than_one_that_refuses(pauses, error, waited):
     def fail():
         raise error()
 

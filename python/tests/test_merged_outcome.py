@@ -59,7 +59,7 @@ def test_bytes_of_a_step_with_binary_reach_such_a_step_as_they_are_and_a_plain_c
     assert [(value, type(value)) for (value,) in values] == [(b'\xff', bytearray), (b'\xff', bytes)]
 
 
-def test_a_value_that_no_format_holds_has_a_stand_in():
+def test_a_value_that_no_format_holds_has_a_placeholder():
     task = task_with()
     assert isinstance(outcome_in(sent(object(), task), task).result, Unencodable)
 

@@ -9,12 +9,12 @@ from celery.app import defaults
 from celery.concurrency import prefork, thread
 from kombu.transport import redis
 
-from arpeggio_launcher.app_description import describe
-from arpeggio_launcher.app_settings import AppSettings
-from arpeggio_launcher.named_settings import log_notices, notices_of
-from arpeggio_launcher.pool_type import type_of
-from arpeggio_launcher.servers import Servers
+from arpeggio_launcher.connections.servers import Servers
+from arpeggio_launcher.settings.app_settings import AppSettings
+from arpeggio_launcher.settings.named_settings import log_notices, notices_of
+from arpeggio_launcher.settings.pool_type import type_of
 from arpeggio_launcher.shared_with_operator import REPLACED_SETTINGS
+from arpeggio_launcher.user_app.app_description import describe
 
 REDIS = 'redis://redis.invalid/0'
 REPLACED, UNKNOWN, DORMANT = 'SettingsReplaced', 'SettingsUnknown', 'SettingsDormant'
@@ -127,7 +127,7 @@ def test_a_newer_celery_is_named_with_the_new_settings_that_the_app_uses(pod_wit
     assert named == {'CeleryUntested': ['5.10.0'], UNKNOWN: ['tracing_on']}
 
 
-def test_no_value_is_told(pod_with, capsys):
+def test_no_value_is_reported(pod_with, capsys):
     secret = {
         **dict.fromkeys(['broker_password', 'redis_password', 'broker_secret'], 'hunter2'),
         'broker_url': 'amqp://me:hunter2@rabbit.invalid:port',
@@ -165,7 +165,7 @@ def test_init_names_what_its_pool_will_call_unsafe(settings, of_task, named):
     assert describe(app_with(settings, **of_task))['settings'] == named
 
 
-def test_the_worker_goes_where_the_connection_says(pod_with):
+def test_the_worker_uses_the_servers_of_the_connection(pod_with):
     own = {'broker_vhost': 'old', 'broker_port': 1, 'broker_host': 'old.invalid', 'broker_transport': 'redis'}
     app = app_with({**own, 'broker_use_ssl': True, 'redis_password': 'old', 'redis_backend_use_ssl': {'a': 1}})
     start(app, pod_with(broker='amqp://rabbit.invalid', results=REDIS))

@@ -1,7 +1,7 @@
 import pytest
 
-from arpeggio_launcher.app_import import find_app_or_refuse
 from arpeggio_launcher.pod_status import clear_online_mark, mark_online, report_termination
+from arpeggio_launcher.user_app.app_import import find_app_or_refuse
 from startup_probe import is_online
 
 
@@ -26,7 +26,7 @@ def test_a_worker_that_is_ending_is_no_longer_online(termination_log):
     assert not is_online(termination_log, 1)
 
 
-def test_the_reason_is_told_whatever_characters_an_error_has(termination_log):
+def test_the_reason_is_reported_whatever_characters_an_error_has(termination_log):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr('arpeggio_launcher.pod_status.log', lambda _: None)
         report_termination('AppNotImportable', 'no file größe-\udcff.py')

@@ -35,5 +35,5 @@ def test_a_broken_connection_does_not_end_a_long_task_that_was_passed_on(done_se
     message.record_tag = 'long.0'
     held.release(message)
     held.remove(message, done_seconds)
-    held.doubt_acknowledgements()
+    held.mark_acks_unconfirmed()
     assert in_flight.prolonged == over

@@ -3,7 +3,7 @@ from types import SimpleNamespace
 import pytest
 from celery import Celery
 
-from arpeggio_launcher.second_result_store import SecondResultStore
+from arpeggio_launcher.results.second_result_store import SecondResultStore
 
 
 def store_in(folder):

@@ -4,11 +4,11 @@ import pytest
 from celery import Celery
 from kombu import Queue
 
-from arpeggio_launcher.app_routes import queues_in
-from arpeggio_launcher.app_settings import AppSettings
-from arpeggio_launcher.devices import Devices
+from arpeggio_launcher.connections.servers import Servers
 from arpeggio_launcher.run_worker import command_of
-from arpeggio_launcher.servers import Servers
+from arpeggio_launcher.settings.app_settings import AppSettings
+from arpeggio_launcher.startup.devices import Devices
+from arpeggio_launcher.user_app.app_routes import queues_in
 
 REDIS = 'redis://redis.invalid/0'
 
@@ -46,7 +46,7 @@ def test_celery_gets_one_spelling_of_a_url(pod_with, given, plain):
 
 
 @pytest.mark.parametrize(('path', 'vhost'), [('', '/'), ('/%2F', '/'), ('/a%20b*', 'a%20b%2A')])
-def test_the_books_of_a_rabbitmq_are_named_after_its_virtual_host(pod_with, path, vhost):
+def test_the_in_flight_record_of_a_rabbitmq_is_named_after_its_virtual_host(pod_with, path, vhost):
     servers = Servers(pod_with(broker=f'amqp://rabbit.invalid{path}', results=REDIS, resultKeyPrefix='ml:'), {})
     assert servers.broker_prefix == f'ml:arp:amqp:{vhost}:'
 
@@ -68,7 +68,7 @@ def test_our_settings_win_and_the_app_keeps_its_other_transport_options(pod_with
     assert settings.overruled_in(conf) == ['task_acks_late', 'broker_transport_options']
 
 
-def test_our_options_stand_before_the_settings_of_the_command_line(pod_with):
+def test_our_options_precede_the_settings_of_the_command_line(pod_with):
     words = command_of(pod_with({'prefetch': 3}), ['-A', 'shop', 'worker', '--', 'task.x=1'])
     assert ' '.join(words) == (
         'celery -A shop worker -Q celery -n celery@none --prefetch-multiplier 3 --without-gossip -- task.x=1'

@@ -2,7 +2,7 @@ import pytest
 from celery import Celery, Task
 from celery.app.task import Context
 
-from arpeggio_launcher.app_locks import release_singleton_lock
+from arpeggio_launcher.user_app.app_locks import release_singleton_lock
 
 
 def work(number):

@@ -2,19 +2,19 @@ from types import SimpleNamespace
 
 import pytest
 
-from arpeggio_launcher import stall_watch
+from arpeggio_launcher.liveness import stall_watch
 
 
 class Over(Exception):
     pass
 
 
-@pytest.mark.parametrize(('stored_a_look', 'end'), [(0, 'WorkerStalled'), (1, 'went on')])
-def test_a_worker_that_only_schedules_messages_is_not_stalled(monkeypatch, stored_a_look, end):
+@pytest.mark.parametrize(('stored_per_check', 'end'), [(0, 'WorkerStalled'), (1, 'went on')])
+def test_a_worker_that_only_schedules_messages_is_not_stalled(monkeypatch, stored_per_check, end):
     schedule, looks = SimpleNamespace(offered=0), iter(range(5))
 
     def sleep(_seconds):
-        schedule.offered += stored_a_look
+        schedule.offered += stored_per_check
         if next(looks, None) is None:
             raise Over('went on')
 

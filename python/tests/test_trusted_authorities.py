@@ -1,7 +1,7 @@
 import os
 from pathlib import Path
 
-from arpeggio_launcher.trusted_authorities import TrustedAuthorities
+from arpeggio_launcher.connections.trusted_authorities import TrustedAuthorities
 
 
 def test_the_file_has_the_public_authorities_and_the_present_one_of_the_secret(tmp_path, monkeypatch):

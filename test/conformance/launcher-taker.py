@@ -3,11 +3,11 @@
 import json
 import sys
 
-from arpeggio_launcher.in_flight_record import open_in_flight_record
+from arpeggio_launcher.connections.redis_errors import REDIS_ERRORS
+from arpeggio_launcher.connections.servers import Servers
+from arpeggio_launcher.consuming.in_flight_record import open_in_flight_record
 from arpeggio_launcher.on_redis.held_messages import HeldMessages
 from arpeggio_launcher.pod import Pod
-from arpeggio_launcher.redis_errors import REDIS_ERRORS
-from arpeggio_launcher.servers import Servers
 from arpeggio_launcher.shared_with_operator import TAKE_FROM_REDIS_LUA
 
 STEPS = ['', '\x06\x163', '\x06\x166', '\x06\x169']

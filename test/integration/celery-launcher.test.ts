@@ -148,8 +148,8 @@ test('a traceback names file and line of the launcher, and shows the line', asyn
   const pod = await launchCelery({ app: '/tmp/nowhere.py', redisUrl: redis.url(), podUid: 'traceback' });
   await once(pod.child, 'close');
   const [, line = '', text] =
-    /File "arpeggio_launcher\/app_import.py", line (\d+), in \w+\n(.*)/.exec(pod.output()) ?? [];
-  const source = readFileSync(new URL('../../python/arpeggio_launcher/app_import.py', import.meta.url), 'utf8');
+    /File "arpeggio_launcher\/user_app\/app_import.py", line (\d+), in \w+\n(.*)/.exec(pod.output()) ?? [];
+  const source = readFileSync(new URL('../../python/arpeggio_launcher/user_app/app_import.py', import.meta.url), 'utf8');
   expect(text?.trim(), pod.output()).toContain('find_app(');
   expect(source.split('\n')[Number(line) - 1]?.trim()).toBe(text?.trim());
 });

@@ -4,7 +4,7 @@ import { z } from 'zod';
 
 const optionalText = z.string().nullable().catch(null);
 
-/** The output of `python/arpeggio_launcher/app_description.py`. */
+/** The output of `python/arpeggio_launcher/user_app/app_description.py`. */
 export const appDescriptionSchema = z.object({
   defaultQueue: z.string(),
   queues: z.array(

@@ -6,8 +6,8 @@ import { replaced, works, type SettingVerdict } from './verdict.ts';
 const unlessOwnBackend = 'Unless the app [keeps its result store](../operate/celery-pools.md#what-the-app-keeps).';
 
 /**
- * The settings that a pool overrides. `python/arpeggio_launcher/app_settings.py` has their values, and a test compares
- * its names with these.
+ * The settings that a pool overrides. `python/arpeggio_launcher/settings/app_settings.py` has their values, and a
+ * test compares its names with these.
  */
 const replacedSettings: readonly SettingVerdict[] = [
   replaced(

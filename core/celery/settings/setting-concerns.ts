@@ -43,7 +43,7 @@ const messages: Readonly<Record<Concern, (what: string) => string>> = {
     `the app sends tasks to ${what}, where they wait for ever if no other worker takes them: create a TaskQueue with this queueName, and list it in spec.queues of a pool`,
 };
 
-/** Describes the settings that would lose, duplicate or hide work (`python/arpeggio_launcher/unsafe_settings.py`). */
+/** Describes settings that would lose, duplicate or hide work (`python/arpeggio_launcher/settings/`). */
 export function describeUnsafeSettings(
   concerns: Concerns,
 ): readonly { readonly reason: Concern; readonly sentence: string }[] {

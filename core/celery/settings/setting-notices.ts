@@ -1,6 +1,6 @@
 // Informational messages about an app's Celery settings, for a pool's condition and for `kubectl arpeggio init`. The
-// launcher reports the names of the settings (`python/arpeggio_launcher/named_settings.py`), but never their values,
-// which may contain passwords.
+// launcher reports the names of the settings (`python/arpeggio_launcher/settings/named_settings.py`), but never
+// their values, which may contain passwords.
 import { celeryReleases } from '../launcher-protocol.ts';
 import { replacedBy } from './app-settings.ts';
 

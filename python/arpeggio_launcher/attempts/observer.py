@@ -12,16 +12,16 @@ from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 from kombu.message import Message
 
+from ..consuming.message_origin import origin_of
+from ..dead_letters.unknown_task import unknown_task_in
 from ..endings.ending import Ending
-from ..message_origin import origin_of
 from ..shared_with_operator import MAX_ERROR_CHARACTERS
 from ..unique.outcome import primary_of
-from ..unknown_task import unknown_task_in
 from .record import Attempt, Record
 from .step_ids import replaced_step_of, step_id_of
 
 if TYPE_CHECKING:
-    from ..intake import Intake
+    from ..consuming.intake import Intake
 
 
 class AttemptObserver:

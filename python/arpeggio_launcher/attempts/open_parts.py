@@ -15,7 +15,7 @@ from celery import Task
 from celery.canvas import Signature
 
 from .. import shared_with_operator as shared
-from ..redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS
 from .step_ids import is_step_id
 
 if TYPE_CHECKING:

@@ -14,9 +14,9 @@ from collections import deque
 from typing import TYPE_CHECKING, Any, Iterable
 
 from .. import shared_with_operator as shared
+from ..connections.redis_errors import REDIS_ERRORS
 from ..pod import Pod
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 from .batches import Batches
 from .open_parts import OpenParts
 from .step_ids import record_id_of

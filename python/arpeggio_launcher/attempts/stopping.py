@@ -14,10 +14,10 @@ from celery.worker import state
 from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 
-from ..in_flight_record import InFlightRecord
-from ..intake import is_shutting_down
-from ..orders import Orders
-from ..running_tasks import snapshot_of
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import is_shutting_down
+from ..consuming.running_tasks import snapshot_of
+from ..liveness.instructions import Instructions
 from ..shared_with_operator import WITHDRAWN_KEY
 from .step_ids import is_step_id, replaced_step_of, step_of_client_id
 
@@ -25,23 +25,23 @@ from .step_ids import is_step_id, replaced_step_of, step_of_client_id
 class Withdrawals:
     """Reads the set of withdrawn task ids, to which the operator adds each task that it revokes."""
 
-    def __init__(self, in_flight: InFlightRecord, orders: Orders) -> None:
+    def __init__(self, in_flight: InFlightRecord, instructions: Instructions) -> None:
         self._in_flight = in_flight
-        self._orders = orders
+        self._instructions = instructions
 
     def among(self, ids: Iterable[str]) -> set[str]:
-        asked = list(set(ids))
+        unique_ids = list(set(ids))
         with self._in_flight.client.pipeline(transaction=False) as pipe:
-            for each in asked:
+            for each in unique_ids:
                 pipe.zscore(self._in_flight.prefix + WITHDRAWN_KEY, each)
-            return {each for each, score in zip(asked, pipe.execute()) if score is not None}
+            return {each for each, score in zip(unique_ids, pipe.execute()) if score is not None}
 
     def includes(self, request: Request) -> bool:
-        return self._orders.has_withdrawn and bool(self.among({request.id, _step_of(request)}))
+        return self._instructions.has_withdrawn and bool(self.among({request.id, _step_of(request)}))
 
     def stop_unreached(self, consumer: Consumer) -> None:
         """A worker that shuts down receives no revoke, and the operator does not always know the id of a task."""
-        if not self._orders.has_withdrawn:
+        if not self._instructions.has_withdrawn:
             return
         unreached = [
             each for each in snapshot_of(state.active_requests) if is_shutting_down() or _step_of(each) != each.id

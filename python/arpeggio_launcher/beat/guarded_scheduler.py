@@ -13,7 +13,7 @@ from typing import Any, Callable
 
 from celery.beat import ScheduleEntry, Scheduler
 
-from ..redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS
 from .capture import Capture
 from .cursor import after_deadline, after_run, after_sighting, as_failed, put_into
 from .due_times import micros_of, now
@@ -29,11 +29,13 @@ WRAPPED = ('tick', 'populate_heap', 'is_due', 'reserve', 'apply_entry', 'apply_a
 class GuardedScheduler:
     """Each public method wraps the scheduler's method of the same name, and gets that as its first argument."""
 
-    def __init__(self, scheduler: Scheduler, sender: Sender, capture: Capture, go_on: Callable[[], None]) -> None:
+    def __init__(
+        self, scheduler: Scheduler, sender: Sender, capture: Capture, check_for_exit: Callable[[], None]
+    ) -> None:
         self._scheduler = scheduler
         self._sender = sender
         self._capture = capture
-        self._go_on = go_on
+        self._check_for_exit = check_for_exit
         self._tick_at = 0.0
         self._entries: dict[str, ScheduleEntry] = {}
         # The entry as it will be after the run that is being sent.
@@ -45,7 +47,7 @@ class GuardedScheduler:
             setattr(scheduler, name, functools.partial(getattr(self, name), getattr(scheduler, name)))
 
     def tick(self, tick: Callable[[], float]) -> float:
-        self._go_on()
+        self._check_for_exit()
         try:
             if self._sender.hold():
                 self._rebuild_heap()

@@ -19,9 +19,9 @@ from kombu import Producer
 from kombu.utils.encoding import ensure_bytes
 from kombu.utils.json import dumps, loads
 
-from ..redis_errors import REDIS_ERRORS
-from ..retrying_publisher import disconnect, is_transient
-from ..servers import TIMEOUTS, Servers
+from ..connections.redis_errors import REDIS_ERRORS
+from ..connections.retrying_publisher import disconnect, is_transient
+from ..connections.servers import TIMEOUTS, Servers
 from ..shared_with_operator import BEAT_SENDING_HEADER, SENT_ANEW_HEADER
 from .capture import Captured
 from .state_store import MessageBatch

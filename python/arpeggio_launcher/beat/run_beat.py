@@ -16,15 +16,15 @@ import celery.bin.celery as celery_program
 from celery import signals
 from celery.beat import Scheduler, Service
 
-from ..app_import import find_app_or_refuse
-from ..app_settings import AppSettings
-from ..certificate_check import wait_for_right_certificates
-from ..certificate_rules import disable_strict_check_for_ca_file
-from ..image_check import refuse_release
+from ..connections.certificate_check import wait_for_right_certificates
+from ..connections.certificate_rules import disable_strict_check_for_ca_file
+from ..connections.servers import Servers
 from ..pod import Pod
 from ..pod_status import clear_online_mark, log, refuse
 from ..replacing import Replacement, missing_targets, rely_on, replace_all, wrap
-from ..servers import Servers
+from ..settings.app_settings import AppSettings
+from ..startup.image_check import refuse_release
+from ..user_app.app_import import find_app_or_refuse
 from .capture import Capture
 from .guarded_scheduler import WRAPPED, GuardedScheduler
 from .publisher import Publisher
@@ -37,11 +37,11 @@ HANGING_SECONDS = 120
 STATE_FILE = 'celerybeat-schedule'
 
 
-def run_beat(pod: Pod, words: list[str]) -> Any:
-    """`words` are the arguments of `celery -A app beat …`. Returns what Celery's `main` returns."""
+def run_beat(pod: Pod, argv: list[str]) -> Any:
+    """`argv` are the arguments of `celery -A app beat …`. Returns what Celery's `main` returns."""
     disable_strict_check_for_ca_file(pod)
     wait_for_right_certificates(pod)
-    beat = _Beat(pod, app_name=words[1])
+    beat = _Beat(pod, app_name=argv[1])
     replacements = list(beat.replacements())
     missing = missing_targets(replacements)
     if missing:
@@ -49,7 +49,7 @@ def run_beat(pod: Pod, words: list[str]) -> Any:
     replace_all(replacements)
     try:
         with tempfile.TemporaryDirectory() as folder:
-            sys.argv = ['celery', *words, '--schedule', os.path.join(folder, STATE_FILE)]
+            sys.argv = ['celery', *argv, '--schedule', os.path.join(folder, STATE_FILE)]
             return celery_program.main()
     finally:
         clear_online_mark()
@@ -92,8 +92,8 @@ class _Beat:
         if not lazy:
             publisher = Publisher(service.app, self._servers)
             scheduler.producer = publisher.producer  # The scheduler's own would wait silently for the broker.
-            self._sender = Sender(self._state_store, publisher, self._go_on)
-            GuardedScheduler(scheduler, self._sender, self._capture, self._go_on)
+            self._sender = Sender(self._state_store, publisher, self._check_for_exit)
+            GuardedScheduler(scheduler, self._sender, self._capture, self._check_for_exit)
         return scheduler
 
     def _stop_between_ticks(self, *_: object) -> None:
@@ -101,7 +101,7 @@ class _Beat:
         for number in (signal.SIGTERM, signal.SIGINT):
             signal.signal(number, lambda *_: setattr(self, '_must_stop', True))
 
-    def _go_on(self) -> None:
+    def _check_for_exit(self) -> None:
         if self._must_stop:
             raise SystemExit
         servers = Servers(self._pod, os.environ)

@@ -10,8 +10,8 @@ import time
 from dataclasses import dataclass
 from typing import Callable, Sequence
 
+from ..connections.redis_errors import REDIS_ERRORS
 from ..pod_status import log, mark_online
-from ..redis_errors import REDIS_ERRORS
 from .capture import Captured
 from .cursor import Cursor, as_failed, as_sent, cursor_in
 from .publisher import Publisher, messages_in
@@ -33,22 +33,22 @@ class _Unconfirmed:
 class Sender:
     """Methods raise `Superseded` and `REDIS_ERRORS`. After either, call `forget`."""
 
-    def __init__(self, state_store: StateStore, publisher: Publisher, go_on: Callable[[], None]) -> None:
-        """`go_on` is called before each wait, and raises `SystemExit` if the process has to end."""
+    def __init__(self, state_store: StateStore, publisher: Publisher, check_for_exit: Callable[[], None]) -> None:
+        """`check_for_exit` is called before each wait, and raises `SystemExit` if the process has to end."""
         self.cursors: dict[str, Cursor] = {}
         self._state_store = state_store
         self._publisher = publisher
-        self._go_on = go_on
+        self._check_for_exit = check_for_exit
         self._texts: dict[str, str] = {}
         self._outbox: dict[str, _Unconfirmed] = {}
         self._is_loaded = False
         self._is_online = False
-        self._trouble = ''
+        self._problem = ''
 
     def hold(self) -> bool:
         """Renews the lease. Returns True if the cursors were reloaded."""
         try:
-            was_free = self._state_store.hold(self._trouble)
+            was_free = self._state_store.hold(self._problem)
         except Superseded:
             self._go_online()
             raise
@@ -95,30 +95,30 @@ class Sender:
                 raise
             except Exception as error:
                 if not self._publisher.recover_from(error):
-                    return self._give_up(name, cursor, error)
+                    return self._record_missed(name, cursor, error)
                 self._wait_after(error)
         if batch.outbox:
             self._outbox[name] = _Unconfirmed(batch.outbox, messages_in(batch.outbox), may_be_copy=False)
-        self._trouble = ''
+        self._problem = ''
         return self._publisher.send_afterwards()
 
     def empty_outbox(self) -> None:
         """One attempt for each entry, so that a full queue does not hold up the others."""
-        trouble = ''
+        problem = ''
         for name, run in list(self._outbox.items()):
             try:
                 self._send_run(run)
             except Exception as error:
                 if self._publisher.recover_from(error):
-                    trouble = self._log_problem(f'RabbitMQ does not take the run of {name}: {error!r}')
+                    problem = self._log_problem(f'RabbitMQ does not take the run of {name}: {error!r}')
                     self._keep_lease()
                     continue
                 cursor = self.cursors.get(name)
                 if cursor:
-                    self._give_up(name, cursor._replace(sent=cursor.sent - 1), error)
+                    self._record_missed(name, cursor._replace(sent=cursor.sent - 1), error)
             self._state_store.mark_sent(name, run.text)
             self._outbox.pop(name, None)
-        self._trouble = trouble
+        self._problem = problem
 
     def on_redis_error(self, error: Exception) -> None:
         self._state_store.reconnect()
@@ -130,13 +130,13 @@ class Sender:
             self._publisher.send_stored(run.messages[0], may_be_copy)
             del run.messages[0]
 
-    def _give_up(self, name: str, cursor: Cursor, error: Exception) -> None:
+    def _record_missed(self, name: str, cursor: Cursor, error: Exception) -> None:
         log(f'the run of {name} is missed, because the broker refuses it: {error!r}')
         self.move(name, as_failed(cursor, f'the broker refuses it: {error!r}'))
 
     def _wait_after(self, error: Exception) -> None:
         """The first retry is immediate, because the connection may only have gone stale."""
-        is_repeated = bool(self._trouble)
+        is_repeated = bool(self._problem)
         self._log_problem(f'a due task waits until the broker takes it: {error!r}')
         self._state_store.reconnect()
         self._keep_lease()
@@ -145,16 +145,16 @@ class Sender:
 
     def _keep_lease(self) -> None:
         """Renews the lease between attempts, each of which may take seconds."""
-        self._go_on()
+        self._check_for_exit()
         with contextlib.suppress(*REDIS_ERRORS):
-            if self._state_store.hold(self._trouble):
+            if self._state_store.hold(self._problem):
                 self.forget()
 
-    def _log_problem(self, trouble: str) -> str:
-        if trouble != self._trouble:
-            log(trouble)
-        self._trouble = trouble
-        return trouble
+    def _log_problem(self, problem: str) -> str:
+        if problem != self._problem:
+            log(problem)
+        self._problem = problem
+        return problem
 
     def _go_online(self) -> None:
         if not self._is_online:

@@ -80,10 +80,10 @@ class StateStore:
         self._keys = [f'{prefix}{BEAT_KEY}{app_name}:{part}' for part in ('lease', 'cursors', 'outbox')]
         self._script = client.register_script(SCRIPT)
 
-    def hold(self, trouble: str) -> bool:
+    def hold(self, problem: str) -> bool:
         """Renews the lease. True if it was free, so that another pod may have sent since. Raises `Superseded`."""
         milliseconds = int((self._pod.options.get('beatLeaseSeconds') or LEASE_SECONDS) * 1000)
-        return self._call('hold', [self._pod.name, self._pod.worker_pool, trouble, milliseconds]) == 'Taken'
+        return self._call('hold', [self._pod.name, self._pod.worker_pool, problem, milliseconds]) == 'Taken'
 
     def release(self) -> None:
         self._call('release', [])
@@ -110,7 +110,7 @@ class StateStore:
         return {name.decode(): text.decode() for name, text in self._client.hscan_iter(key, count=1000)}
 
     def _call(self, operation: str, args: Sequence[str | int], lists: Sequence[str] = ()) -> str:
-        answer: str = self._script(keys=[*self._keys, *lists], args=[operation, self._pod.uid, *args]).decode()
-        if answer == 'Other':
+        reply: str = self._script(keys=[*self._keys, *lists], args=[operation, self._pod.uid, *args]).decode()
+        if reply == 'Other':
             raise Superseded
-        return answer
+        return reply

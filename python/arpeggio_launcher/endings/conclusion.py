@@ -15,21 +15,21 @@ from celery.exceptions import Reject, WorkerLostError
 from celery.worker import state
 from celery.worker.request import Request
 
+from ..consuming.running_tasks import is_merged, unsettled_requests
 from ..pod_status import log
-from ..running_tasks import is_merged, unsettled_requests
 from ..suspects.losses import PoisonMessage
 from .ending import Ending, Settlement, brief
 from .killed_child import MemoryKills
 
 if TYPE_CHECKING:
     from ..attempts.observer import AttemptObserver
-    from ..early_ack_permits import EarlyAckPermits
-    from ..failed_messages import FailedMessages
-    from ..intake import Intake
+    from ..consuming.early_ack_permits import EarlyAckPermits
+    from ..consuming.intake import Intake
+    from ..dead_letters.failed_messages import FailedMessages
     from ..kept_logs.manager import LogManager
+    from ..liveness.work_done import WorkDone
     from ..sent_canvases.step_endings import StepEndings
     from ..unique.primary_calls import PrimaryCalls
-    from ..work_done import WorkDone
     from .requeues import Requeues
 
 
@@ -64,8 +64,8 @@ class Conclusion:
         """Runs after Celery has handled the end, even if Celery raised."""
         try:
             self._decide(request, ending)
-        except Exception as trouble:
-            log(f'the failure of {request.name}[{request.id}] could not be stored: {trouble!r}')
+        except Exception as failure:
+            log(f'the failure of {request.name}[{request.id}] could not be stored: {failure!r}')
         try:
             self._report_primary(request, ending)
             if ending.has_failed() and not is_merged(request):
@@ -95,7 +95,7 @@ class Conclusion:
 
     def _decide(self, request: Request, ending: Ending) -> None:
         if ending.settlement is Settlement.REQUEUE or (isinstance(ending.error, Reject) and ending.error.requeue):
-            self._requeue_or_give_up(request, ending)
+            self._requeue_or_fail(request, ending)
             return
         self.requeues.forget(request)
         if ending.state != 'Raised':
@@ -108,16 +108,18 @@ class Conclusion:
         elif isinstance(ending.error, MemoryError):
             _report_failure(request, ending)
 
-    def _requeue_or_give_up(self, request: Request, ending: Ending) -> None:
+    def _requeue_or_fail(self, request: Request, ending: Ending) -> None:
         runs = self.requeues.runs_if_last(request, ending.error)
         if runs is None:
             ending.state = 'Requeued'
             return
         if runs > 1:
-            ending.why_given_up = f'it ran {runs} times, and last ended with {brief(ending.error)}; it is not run again'
-            log(f'{request.name}[{request.id}] is given up: {ending.why_given_up}')
+            ending.abandon_reason = (
+                f'it ran {runs} times, and last ended with {brief(ending.error)}; it is not run again'
+            )
+            log(f'{request.name}[{request.id}] is given up: {ending.abandon_reason}')
             if isinstance(ending.error, WorkerLostError):  # For that error, a Workflow would send the task again.
-                ending.error = PoisonMessage(ending.why_given_up)
+                ending.error = PoisonMessage(ending.abandon_reason)
         ending.state, ending.settlement = 'Raised', Settlement.ACKNOWLEDGE
         ending.details = {'error': brief(ending.error)}
         self._report_primary(request, ending)

@@ -48,7 +48,7 @@ class Ending:
     settlement: Settlement | None = None
     events: set[str] = field(default_factory=set)
     # Set if the launcher stops a task that Celery would requeue forever.
-    why_given_up: str | None = None
+    abandon_reason: str | None = None
 
     def has_failed(self) -> bool:
         return self.state in ('Raised', 'Rejected')
@@ -78,8 +78,8 @@ def ending_by(info: ExceptionInfo, was_traced: bool) -> Ending:
         return Ending('Stopped', {'error': 'terminated'})
     try:
         state, details = _event_fields_of(error, time.time())
-    except Exception as trouble:  # An application can put anything into its exceptions.
-        log(f'the end of a task could not be described: {trouble!r}')
+    except Exception as failure:  # An application can put anything into its exceptions.
+        log(f'the end of a task could not be described: {failure!r}')
         state, details = 'Raised', {'error': type(error).__name__}
     traceback = str(info.traceback or '')[-MAX_TRACEBACK_CHARACTERS:]
     was_traced = was_traced and not isinstance(error, Reject)

@@ -14,9 +14,9 @@ from celery.concurrency.base import BasePool
 from celery.exceptions import WorkerShutdown, WorkerTerminate
 from celery.worker import state
 
+from ..consuming.running_tasks import unsettled_requests
 from ..pod import Pod
 from ..pod_status import log
-from ..running_tasks import unsettled_requests
 from .ending import storable
 from .watched_request import WatchedRequest
 
@@ -47,7 +47,7 @@ def end_whatever_escapes(
         if isinstance(outcome, Escaped) and isinstance(request, WatchedRequest):
             _end(request, outcome)
             if pod.pool_type != 'threads':  # As in Celery, a thread cannot end the worker.
-                _shut_down_if_asked(outcome.error)
+                _shut_down_if_requested(outcome.error)
         elif on_return:  # For a task with its own Strategy, a failure is what tracing returns for one.
             on_return((1, storable(outcome.info), 0.0) if isinstance(outcome, Escaped) else outcome)
 
@@ -65,7 +65,7 @@ def _end(request: WatchedRequest, escaped: Escaped) -> None:
             log(f'Celery could not end a task, which counts as failed: {error!r}')
 
 
-def _shut_down_if_asked(error: BaseException) -> None:
+def _shut_down_if_requested(error: BaseException) -> None:
     """Asks Celery's loop to shut down. Raising here would end eventlet's hub, and the shutdown could hang."""
     if isinstance(error, WorkerTerminate) and state.should_terminate is None:
         state.should_terminate = error.code or 0

@@ -21,7 +21,7 @@ class RequestHook:
         self._conclusion = conclusion
         self._on_request = on_request
 
-    def give_to_all_tasks(self, instance: WorkController, **_: object) -> None:
+    def install_on_all_tasks(self, instance: WorkController, **_: object) -> None:
         """Hooks all tasks, and the two base classes for tasks that the application registers later."""
         for owner in (Task, instance.app.Task, *instance.app.tasks.values()):
             own = symbol_by_name(owner.Request)

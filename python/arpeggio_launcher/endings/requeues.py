@@ -14,13 +14,13 @@ from celery import Task
 from celery.exceptions import TimeLimitExceeded, WorkerLostError
 from celery.worker.request import Request
 
-from ..named_settings import is_late_in_app
-from ..redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS
+from ..settings.named_settings import is_late_in_app
 from ..shared_with_operator import MAX_DEATHS, ON_LOST_HEADER
 
 if TYPE_CHECKING:
-    from ..app_settings import AppSettings
-    from ..in_flight_record import InFlightRecord
+    from ..consuming.in_flight_record import InFlightRecord
+    from ..settings.app_settings import AppSettings
 
 # The key prefix of the counter of a task's requeues. The task id and its `retries` follow.
 RUNS_KEY = 'arp:requeued:'

@@ -51,8 +51,8 @@ class WatchedRequest(Request):
     def on_success(self, outcome: tuple[Any, Any, Any], **kwargs: Any) -> Any:
         if outcome[0]:
             return super().on_success(outcome, **kwargs)  # It calls `on_failure`.
-        is_asked_for = OBEYS_MESSAGE and self.request_dict.get('ignore_result') is False
-        state = 'Unstored' if self.task.ignore_result and not is_asked_for else 'Returned'
+        is_result_requested = OBEYS_MESSAGE and self.request_dict.get('ignore_result') is False
+        state = 'Unstored' if self.task.ignore_result and not is_result_requested else 'Returned'
         return _end(self, Ending(state), super().on_success, outcome, **kwargs)
 
     def on_failure(self, exc_info: ExceptionInfo, *args: Any, **kwargs: Any) -> Any:

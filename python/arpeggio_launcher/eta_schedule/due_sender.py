@@ -32,7 +32,7 @@ class DueSender:
 
     def send(self, messages: Sequence[tuple[str, bytes]]) -> list[bool | None]:
         """See `SendDue`. Never raises."""
-        fates: list[bool | None] = [False] * len(messages)
+        outcomes: list[bool | None] = [False] * len(messages)
         ends_at = time.monotonic() + BATCH_SECONDS
         try:
             self._connect()
@@ -40,12 +40,12 @@ class DueSender:
                 if time.monotonic() > ends_at:
                     break
                 message = _message_of(text)
-                fates[at] = None
-                fates[at] = self._publish(queue, message)
+                outcomes[at] = None
+                outcomes[at] = self._publish(queue, message)
         except Exception as error:
             log(f'due messages could not be sent to RabbitMQ, the worker tries again: {error!r}')
             self._disconnect()
-        return fates
+        return outcomes
 
     def _publish(self, queue: str, message: Message) -> bool:
         channel = self._connection.default_channel

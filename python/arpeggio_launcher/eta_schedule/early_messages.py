@@ -17,8 +17,8 @@ from celery.worker.request import Request
 from celery.worker.request import logger as request_logger
 from redis import ResponseError
 
+from ..connections.redis_errors import REDIS_ERRORS
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 from .schedule import Entry, Schedule
 
 STORE_AGAIN_SECONDS = 2

@@ -15,7 +15,7 @@ from kombu.transport.redis import Transport
 from kombu.utils.json import dumps
 
 from ..attempts.step_ids import replaced_step_of, wire_id_of
-from ..intake import Intake
+from ..consuming.intake import Intake
 from ..on_rabbitmq.record_entries import entry_of
 from .schedule import Entry
 

@@ -15,8 +15,8 @@ from kombu.message import Message
 from kombu.pidbox import Node
 from kombu.serialization import prepare_accept_content
 
+from ..connections.redis_errors import REDIS_ERRORS
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import HELD_ONLY_ARGUMENT
 from .schedule import Schedule
 
@@ -31,12 +31,12 @@ class RemoteControl:
     def include_schedule(
         self, handle: Callable[..., Any], node: Node, method: str, arguments: dict[str, Any] | None = None
     ) -> Any:
-        answer, given = handle(node, method, arguments), arguments or {}
+        reply, given = handle(node, method, arguments), arguments or {}
         if method in ('revoke', 'terminate', 'revoke_by_stamped_headers'):
             self._store_revoke(method, given)
         if method in ('scheduled', 'dump_schedule') and not given.get(HELD_ONLY_ARGUMENT):
-            return [*answer, *(_shown(text, node.hostname) for text in self._schedule.texts_for(node.hostname))]
-        return answer
+            return [*reply, *(_shown(text, node.hostname) for text in self._schedule.texts_for(node.hostname))]
+        return reply
 
     def _store_revoke(self, method: str, arguments: dict[str, Any]) -> None:
         """The operator does the same. Either is enough."""

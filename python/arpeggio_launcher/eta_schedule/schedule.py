@@ -12,10 +12,10 @@ import threading
 import time
 from typing import Any, Callable, NamedTuple, Sequence
 
-from ..in_flight_record import InFlightRecord
-from ..intake import is_shutting_down
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import is_shutting_down
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import SCHEDULE_LUA
 
 # How often to poll for messages that other workers have stored. A worker knows the due times of its own.
@@ -44,7 +44,7 @@ SendDue = Callable[[Sequence['tuple[str, bytes]']], Sequence['bool | None']]
 
 class Schedule:
     def __init__(self, in_flight: InFlightRecord, queues: list[str]) -> None:
-        # The number of calls of `store`. It shows `stall_watch.py` that a worker that only schedules is not stalled.
+        # Counts calls of `store`, so that `liveness/stall_watch.py` sees the progress of a worker that only schedules.
         self.offered = 0
         self._in_flight = in_flight
         self._queues = queues
@@ -105,11 +105,13 @@ class Schedule:
         next_in_ms, receipt, leased = self._call('release', *self._queues)
         if not leased or send_due is None:
             return math.inf if next_in_ms < 0 else float(next_in_ms) / 1000
-        fates = send_due([(queue.decode(), text) for queue, _, text, _ in leased])
+        outcomes = send_due([(queue.decode(), text) for queue, _, text, _ in leased])
         # A message whose delivery is in doubt stays leased, and is sent again when the lease ends.
-        known = [(queue, mark, int(fate)) for (queue, mark, *_), fate in zip(leased, fates) if fate is not None]
+        known = [
+            (queue, mark, int(outcome)) for (queue, mark, *_), outcome in zip(leased, outcomes) if outcome is not None
+        ]
         self._call('confirm', receipt, *(value for each in known for value in each))
-        return 0 if all(fates) else math.inf
+        return 0 if all(outcomes) else math.inf
 
     def _poll_within(self, seconds: float) -> None:
         with self._changed:

@@ -14,9 +14,9 @@ from typing import TYPE_CHECKING, Any, Callable, Sequence
 from celery import current_task
 from redis.exceptions import ResponseError
 
+from ..connections.retrying_publisher import address_of, addresses_of
+from ..connections.servers import Servers
 from ..pod_status import log
-from ..retrying_publisher import address_of, addresses_of
-from ..servers import Servers
 from ..shared_with_operator import KEY_OVERHEAD_BYTES, STORE_IF_FREE_LUA
 from .refused_calls import (
     APP_BOUNDED,
@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from kombu.transport.redis import Channel
     from redis import ConnectionPool
 
-    from ..in_flight_record import InFlightRecord
+    from ..consuming.in_flight_record import InFlightRecord
 
 FIRST_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.1, 2.0
 PUSH_COMMANDS = ('LPUSH', 'RPUSH')
@@ -51,7 +51,7 @@ APP_COMMANDS = {
     *('SADD', 'SREM', 'ZADD', 'ZREM', 'ZREMRANGEBYSCORE', 'ZCARD'),
 }
 # Lua's `unpack` fails at about 8,000 values, which would leave a transaction half applied.
-MAX_APP_COMMAND_WORDS = 4_000
+MAX_APP_COMMAND_ARGS = 4_000
 
 
 class FullRedis:
@@ -76,7 +76,7 @@ class FullRedis:
         handler: Handler | None = getattr(pool, 'arpeggio_on_full', None)
         if handler or not current_task or not APP_COMMANDS.issuperset(call.names()):
             return handler
-        if any(len(words) > MAX_APP_COMMAND_WORDS for words, _ in call.commands):
+        if any(len(command_args) > MAX_APP_COMMAND_ARGS for command_args, _ in call.commands):
             return None
         return self._write_for_app if _server_of(pool) in (self._broker_server, self._results_server) else None
 
@@ -100,7 +100,10 @@ class FullRedis:
 
     def _write_to_broker(self, call: RefusedCall) -> list[Any]:
         """Besides tasks, kombu writes only bindings, locks and the replies of remote control."""
-        is_task = any(words[0] in PUSH_COMMANDS and '.pidbox' not in str(words[1]) for words, _ in call.commands)
+        is_task = any(
+            command_args[0] in PUSH_COMMANDS and '.pidbox' not in str(command_args[1])
+            for command_args, _ in call.commands
+        )
         if is_task and not self._is_consumer():
             return self._write_or_wait(call, self._broker_key, is_on_broker_server=True)
         return run_in_script(call.client, call.commands, BOUNDED, self._broker_key)
@@ -164,11 +167,11 @@ class FullRedis:
             request.arpeggio_message_bytes = min((len(each) for each in entries if task_id in each), default=0)
         # A value that replaces another counts once, so a task may report its progress any number of times.
         written = dict(getattr(request, 'arpeggio_written_bytes', {'': 0}))
-        for words, _ in call.commands:
-            if words[0] in SET_COMMANDS:
-                written[repr(words[1])] = _bytes_of(words)
-            elif words[0] != 'PUBLISH':
-                written[''] += _bytes_of(words)
+        for command_args, _ in call.commands:
+            if command_args[0] in SET_COMMANDS:
+                written[repr(command_args[1])] = _bytes_of(command_args)
+            elif command_args[0] != 'PUBLISH':
+                written[''] += _bytes_of(command_args)
         if sum(written.values()) > request.arpeggio_message_bytes:
             return False
         request.arpeggio_written_bytes = written
@@ -176,8 +179,8 @@ class FullRedis:
 
 
 def _acquires_lock(call: RefusedCall) -> bool:
-    (words, _), *others = call.commands
-    return not others and (words[0] == 'SETNX' or (words[0] == 'SET' and 'NX' in words[3:]))
+    (command_args, _), *others = call.commands
+    return not others and (command_args[0] == 'SETNX' or (command_args[0] == 'SET' and 'NX' in command_args[3:]))
 
 
 def _try_reserve(call: RefusedCall, own_key: str, mode: str) -> list[Any] | None:
@@ -189,10 +192,10 @@ def _try_reserve(call: RefusedCall, own_key: str, mode: str) -> list[Any] | None
         raise
 
 
-def _bytes_of(words: Sequence[Any]) -> int:
+def _bytes_of(command_args: Sequence[Any]) -> int:
     """An estimate of the memory that a command needs."""
-    copies: int = words[2] if words[1] == STORE_IF_FREE_LUA else 1
-    stored = words[3:] if words[0] in SCRIPT_COMMANDS else words[1:]
+    copies: int = command_args[2] if command_args[1] == STORE_IF_FREE_LUA else 1
+    stored = command_args[3:] if command_args[0] in SCRIPT_COMMANDS else command_args[1:]
     return copies * (KEY_OVERHEAD_BYTES + sum(len(each) for each in stored if isinstance(each, (str, bytes))))
 
 

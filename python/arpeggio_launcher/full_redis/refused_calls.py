@@ -30,7 +30,7 @@ class RefusedCall(NamedTuple):
     error: ResponseError
 
     def names(self) -> list[str]:
-        return [words[0] for words, _ in self.commands]
+        return [args[0] for args, _ in self.commands]
 
 
 # Returns the replies, or raises.
@@ -56,11 +56,11 @@ def remember_script(register: Callable[..., Any], client: Redis, source: Any) ->
     return script
 
 
-def execute_command(find: FindHandler, execute: Callable[..., Any], client: Redis, *words: Any, **options: Any) -> Any:
+def execute_command(find: FindHandler, execute: Callable[..., Any], client: Redis, *args: Any, **options: Any) -> Any:
     try:
-        return execute(client, *words, **options)
+        return execute(client, *args, **options)
     except ResponseError as error:
-        call = RefusedCall(client, [(words, options)], error)
+        call = RefusedCall(client, [(args, options)], error)
         handler = _handler_of(call, find)
         if handler is None:
             raise
@@ -87,11 +87,11 @@ def run_in_script(client: Redis, commands: Sequence[Command], mode: str, own_key
     """Returns the replies as redis-py would. `own_key` is any key that the account may use."""
     functions = ''
     arguments: list[Any] = [mode, own_key]
-    for at, (words, _) in enumerate(commands):
-        if words[0] in SCRIPT_COMMANDS:
-            functions += f"scripts['{at}'] = function(KEYS, ARGV)\n{_source_of(client, words)}\nend\n"
-            words = ('EVALSHA', at, *words[2:])
-        arguments += [len(words), *words]
+    for at, (args, _) in enumerate(commands):
+        if args[0] in SCRIPT_COMMANDS:
+            functions += f"scripts['{at}'] = function(KEYS, ARGV)\n{_source_of(client, args)}\nend\n"
+            args = ('EVALSHA', at, *args[2:])
+        arguments += [len(args), *args]
     # A plain client adds no prefix a second time, and its pipeline does not lead back here.
     with Redis(connection_pool=client.connection_pool).pipeline(transaction=False) as pipe:
         pipe.eval('local scripts = {}\n' + functions + RUN_COMMANDS_LUA, 0, *arguments)
@@ -103,14 +103,14 @@ def run_in_script(client: Redis, commands: Sequence[Command], mode: str, own_key
 
 def write_bounded(client: Redis, *commands: Sequence[Any]) -> list[Any]:
     """Writes even to a full Redis. For the start of a worker, before redis-py is patched."""
-    return run_in_script(client, [(words, {}) for words in commands], BOUNDED, commands[0][1])
+    return run_in_script(client, [(args, {}) for args in commands], BOUNDED, commands[0][1])
 
 
 def _handler_of(call: RefusedCall, find: FindHandler) -> Handler | None:
     handler = find(call) if is_redis_full(call.error) else None
     if handler is None:
         return None
-    sources = [_source_of(call.client, words) for words, _ in call.commands if words[0] in SCRIPT_COMMANDS]
+    sources = [_source_of(call.client, args) for args, _ in call.commands if args[0] in SCRIPT_COMMANDS]
     return handler if all(isinstance(each, str) and not each.startswith('#!') for each in sources) else None
 
 
@@ -121,8 +121,8 @@ def _raise_first_error(replies: list[Any]) -> list[Any]:
     return replies
 
 
-def _source_of(client: Redis, words: Sequence[Any]) -> object:
-    return words[1] if words[0] == 'EVAL' else client.connection_pool.arpeggio_scripts.get(words[1])
+def _source_of(client: Redis, args: Sequence[Any]) -> object:
+    return args[1] if args[0] == 'EVAL' else client.connection_pool.arpeggio_scripts.get(args[1])
 
 
 def _parse(client: Redis, command: Command, reply: Any) -> Any:

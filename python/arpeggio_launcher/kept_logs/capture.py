@@ -75,8 +75,8 @@ class Capture:
         index = getattr(current_process(), 'index', None)
         is_child = self._pod.pool_type == 'prefork' and index is not None
         self._context_id = int if is_child or self._pod.pool_type == 'solo' else get_ident
-        every = range(slots.count)
-        self._numbers = every[SLOTS_OF_PROCESS * (index or 0) :][:SLOTS_OF_PROCESS] if is_child else every
+        all_slots = range(slots.count)
+        self._numbers = all_slots[SLOTS_OF_PROCESS * (index or 0) :][:SLOTS_OF_PROCESS] if is_child else all_slots
 
     def _write(self, write: Callable[[str], int], text: str) -> int:
         attempt = self._attempts.get(self._context_id())

@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING, Any
 from billiard.exceptions import WorkerLostError
 
 from .. import shared_with_operator as shared
+from ..connections.servers import Servers
+from ..consuming.running_tasks import requests_in_work
 from ..pod import Pod
-from ..running_tasks import requests_in_work
-from ..servers import Servers
 from .capture import SLOTS_OF_PROCESS, Capture
 from .sender import LogSender
 from .slots import Slot, Slots, label_of, make_slots, open_slots, remove_slots
@@ -77,10 +77,10 @@ class LogManager:
             return
         slot = min(own, key=lambda each: each.began_ns)
         state = 'Lost' if isinstance(ending.error, WorkerLostError) else STATES.get(ending.state, 'Succeeded')
-        kept = self._log_in(slot, state)
+        stored_log = self._log_in(slot, state)
         slot.free()
         if state != 'Succeeded' or keeps_all:
-            self._sender.add(kept)
+            self._sender.add(stored_log)
 
     def send_for_ever(self) -> None:
         saved_at = time.monotonic()
@@ -106,10 +106,10 @@ class LogManager:
         for slot in self._held():
             saved, written = before.pop(slot.began_ns, None), slot.written()
             if slot.began_ns < began_before_ns and (saved is None or saved[0] != written):
-                kept = self._log_in(slot, 'Unfinished')
+                stored_log = self._log_in(slot, 'Unfinished')
                 if slot.is_held():  # Otherwise the text may be that of the next attempt.
-                    self._sender.add(kept)
-                    saved = (written, {**kept, 'text': ''})
+                    self._sender.add(stored_log)
+                    saved = (written, {**stored_log, 'text': ''})
             if saved:
                 self._saved[slot.began_ns] = saved
         for _, removal in before.values():

@@ -14,8 +14,8 @@ from redis import Redis, RedisError, ResponseError
 from redis.exceptions import NoPermissionError
 
 from .. import shared_with_operator as shared
+from ..connections.redis_errors import REDIS_ERRORS
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 
 # Logs in these states are dropped first, to keep the logs of failures.
 SPARE_STATES = ('Unfinished', 'Succeeded')
@@ -33,12 +33,12 @@ class LogSender:
         self._sending = threading.Lock()
         self._has_warned = False
 
-    def add(self, kept: dict[str, Any]) -> None:
+    def add(self, entry: dict[str, Any]) -> None:
         """A log without text removes what was saved while its attempt ran."""
-        added = self._spare if kept['state'] in SPARE_STATES else self._failures
+        added = self._spare if entry['state'] in SPARE_STATES else self._failures
         if len(added) == shared.MAX_WAITING_LOGS:
             self._warn('too many logs wait for Redis')
-        added.append(kept)
+        added.append(entry)
 
     def send(self) -> bool:
         """Returns whether nothing is left."""
@@ -53,10 +53,10 @@ class LogSender:
                 self._warn(error)
             return not self._waiting
 
-    def _hold(self, kept: dict[str, Any]) -> None:
-        key = (kept['id'], kept['beganAtMs'])
-        if kept['state'] != 'Unfinished' or self._waiting.get(key, kept)['state'] == 'Unfinished':
-            self._waiting[key] = kept
+    def _hold(self, entry: dict[str, Any]) -> None:
+        key = (entry['id'], entry['beganAtMs'])
+        if entry['state'] != 'Unfinished' or self._waiting.get(key, entry)['state'] == 'Unfinished':
+            self._waiting[key] = entry
         if len(self._waiting) > shared.MAX_WAITING_LOGS:
             spare = (each for each, held in self._waiting.items() if held['state'] in SPARE_STATES)
             del self._waiting[next(spare, next(iter(self._waiting)))]
@@ -64,9 +64,9 @@ class LogSender:
     def _send_some(self) -> None:
         part = list(self._waiting.items())[: shared.MAX_LOGS_IN_WRITE]
         args = self._read_memory()
-        for _, kept in part:
-            text = kept['text'] and json.dumps(kept, separators=(',', ':'), ensure_ascii=False)
-            args += [kept['id'], kept['task'], kept['beganAtMs'], kept['state'], text]
+        for _, entry in part:
+            text = entry['text'] and json.dumps(entry, separators=(',', ':'), ensure_ascii=False)
+            args += [entry['id'], entry['task'], entry['beganAtMs'], entry['state'], text]
         if not self._write(keys=self._keys, args=args):
             raise RedisError('Redis has less than a tenth of its memory left')
         for key, _ in part:

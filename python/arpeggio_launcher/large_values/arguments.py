@@ -16,7 +16,7 @@ from kombu.message import Message
 from .. import shared_with_operator as shared
 from .reader import ValueReader
 from .results import RESULT_HEADERS, ValueNotStored
-from .sources import ReadKept, Sources
+from .sources import ReadResults, Sources
 from .store import ValueStore, run_of
 from .streamed_lists import restore_references, streamed
 
@@ -25,17 +25,17 @@ OWN_HEADERS = (*VALUE_HEADERS, shared.REPLACES_HEADER, shared.STEP_ID_HEADER, sh
 
 
 class LargeArguments:
-    def __init__(self, store: ValueStore | None, read_kept: ReadKept) -> None:
+    def __init__(self, store: ValueStore | None, read_results: ReadResults) -> None:
         self._store = store
-        self._read_kept = read_kept
+        self._read_results = read_results
 
-    def give_to_all_tasks(self, app: Celery) -> None:
+    def install_on_all_tasks(self, app: Celery) -> None:
         for task in app.tasks.values():
             task.run = self._run_with_values(task)
 
     def resolve(self, request: Context, args: tuple[Any, ...], kwargs: dict[str, Any]) -> tuple[list[Any], Any]:
         """Returns the arguments with values substituted for the references that carry this message's mark."""
-        sources = Sources(self._store, self._read_kept, run_of(request))
+        sources = Sources(self._store, self._read_results, run_of(request))
         reader = ValueReader(request.get(shared.GIVEN_VALUES_HEADER)[0], sources)
         positions = request.get(shared.STREAM_HEADER) or ()
         # By identity, because the app's own `__call__` may have put other arguments in front.

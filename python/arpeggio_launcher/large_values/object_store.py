@@ -17,7 +17,7 @@ from pathlib import Path
 from urllib.parse import SplitResult, parse_qsl, urlsplit
 
 from .. import shared_with_operator as shared
-from ..certificate_rules import describe_refusal
+from ..connections.certificate_rules import describe_refusal
 from ..pod import Pod
 from .aws_hosts import aws_url_of
 from .store import StoreRefused, ValueStore
@@ -48,9 +48,9 @@ class ObjectStore(ValueStore):
 
     def put(self, name: str, content: bytes) -> None:
         """Cloud Storage and R2 allow one write a second to a name. A name is its content's digest, so one is enough."""
-        status, answer = self._request('PUT', name, content)
+        status, response = self._request('PUT', name, content)
         if status != 200 and not (status in THROTTLED_STATUSES and self._exists(name)):
-            raise failure_of(self._server.netloc, status, answer)
+            raise failure_of(self._server.netloc, status, response)
 
     def _exists(self, name: str) -> bool:
         try:
@@ -65,8 +65,8 @@ class ObjectStore(ValueStore):
         try:
             connection.request(method, path, headers={**headers, 'content-length': str(len(body))})
             _upload(connection, body)
-            answer = connection.getresponse()
-            return answer.status, answer.read()
+            response = connection.getresponse()
+            return response.status, response.read()
         except ssl.SSLCertVerificationError as error:
             refusal = describe_refusal(error, f'the value store at {self._server.netloc}', OTHER_ENDPOINT)
             raise OSError(refusal or str(error)) from None

@@ -76,7 +76,7 @@ class ValueReader:
     def _parts_in(self, fields: tuple[int, ...], is_flat: bool) -> Iterator[Part]:
         step, member, count, by_step, by_member = fields
         start = f'{{{json.dumps(shared.VALUE_MARK_KEY)}:{json.dumps(self._mark)},"arpeggio.dev/'
-        for text in self._sources.kept([f'{step + at * by_step}:{member + at * by_member}' for at in range(count)]):
+        for text in self._sources.results([f'{step + at * by_step}:{member + at * by_member}' for at in range(count)]):
             marked = text.replace('{\t"arpeggio.dev/', start)
             entries = loads(marked if is_flat else f'[{marked}]')
             for entry in entries:

@@ -17,7 +17,7 @@ from kombu.exceptions import EncodeError
 from kombu.utils.json import dumps, loads
 
 from .. import shared_with_operator as shared
-from ..redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS
 from .binary import encode_binary
 from .reader import is_list
 from .store import STORE_ERRORS, StoreRefused, ValueStore, is_run, run_of, with_retries
@@ -181,8 +181,8 @@ def record_time_limit(task: Task, **_: object) -> None:
 
 def pauses_within_limit(request: Context) -> Sequence[float]:
     """The tries end before the task's time limit, so that its failure names the store and not the limit."""
-    left = request.get('arpeggio_limit_at', float('inf')) - time.monotonic() - SPARE_SECONDS
-    return PAUSES_SECONDS[: sum(total < left for total in itertools.accumulate(PAUSES_SECONDS))]
+    remaining = request.get('arpeggio_limit_at', float('inf')) - time.monotonic() - SPARE_SECONDS
+    return PAUSES_SECONDS[: sum(total < remaining for total in itertools.accumulate(PAUSES_SECONDS))]
 
 
 def mark_reference(

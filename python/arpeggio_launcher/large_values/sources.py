@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 PAUSES_SECONDS = (0.25, 1, 4, 10, 15)
 
 # Returns the results that a run stores in these hash fields, with None for a missing one.
-ReadKept = Callable[[str, List[str]], List[Optional[str]]]
+ReadResults = Callable[[str, List[str]], List[Optional[str]]]
 
 
 class ValueUnavailable(Exception):
@@ -30,9 +30,9 @@ class ValueUnavailable(Exception):
 
 
 class Sources:
-    def __init__(self, store: ValueStore | None, read_kept: ReadKept, run: str) -> None:
+    def __init__(self, store: ValueStore | None, read_results: ReadResults, run: str) -> None:
         self._store = store
-        self._read_kept = read_kept
+        self._read_results = read_results
         self._run = run
 
     def stored(self, reference: dict[str, Any]) -> bytes:
@@ -57,9 +57,9 @@ class Sources:
         except STORE_ERRORS as error:
             raise ValueUnavailable(f'{what}, and cannot be had: {error}') from None
 
-    def kept(self, fields: list[str]) -> list[str]:
+    def results(self, fields: list[str]) -> list[str]:
         def read() -> list[str]:
-            texts = [text for text in self._read_kept(self._run, fields) if text is not None]
+            texts = [text for text in self._read_results(self._run, fields) if text is not None]
             if len(texts) < len(fields):
                 raise OSError(shared.GONE_RESULTS)
             return texts
@@ -70,9 +70,9 @@ class Sources:
             raise ValueUnavailable(f'{shared.UNREAD_RESULTS}: {error}') from None
 
 
-def kept_in(results: Redis, results_prefix: str) -> ReadKept:
-    def read_kept(run: str, fields: list[str]) -> list[str | None]:
-        texts: Any = results.hmget(results_prefix + shared.KEPT_RESULTS_KEY.format(run=run), fields)
+def results_reader(client: Redis, results_prefix: str) -> ReadResults:
+    def read_results(run: str, fields: list[str]) -> list[str | None]:
+        texts: Any = client.hmget(results_prefix + shared.KEPT_RESULTS_KEY.format(run=run), fields)
         return [None if text is None else text.decode() for text in texts]
 
-    return read_kept
+    return read_results

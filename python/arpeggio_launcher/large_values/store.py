@@ -14,8 +14,8 @@ from urllib.parse import SplitResult
 
 from celery.app.task import Context
 
+from ..connections.redis_errors import REDIS_ERRORS
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import KEY_HEADER
 
 MAX_REFUSALS = 3

@@ -72,8 +72,8 @@ def _fetch(request: Request) -> Keys:
     why = f"{urlsplit(request.full_url).netloc} gave no keys for this pod's identity"
     try:
         # As for the store itself, no proxy is used. The endpoint of a container is on its own node.
-        with build_opener(ProxyHandler({})).open(request, timeout=TIMEOUT_SECONDS) as answer:
-            text = answer.read().decode()
+        with build_opener(ProxyHandler({})).open(request, timeout=TIMEOUT_SECONDS) as response:
+            text = response.read().decode()
     except HTTPError as error:
         code = _field(error.read().decode(errors='replace'), 'Code')
         raise OSError(f'{why}: it answers {code or error.code}; {advice_for_issuer(error.code, code)}') from None

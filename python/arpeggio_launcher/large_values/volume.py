@@ -42,7 +42,7 @@ class Volume(ValueStore):
         try:
             os.stat(self._mount_path)
             self._make_folder(name.split('/')[0])
-            _write_whole(self._path_of(name), content)
+            _write_atomically(self._path_of(name), content)
         except OSError as error:
             raise self._failure_of(error) from None
 
@@ -55,14 +55,14 @@ class Volume(ValueStore):
 
     def sweep_for_ever(self, results: Redis, results_prefix: str) -> None:
         """Deletes the values that the operator has left to workers, because it does not mount their volumes."""
-        left = results_prefix + shared.LEFT_VALUES_KEY
+        leftovers_key = results_prefix + shared.LEFT_VALUES_KEY
         while True:
             try:
-                for entry in iter(lambda: results.srandmember(left), None):
+                for entry in iter(lambda: results.srandmember(leftovers_key), None):
                     run = entry.decode().split(' ')[0]
                     if is_run(run):
                         self.delete_run(run)
-                    results.srem(left, entry)
+                    results.srem(leftovers_key, entry)
             except Exception as error:
                 log(f'large values that nobody needs could not be deleted, trying again: {error}')
             time.sleep(SWEEP_SECONDS)
@@ -89,7 +89,7 @@ class Volume(ValueStore):
         return StoreRefused(message) if trouble.get('isRefusal') else OSError(message)
 
 
-def _write_whole(path: str, content: bytes) -> None:
+def _write_atomically(path: str, content: bytes) -> None:
     """Writes atomically: the file gets its final name only when it is complete."""
     unfinished = f'{path}.{uuid.uuid4()}'
     try:

@@ -19,5 +19,5 @@ class ChannelProbe:
         with contextlib.suppress(Exception):  # Celery's loop notices a broken connection by itself.
             channel.send_method(spec.Basic.Cancel, 'sb', (self._tag, False))
 
-    def is_answered(self) -> bool:
+    def has_reply(self) -> bool:
         return self._tag not in self._channel.callbacks and self._channel.connection is not None

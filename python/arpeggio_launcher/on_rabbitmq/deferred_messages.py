@@ -1,6 +1,6 @@
 """Stores an outgoing task message in Redis when RabbitMQ cannot accept it. The operator publishes it later.
 
-`retrying_publisher.py` uses this as its fallback.
+`connections/retrying_publisher.py` uses this as its fallback.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from typing import Any
 from kombu import compression, serialization
 from kombu.utils.encoding import ensure_bytes
 
-from ..in_flight_record import InFlightRecord
+from ..consuming.in_flight_record import InFlightRecord
 from ..shared_with_operator import SEND_AGAIN_KEY
 
 

@@ -17,9 +17,9 @@ from amqp.exceptions import ChannelError, PreconditionFailed
 from celery.worker.state import maybe_shutdown
 from kombu.transport.pyamqp import Channel
 
-from ..lasting_refusal import refuse_while
-from ..lease import Lease
+from ..liveness.lease import Lease
 from ..pod_status import log
+from ..startup.wait_until_fixed import refuse_while
 
 DIFFERENCE = re.compile(r"inequivalent arg '([^']*)' for queue .*: received (.*) but current is (.*)", re.DOTALL)
 TYPED_VALUE = re.compile(r"the value ('.*') of type '\w+'")
@@ -50,15 +50,15 @@ class ExistingQueues:
             return declare(channel, *args, **options)
         attempt = functools.partial(_declare_aside, declare, channel, options)
         arguments = options.get('arguments') or {}
-        answer = attempt(arguments)
-        if queue in self._lease.pod.queues and _is_stream(attempt, arguments, answer):
-            refuse_while(self._lease.pod, 'QueueIsStream', lambda: _trouble_with(queue, attempt, arguments))
-            answer = attempt(arguments)
-        if not isinstance(answer, Difference):
+        reply = attempt(arguments)
+        if queue in self._lease.pod.queues and _is_stream(attempt, arguments, reply):
+            refuse_while(self._lease.pod, 'QueueIsStream', lambda: _stream_problem(queue, attempt, arguments))
+            reply = attempt(arguments)
+        if not isinstance(reply, Difference):
             self._record_difference(queue, None)
-            return answer
+            return reply
         self._record_difference(
-            queue, f'{queue} ({answer.name} is {answer.ours} in the app and {answer.theirs} in RabbitMQ)'
+            queue, f'{queue} ({reply.name} is {reply.ours} in the app and {reply.theirs} in RabbitMQ)'
         )
         return declare(channel, queue=queue, passive=True, nowait=options.get('nowait', False))
 
@@ -90,25 +90,25 @@ def _declare_aside(declare: Callable[..., Any], channel: Channel, options: Argum
             spare.close()
 
 
-def _is_stream(attempt: Callable[[Arguments], Any], arguments: Arguments, answer: object) -> bool:
+def _is_stream(attempt: Callable[[Arguments], Any], arguments: Arguments, reply: object) -> bool:
     """RabbitMQ reveals the type of a queue only in a rejection, and only if the arguments before it match."""
     for _ in range(MAX_ARGUMENTS):
-        if not isinstance(answer, Difference):
+        if not isinstance(reply, Difference):
             return arguments.get(TYPE) == 'stream'
-        if answer.name == TYPE or not answer.name.startswith('x-'):
-            return answer.theirs == "'stream'"
-        value = answer.theirs.strip("'")
-        arguments = {name: each for name, each in arguments.items() if name != answer.name}
-        if answer.theirs != 'none':
-            arguments[answer.name] = int(value) if value.isdigit() else value
+        if reply.name == TYPE or not reply.name.startswith('x-'):
+            return reply.theirs == "'stream'"
+        value = reply.theirs.strip("'")
+        arguments = {name: each for name, each in arguments.items() if name != reply.name}
+        if reply.theirs != 'none':
+            arguments[reply.name] = int(value) if value.isdigit() else value
         try:
-            answer = attempt(arguments)
+            reply = attempt(arguments)
         except ChannelError:  # The value has another type, or the account may not use the exchange that it names.
             return False
     return False
 
 
-def _trouble_with(queue: str, attempt: Callable[[Arguments], Any], arguments: Arguments) -> str | None:
+def _stream_problem(queue: str, attempt: Callable[[Arguments], Any], arguments: Arguments) -> str | None:
     maybe_shutdown()
     if not _is_stream(attempt, arguments, attempt(arguments)):
         return None

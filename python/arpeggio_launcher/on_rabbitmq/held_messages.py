@@ -20,9 +20,9 @@ from typing import Callable
 from celery.worker.request import Request
 from kombu.message import Message
 
-from ..redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS
 from .channel_probe import ChannelProbe
-from .rabbit_record import RELEASED, Answer, RabbitRecord, Verdict, may_be_copy
+from .rabbit_record import RELEASED, RabbitRecord, Reply, Verdict, may_be_copy
 from .record_batcher import RecordBatcher
 from .record_entries import tag_of
 
@@ -47,27 +47,27 @@ class HeldMessages:
         """Whether this worker runs the task of this message or of a copy."""
         return self._in_flight.has(tag_of(message))
 
-    def enter(self, message: Message, queue: str, may_batch: bool) -> Answer:
+    def enter(self, message: Message, queue: str, may_batch: bool) -> Reply:
         """Never returns `UNSURE`: such a message is `HELD` until RabbitMQ has replied on its channel."""
-        if self.has(message) or (hasattr(message, 'probe') and not message.probe.is_answered()):
-            return Answer(Verdict.HELD)
+        if self.has(message) or (hasattr(message, 'probe') and not message.probe.has_reply()):
+            return Reply(Verdict.HELD)
         if may_batch and self._batcher.try_enter(message, queue):
-            answer = Answer(Verdict.RUN)
+            reply = Reply(Verdict.RUN)
         else:
-            answer = self._in_flight.enter(message, queue, getattr(message, 'known_copies', None))
-        if answer.verdict is Verdict.UNSURE:
-            message.known_copies, message.probe = answer.copies, ChannelProbe(message.channel)
-            return Answer(Verdict.HELD)
-        if answer.verdict.is_entered:
+            reply = self._in_flight.enter(message, queue, getattr(message, 'known_copies', None))
+        if reply.verdict is Verdict.UNSURE:
+            message.known_copies, message.probe = reply.copies, ChannelProbe(message.channel)
+            return Reply(Verdict.HELD)
+        if reply.verdict.is_entered:
             message.record_tag, message.entered_at = tag_of(message), time.monotonic()
-        return answer
+        return reply
 
     def remove(self, message: Message, done_seconds: int = 0) -> None:
         """`done_seconds`: for how long a copy of the message must not run. With 0 the task runs again."""
         tag, message.record_tag = message.record_tag, None
         if tag and tag.endswith(RELEASED) and not done_seconds:  # It was acknowledged, but is not over.
-            kept = [each for each in list(self._acknowledged) if each[1] + RELEASED != tag]
-            self._acknowledged = deque(kept, maxlen=self._acknowledged.maxlen)
+            remaining = [each for each in list(self._acknowledged) if each[1] + RELEASED != tag]
+            self._acknowledged = deque(remaining, maxlen=self._acknowledged.maxlen)
         if not tag:
             return
         # Any other time means that RabbitMQ is delivering the message again.
@@ -91,7 +91,7 @@ class HeldMessages:
     def reject(self, reject: Callable[..., None], message: Message, requeue: bool = False) -> None:
         self._settle(message, lambda: reject(message, requeue), returns=requeue)
 
-    def doubt_acknowledgements(self) -> None:
+    def mark_acks_unconfirmed(self) -> None:
         """A killed RabbitMQ loses its last acknowledgements and redelivers.
 
         Remembers those tasks as ended for longer.

@@ -17,15 +17,15 @@ from celery.worker.consumer import Consumer
 from celery.worker.consumer.tasks import Tasks
 from celery.worker.request import Request
 
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import Intake, is_shutting_down
+from ..consuming.message_origin import origin_of
+from ..consuming.running_tasks import snapshot_of
 from ..full_redis.refused_calls import is_redis_full
-from ..in_flight_record import InFlightRecord
-from ..intake import Intake, is_shutting_down
-from ..message_origin import origin_of
-from ..orders import Orders
+from ..liveness.instructions import Instructions
 from ..pod import Pod
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
-from ..running_tasks import snapshot_of
 from ..suspects.isolation import Isolation
 from .held_messages import HeldMessages, may_be_repeated_call
 from .prefetch_count import PrefetchCount
@@ -52,16 +52,21 @@ class RabbitIntake(Intake):
     _dispatch: Callable[[Request], None]
 
     def __init__(
-        self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, start_of_results: str
+        self,
+        pod: Pod,
+        in_flight: InFlightRecord,
+        instructions: Instructions,
+        isolation: Isolation,
+        start_of_results: str,
     ) -> None:
-        super().__init__(pod, orders, isolation)
+        super().__init__(pod, instructions, isolation)
         synchronous = pod.options.get('synchronousQueues') or []
         batched = [queue for queue in pod.queues if queue not in synchronous]
         batching = Batching(batched, pod.options.get('permitSeconds') or PERMIT_SECONDS)
         self._in_flight = RabbitRecord(in_flight, pod.uid, start_of_results, batching)
         self._acknowledged_early = in_flight.acknowledged_early
         self.held = HeldMessages(self._in_flight, pod.options.get('doneSeconds') or 10)
-        self._limits = QueueLimits(self._in_flight, orders)
+        self._limits = QueueLimits(self._in_flight, instructions)
         self._subscriptions = Subscriptions(None, self._limits)
         # With a higher prefetch tasks may wait here. Nobody else sees them, and after a minute they count as lost.
         self._requeue_seconds = SURPLUS_SECONDS if pod.prefetch == 1 else pod.options.get('hoardSeconds') or 30
@@ -88,7 +93,7 @@ class RabbitIntake(Intake):
         consumer.timer.call_after(MAINTENANCE_SECONDS, self._maintain, (self._subscriptions,))
 
     def settle_broken_connection(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
-        self.held.doubt_acknowledgements()
+        self.held.mark_acks_unconfirmed()
         self.held.settle_expected()
         in_work = self._in_work()
         closed = on_close(consumer)
@@ -143,7 +148,7 @@ class RabbitIntake(Intake):
 
     def compare_record(self) -> None:
         self._in_flight.compare()
-        if self._orders.is_cordoned():
+        if self._instructions.is_cordoned():
             self._in_flight.end_batching()
 
     def end(self) -> None:
@@ -184,7 +189,7 @@ class RabbitIntake(Intake):
         elif verdict is Verdict.PARK:  # The rule is new: see `keyed_intake.py`.
             self._blocked.append(Waiting(request, time.monotonic()))
             with contextlib.suppress(*REDIS_ERRORS):
-                self._orders.take_rules(self._in_flight.read_rules())
+                self._instructions.take_rules(self._in_flight.read_rules())
         elif verdict is Verdict.SHUT:
             self._limits.mark_shut(queue, again_ms)
             self._leave_shut_queue(request, queue)
@@ -261,7 +266,7 @@ class RabbitIntake(Intake):
                 subscriptions.leave(queue)
 
     def _listen_if_free(self, subscriptions: Subscriptions) -> None:
-        is_full, is_cordoned = self._is_full(), self._orders.is_cordoned()
+        is_full, is_cordoned = self._is_full(), self._instructions.is_cordoned()
         if subscriptions.is_stopped:
             if not is_cordoned and not is_full:
                 subscriptions.listen()

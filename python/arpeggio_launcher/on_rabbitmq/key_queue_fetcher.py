@@ -16,12 +16,12 @@ from typing import Any, Callable, NamedTuple
 from celery.worker.consumer import Consumer
 from redis.exceptions import NoScriptError
 
-from ..in_flight_record import InFlightRecord
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..liveness.instructions import Instructions
 from ..on_redis.held_messages import Taken
 from ..on_redis.list_watch import ListWatch
-from ..orders import Orders
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import TAKE_FROM_REDIS_LUA, WAKE_LIST_KEY
 from .keyed_messages import KeyedMessages
 from .loop_waker import LoopWaker
@@ -49,12 +49,12 @@ class KeyQueueFetcher:
         consumer: Consumer,
         in_flight: InFlightRecord,
         messages: KeyedMessages,
-        orders: Orders,
+        instructions: Instructions,
         capacity: Callable[[], Capacity],
     ) -> None:
         self._tasks = consumer.task_consumer
         self._messages = messages
-        self._orders = orders
+        self._instructions = instructions
         self._consumer = consumer
         self._capacity = capacity
         self._wake_list_prefix = in_flight.prefix + WAKE_LIST_KEY
@@ -92,7 +92,7 @@ class KeyQueueFetcher:
 
     def _poll(self) -> None:
         if time.monotonic() >= self._due_at:
-            queues = keyed_queues_of(self._consumer, self._orders)
+            queues = keyed_queues_of(self._consumer, self._instructions)
             capacity = Capacity(0, 0)
             with contextlib.suppress(*REDIS_ERRORS):
                 capacity = self._capacity() if queues and self._tasks.on_message else capacity
@@ -104,7 +104,7 @@ class KeyQueueFetcher:
         self._waker.wake_after(self._due_at - time.monotonic())
 
     def _take(self, queues: list[str], capacity: Capacity) -> None:
-        weights = {queue: self._orders.weight_of(queue) for queue in queues}
+        weights = {queue: self._instructions.weight_of(queue) for queue in queues}
         # The queue that comes first is served first. Those with a higher weight come first more often.
         queues = sorted(queues, key=lambda queue: -(random.random() ** (1 / weights[queue])))
         limit = min(capacity.free, self._batch_size) if len(set(weights.values())) == 1 else 1
@@ -127,15 +127,15 @@ class KeyQueueFetcher:
         inputs = self._messages.build_request(queues, limit, at_work)
         try:
             try:
-                answer = self._run('EVALSHA', TAKE_SHA, *inputs)
+                reply = self._run('EVALSHA', TAKE_SHA, *inputs)
             except NoScriptError:
-                answer = self._run('EVAL', TAKE_FROM_REDIS_LUA, *inputs)
+                reply = self._run('EVAL', TAKE_FROM_REDIS_LUA, *inputs)
         except BaseException:
             held.abandon_request()
             self._connection.disconnect()
             raise
         assert held.request
-        return held.read(held.request, answer)
+        return held.read(held.request, reply)
 
     def _run(self, *command: Any) -> Any:
         self._connection.send_command(*command)
@@ -156,12 +156,12 @@ class KeyQueueFetcher:
         self._due_at = min(self._due_at, time.monotonic() + min(waits))
 
     def _deliver(self, messages: list[Taken]) -> None:
-        left = list(messages)
+        remaining = list(messages)
         try:
-            while left and not self._waker.is_closed:
-                self._messages.deliver(left.pop(0), self._tasks)
+            while remaining and not self._waker.is_closed:
+                self._messages.deliver(remaining.pop(0), self._tasks)
         finally:
-            if left:
-                self._messages.held.abandon(each.tag for each in left)
+            if remaining:
+                self._messages.held.abandon(each.tag for each in remaining)
             if self._waker.is_closed:
                 self._connection.disconnect()

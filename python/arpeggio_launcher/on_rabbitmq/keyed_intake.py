@@ -18,11 +18,11 @@ from celery.worker.consumer.tasks import Tasks
 from celery.worker.request import Request
 from kombu.message import Message
 
-from ..in_flight_record import InFlightRecord
-from ..intake import is_shutting_down
-from ..orders import Orders
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import is_shutting_down
+from ..liveness.instructions import Instructions
 from ..pod import Pod
-from ..redis_errors import REDIS_ERRORS
 from ..suspects.isolation import Isolation
 from ..unreadable.screening import Screening
 from .intake import RabbitIntake
@@ -39,16 +39,16 @@ class KeyedIntake(RabbitIntake):
         self,
         pod: Pod,
         in_flight: InFlightRecord,
-        orders: Orders,
+        instructions: Instructions,
         isolation: Isolation,
         screening: Screening,
         start_of_results: str,
     ) -> None:
-        super().__init__(pod, in_flight, orders, isolation, start_of_results)
+        super().__init__(pod, in_flight, instructions, isolation, start_of_results)
         self._own_in_flight = in_flight
         done_seconds = math.ceil(pod.options.get('doneSeconds') or 10)
         self._keyed = KeyedMessages(in_flight, self._in_flight, screening, done_seconds, self.on_permit_released)
-        self._parking = Parking(self._in_flight, orders, pod, in_flight.incarnation)
+        self._parking = Parking(self._in_flight, instructions, pod, in_flight.incarnation)
         # Created for a connection as soon as one of its queues is keyed.
         self._fetcher: KeyQueueFetcher | None = None
         self._is_rabbitmq_next = False
@@ -57,7 +57,7 @@ class KeyedIntake(RabbitIntake):
     def start_listening(self, start: Callable[..., None], step: Tasks, consumer: Consumer) -> None:
         self._stop_taking()
         with contextlib.suppress(*REDIS_ERRORS):  # The first lease renewal comes only after Celery has subscribed.
-            self._orders.take_rules(self._in_flight.read_rules())
+            self._instructions.take_rules(self._in_flight.read_rules())
         super().start_listening(start, step, consumer)
         self._parking.begin(self._subscriptions)
         self._start_taking()
@@ -70,7 +70,7 @@ class KeyedIntake(RabbitIntake):
 
     def settle_broken_connection(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
         self._stop_taking()
-        self._parking.doubt_acknowledgements()
+        self._parking.mark_acks_unconfirmed()
         closed = super().settle_broken_connection(on_close, consumer)
         self._keyed.abandon(lambda message: message.request is None)  # Such a message waits in Celery's timer.
         return closed
@@ -134,12 +134,12 @@ class KeyedIntake(RabbitIntake):
         super()._retry_waiting()
         self._start_taking()
         with contextlib.suppress(*REDIS_ERRORS):
-            self._parking.maintain(keyed_queues_of(self._consumer, self._orders))
+            self._parking.maintain(keyed_queues_of(self._consumer, self._instructions))
 
     def _start_taking(self) -> None:
-        if self._fetcher is None and keyed_queues_of(self._consumer, self._orders):
+        if self._fetcher is None and keyed_queues_of(self._consumer, self._instructions):
             self._fetcher = KeyQueueFetcher(
-                self._consumer, self._own_in_flight, self._keyed, self._orders, self._capacity
+                self._consumer, self._own_in_flight, self._keyed, self._instructions, self._capacity
             )
 
     def _stop_taking(self) -> None:
@@ -149,8 +149,8 @@ class KeyedIntake(RabbitIntake):
 
     def _move_to_parking(self) -> None:
         """Parks the requests that the worker received before it knew that their queue is keyed."""
-        for waiting in (self._surplus, self._blocked) if self._orders.queue_rules else ():
-            for each in [each for each in waiting if self._orders.has_key_rules(self.queue_of(each.request))]:
+        for waiting in (self._surplus, self._blocked) if self._instructions.queue_rules else ():
+            for each in [each for each in waiting if self._instructions.has_key_rules(self.queue_of(each.request))]:
                 waiting.remove(each)
                 state.task_ready(each.request)
                 self._parking.add(each.request.message)
@@ -158,7 +158,7 @@ class KeyedIntake(RabbitIntake):
     def _capacity(self) -> Capacity:
         """Raises `REDIS_ERRORS`."""
         pod = self._pod
-        if self._orders.is_cordoned() or self._isolation.blocks_intake() or is_shutting_down():
+        if self._instructions.is_cordoned() or self._isolation.blocks_intake() or is_shutting_down():
             return Capacity(0, 0)
         if self._is_rabbitmq_next and not self._is_full():
             self._yield_to_rabbitmq()

@@ -16,10 +16,10 @@ from celery.worker.request import Request
 from kombu import Consumer
 from kombu.message import Message
 
-from ..in_flight_record import InFlightRecord
-from ..message_origin import ORIGIN
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.message_origin import ORIGIN
 from ..on_redis.held_messages import HeldMessages, Taken
-from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import DELIVERIES_HEADER, PRIORITY_SEPARATOR, YIELDED_HEADER
 from ..suspects.losses import count_in
 from ..unreadable.screening import Screening

@@ -17,12 +17,12 @@ from typing import Any, Callable
 from celery.worker.consumer import Consumer
 from kombu.message import Message
 
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.message_origin import origin_of
 from ..eta_schedule.entries import text_on_rabbit
-from ..message_origin import origin_of
-from ..orders import Orders
+from ..liveness.instructions import Instructions
 from ..pod import Pod
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 from .channel_probe import ChannelProbe
 from .held_messages import UNSURE_SECONDS
 from .keyed_messages import KeyedMessage
@@ -43,17 +43,17 @@ class Parking:
     # What Celery does with a message.
     _handle: Callable[[Message], Any]
 
-    def __init__(self, in_flight: RabbitRecord, orders: Orders, pod: Pod, incarnation: str) -> None:
+    def __init__(self, in_flight: RabbitRecord, instructions: Instructions, pod: Pod, incarnation: str) -> None:
         self._parker = {'parker': incarnation, 'aloneMs': ALONE_MS, 'exceeds': True}
         # With solo, what the worker has prefetched waits for the end of a task.
         self._prefetch_count = 1 if pod.pool_type == 'solo' else PREFETCH_COUNT
         self._in_flight = in_flight
-        self._orders = orders
+        self._instructions = instructions
         # In the order of their arrival.
         self._waiting: list[Message] = []
         self._is_at_work = False
-        self._asked_at = 0.0
-        self._troubles: dict[str, str] = {}
+        self._requested_at = 0.0
+        self._last_errors: dict[str, str] = {}
         # By queue, whether the last reply said that this worker should subscribe.
         self._listens: dict[str, bool] = {}
         # The last parked calls with their times, and the updates about such calls that Redis has not received yet.
@@ -62,14 +62,14 @@ class Parking:
 
     def begin(self, subscriptions: Subscriptions) -> None:
         """Resets the state for a new connection. RabbitMQ has requeued the messages of the last one."""
-        self._subscriptions, self._waiting, self._listens, self._asked_at = subscriptions, [], {}, 0
+        self._subscriptions, self._waiting, self._listens, self._requested_at = subscriptions, [], {}, 0
 
     def divert(self, handle: Callable[[Message], Any], before: Callable[[], None]) -> Callable[[Message], Any]:
         """Returns the handler of messages. `before` adds the older messages that the worker has."""
         self._handle = handle
 
         def handle_or_park(message: Message) -> Any:
-            if isinstance(message, KeyedMessage) or not self._orders.has_key_rules(origin_of(message)):
+            if isinstance(message, KeyedMessage) or not self._instructions.has_key_rules(origin_of(message)):
                 return handle(message)
             before()
             self.add(message)
@@ -108,9 +108,9 @@ class Parking:
 
     def maintain(self, queues: list[str]) -> None:
         """Subscribes to the keyed queues that nobody else is parking. Raises `REDIS_ERRORS`."""
-        if not (queues or self._listens or self._waiting) or time.monotonic() - self._asked_at < POLL_SECONDS:
+        if not (queues or self._listens or self._waiting) or time.monotonic() - self._requested_at < POLL_SECONDS:
             return
-        self._asked_at = time.monotonic()
+        self._requested_at = time.monotonic()
         self.park_waiting()
         for queue in set(self._listens).difference(queues):
             self._follow(queue, False)
@@ -120,7 +120,7 @@ class Parking:
             if self._listens[queue]:
                 self._subscriptions.listen_to_park(queue, self._prefetch_count)
 
-    def doubt_acknowledgements(self) -> None:
+    def mark_acks_unconfirmed(self) -> None:
         """Reports the recently parked calls after a lost connection: RabbitMQ may lose their acks and
         redeliver them.
         """
@@ -136,12 +136,12 @@ class Parking:
 
     def _park(self, message: Message) -> bool:
         """Returns whether later messages of its queue may be parked now."""
-        if hasattr(message, 'probe') and not message.probe.is_answered():
+        if hasattr(message, 'probe') and not message.probe.has_reply():
             return False
-        queue, answer = origin_of(message), self._try_park(message)
-        verdict = Verdict(answer['verdict'])
+        queue, reply = origin_of(message), self._try_park(message)
+        verdict = Verdict(reply['verdict'])
         if verdict is Verdict.UNSURE:
-            message.known_copies, message.probe = answer['copies'], ChannelProbe(message.channel)
+            message.known_copies, message.probe = reply['copies'], ChannelProbe(message.channel)
         elif verdict is Verdict.HELD and self._subscriptions.queue_of(message):
             self._subscriptions.leave(queue)  # It uses up the prefetch count of this subscription, not of the next.
         if verdict in (Verdict.UNSURE, Verdict.SHUT, Verdict.HELD) or message not in self._waiting:
@@ -155,14 +155,16 @@ class Parking:
 
     def _try_park(self, message: Message) -> dict[str, Any]:
         queue = origin_of(message)
-        asked = {**described(message, queue), 'priority': message.properties.get('priority') or 0}
+        description = {**described(message, queue), 'priority': message.properties.get('priority') or 0}
         if hasattr(message, 'known_copies'):
-            asked['knownCopies'] = message.known_copies
-        answer: dict[str, Any] = self._call_park(queue, [asked], [_text_of(message, queue)])['answers'][0]
-        if answer['verdict'] == 'Lost':
-            message.headers.update(json.loads(answer['headers']))
-            answer = self._call_park(queue, [{**asked, 'knowsLoss': True}], [_text_of(message, queue)])['answers'][0]
-        return answer
+            description['knownCopies'] = message.known_copies
+        reply: dict[str, Any] = self._call_park(queue, [description], [_text_of(message, queue)])['answers'][0]
+        if reply['verdict'] == 'Lost':
+            message.headers.update(json.loads(reply['headers']))
+            reply = self._call_park(queue, [{**description, 'knowsLoss': True}], [_text_of(message, queue)])['answers'][
+                0
+            ]
+        return reply
 
     def _acknowledge(self, message: Message, verdict: Verdict) -> None:
         call = call_of(message)
@@ -178,10 +180,10 @@ class Parking:
         limit = self._subscriptions.max_priority_of(queue)
         request = {'queue': queue, **self._parker, **({'maxPriority': limit} if limit else {}), **updates}
         try:
-            answer = self._in_flight.park(request, messages, texts)
+            reply = self._in_flight.park(request, messages, texts)
         except REDIS_ERRORS as error:
-            if str(error) != self._troubles.get(queue):
-                self._troubles[queue] = str(error)
+            if str(error) != self._last_errors.get(queue):
+                self._last_errors[queue] = str(error)
                 log(f'messages of {queue} cannot be parked in the Redis of the results now: {error}')
             self._updates = {
                 name: updates.get(name, []) + self._updates.get(name, []) for name in {*updates, *self._updates}
@@ -189,12 +191,12 @@ class Parking:
             for each in messages:
                 self._mark_unanswered(each['call'])
             raise
-        self._troubles.pop(queue, None)
-        has_rule = 'room' in answer
-        if has_rule != self._orders.has_key_rules(queue):
-            self._orders.take_rules(self._in_flight.read_rules())
-        self._follow(queue, has_rule and answer['listens'])
-        return answer
+        self._last_errors.pop(queue, None)
+        has_rule = 'room' in reply
+        if has_rule != self._instructions.has_key_rules(queue):
+            self._instructions.take_rules(self._in_flight.read_rules())
+        self._follow(queue, has_rule and reply['listens'])
+        return reply
 
     def _mark_unanswered(self, call: str) -> None:
         """Marks the message as redelivered: Redis may have parked it anyway, so the next request must check."""
@@ -210,10 +212,14 @@ class Parking:
         self._listens[queue] = listens
 
 
-def keyed_queues_of(consumer: Consumer, orders: Orders) -> list[str]:
+def keyed_queues_of(consumer: Consumer, instructions: Instructions) -> list[str]:
     """The keyed queues that the worker consumes now. Remote control may have cancelled some."""
     tasks = consumer.task_consumer
-    return [name for name in list(tasks._queues) if orders.has_key_rules(name)] if tasks and orders.queue_rules else []
+    return (
+        [name for name in list(tasks._queues) if instructions.has_key_rules(name)]
+        if tasks and instructions.queue_rules
+        else []
+    )
 
 
 def _text_of(message: Message, queue: str) -> str:

@@ -13,7 +13,7 @@ from typing import Any
 
 from kombu.common import QoS
 
-from ..redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS
 from .subscriptions import Subscriptions
 
 

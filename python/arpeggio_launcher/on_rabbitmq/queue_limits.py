@@ -7,21 +7,21 @@ from __future__ import annotations
 
 import time
 
-from ..orders import Orders
+from ..liveness.instructions import Instructions
 from .rabbit_record import RabbitRecord, Verdict
 
 
 class QueueLimits:
-    def __init__(self, in_flight: RabbitRecord, orders: Orders) -> None:
+    def __init__(self, in_flight: RabbitRecord, instructions: Instructions) -> None:
         self._in_flight = in_flight
-        self._orders = orders
+        self._instructions = instructions
         self._shut_until: dict[str, float] = {}
 
     def has_rules(self, queue: str) -> bool:
-        return queue in self._orders.queue_rules
+        return queue in self._instructions.queue_rules
 
     def is_keyed_queue(self, queue: str) -> bool:
-        return self._orders.has_key_rules(queue)
+        return self._instructions.has_key_rules(queue)
 
     def mark_shut(self, queue: str, again_ms: int) -> None:
         self._shut_until[queue] = time.monotonic() + again_ms / 1000
@@ -32,9 +32,9 @@ class QueueLimits:
             return True
         if time.monotonic() < self._shut_until.get(queue, 0):
             return False
-        answer = self._in_flight.check_queue(queue)
-        if answer.verdict in (Verdict.SHUT, Verdict.PARK):
-            self.mark_shut(queue, answer.again_ms)
+        reply = self._in_flight.check_queue(queue)
+        if reply.verdict in (Verdict.SHUT, Verdict.PARK):
+            self.mark_shut(queue, reply.again_ms)
             return False
         self._shut_until.pop(queue, None)
         return True

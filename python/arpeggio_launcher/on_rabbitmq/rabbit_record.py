@@ -20,8 +20,8 @@ from typing import Any, Collection, Iterable, NamedTuple
 from kombu.message import Message
 
 from .. import shared_with_operator as shared
-from ..in_flight_record import InFlightRecord
-from ..redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
 from ..suspects.losses import count_in
 from .record_entries import call_of, entry_of, tag_of
 
@@ -47,7 +47,7 @@ class Verdict(Enum):
         return self in (Verdict.RUN, Verdict.WITHDRAWN)
 
 
-class Answer(NamedTuple):
+class Reply(NamedTuple):
     verdict: Verdict
     again_ms: int = 0
     copies: int = 0
@@ -126,24 +126,24 @@ class RabbitRecord:
     def has(self, tag: str) -> bool:
         return tag in self._held
 
-    def enter(self, message: Message, queue: str, known_copies: int | None = None) -> Answer:
+    def enter(self, message: Message, queue: str, known_copies: int | None = None) -> Reply:
         """If the task may run, the headers of its message say afterwards what happened to it before."""
-        asked = described(message, queue)
-        tag, call = asked['tag'], asked['call']
+        query = described(message, queue)
+        tag, call = query['tag'], query['call']
         if known_copies is not None:
-            asked['knownCopies'] = known_copies
+            query['knownCopies'] = known_copies
         with self._lock:
             self.flush()
             entry = entry_of(message, queue)
-            answer = self._call_take(asked, entry)
-            if answer['verdict'] == 'Lost':
-                message.headers.update(json.loads(answer['headers']))
+            reply = self._call_take(query, entry)
+            if reply['verdict'] == 'Lost':
+                message.headers.update(json.loads(reply['headers']))
                 entry = entry_of(message, queue)
-                answer = self._call_take({**asked, 'knowsLoss': True}, entry)
-            verdict = Verdict(answer['verdict'])
+                reply = self._call_take({**query, 'knowsLoss': True}, entry)
+            verdict = Verdict(reply['verdict'])
             if verdict.is_entered:
                 self._held[tag] = Held(call, queue, entry)
-        return Answer(verdict, answer.get('againMs', 0), answer.get('copies', 0))
+        return Reply(verdict, reply.get('againMs', 0), reply.get('copies', 0))
 
     def enter_batched(self, message: Message, queue: str, epoch: int) -> bool:
         """Leaves the record to the next `flush`. Returns False if the permit has ended or changed. Never raises."""
@@ -170,11 +170,11 @@ class RabbitRecord:
 
     def record_keyed(self, tag: str, call: str, queue: str, entry: str) -> None:
         """Tracks a message that the Redis fetch script has already added to the record. Never raises."""
-        asked = {'tag': tag, 'call': call, 'queue': queue, 'isLined': True}
+        query = {'tag': tag, 'call': call, 'queue': queue, 'isLined': True}
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
             self._held[tag] = Held(call, queue, entry, is_keyed=True)
             self.flush()
-            self._run(self._take, [{**asked, 'id': call.rpartition('#')[0].rpartition('.')[0]}], [])
+            self._run(self._take, [{**query, 'id': call.rpartition('#')[0].rpartition('.')[0]}], [])
 
     def finish_keyed(self, tag: str, over_seconds: int, removes_entry: bool) -> bool:
         """Returns whether the end was written. If not, it is written before any other request."""
@@ -188,24 +188,24 @@ class RabbitRecord:
     def park(self, request: dict[str, Any], messages: list[dict[str, Any]], texts: list[str]) -> dict[str, Any]:
         with self._lock:
             self.flush()
-        answer: dict[str, Any] = json.loads(self._run(self._park, messages, texts, **request))
-        return answer
+        reply: dict[str, Any] = json.loads(self._run(self._park, messages, texts, **request))
+        return reply
 
     def read_rules(self) -> dict[bytes, bytes]:
         return dict(self._in_flight.client.hgetall(self._in_flight.prefix + shared.QUEUE_RULES_KEY))
 
-    def check_queue(self, queue: str) -> Answer:
+    def check_queue(self, queue: str) -> Reply:
         """Whether a task of this queue could begin now."""
-        (answer,) = json.loads(self._run(self._take, [{'queue': queue}], []))
-        return Answer(Verdict(answer['verdict']), answer.get('againMs', 0))
+        (reply,) = json.loads(self._run(self._take, [{'queue': queue}], []))
+        return Reply(Verdict(reply['verdict']), reply.get('againMs', 0))
 
     def release(self, tag: str) -> None:
         """Records that RabbitMQ no longer has the message of a task that still runs."""
         with self._lock:
             self.flush()
             held = self._held[tag]
-            asked = {'tag': tag, 'call': held.call, 'queue': held.queue, 'isReleasing': True}
-            self._run(self._keep, [asked], [held.entry])
+            query = {'tag': tag, 'call': held.call, 'queue': held.queue, 'isReleasing': True}
+            self._run(self._keep, [query], [held.entry])
             held.is_released, held.is_returned = True, False
 
     def finish_batched(self, tag: str, over_seconds: int) -> bool:
@@ -282,16 +282,16 @@ class RabbitRecord:
             'queues': list(self.batching.queues),
             'incarnation': self._in_flight.incarnation,
         }
-        previous, asked_at = self.permit, time.monotonic()
+        previous, requested_at = self.permit, time.monotonic()
         self.permit = previous._replace(queues=())  # In case of an error.
-        answer = json.loads(self._run(self._record, messages, entries, **request).decode(errors='replace'))
+        reply = json.loads(self._run(self._record, messages, entries, **request).decode(errors='replace'))
         self._unrecorded, self._taken_by_queue = {}, Counter()
-        may_have_missed_copy = answer['lastCopy'] != previous.last_copy or asked_at >= previous.expires_at
+        may_have_missed_copy = reply['lastCopy'] != previous.last_copy or requested_at >= previous.expires_at
         self.permit = Permit(
-            queues=answer['queues'],
-            withdrawn=frozenset(answer['withdrawn']),
-            expires_at=asked_at + self.batching.permit_seconds,
-            last_copy=answer['lastCopy'],
+            queues=reply['queues'],
+            withdrawn=frozenset(reply['withdrawn']),
+            expires_at=requested_at + self.batching.permit_seconds,
+            last_copy=reply['lastCopy'],
             epoch=previous.epoch + may_have_missed_copy,
         )
 
@@ -317,15 +317,15 @@ class RabbitRecord:
         for held, is_kept in zip(lacking.values(), are_kept):
             held.is_returned = not is_kept
 
-    def _call_take(self, asked: dict[str, Any], entry: str) -> dict[str, Any]:
+    def _call_take(self, query: dict[str, Any], entry: str) -> dict[str, Any]:
         now_ms = int(time.time() * 1000)
         try:
-            answers: list[dict[str, Any]] = json.loads(self._run(self._take, [asked], [entry], nowMs=now_ms))
+            replies: list[dict[str, Any]] = json.loads(self._run(self._take, [query], [entry], nowMs=now_ms))
         except REDIS_ERRORS:
             # Perhaps only the reply was lost. Remove the entry, or every copy would wait for this worker.
-            self._finished.append(Finished(_leaving(asked['tag'], asked['call'], 0)))
+            self._finished.append(Finished(_leaving(query['tag'], query['call'], 0)))
             raise
-        return answers[0]
+        return replies[0]
 
     def _run(self, script: Any, messages: Iterable[dict[str, Any]], texts: Iterable[str], **more: Any) -> Any:
         request = json.dumps({'now': round(time.time(), 3), 'messages': list(messages), **more}, ensure_ascii=False)
@@ -344,8 +344,8 @@ def may_be_copy(message: Message) -> bool:
 def described(message: Message, queue: str) -> dict[str, Any]:
     """What the scripts need to tell a copy from a new call."""
     tag = tag_of(message)
-    asked = {'tag': tag, 'call': call_of(message), 'id': tag.rpartition('.')[0], 'queue': queue}
-    return {**asked, **_arrival_of(message)}
+    query = {'tag': tag, 'call': call_of(message), 'id': tag.rpartition('.')[0], 'queue': queue}
+    return {**query, **_arrival_of(message)}
 
 
 def _arrival_of(message: Message) -> dict[str, Any]:

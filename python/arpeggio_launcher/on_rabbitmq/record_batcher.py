@@ -18,8 +18,8 @@ import time
 from amqp import Channel
 from kombu.message import Message
 
+from ..connections.redis_errors import REDIS_ERRORS
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
 from .channel_probe import ChannelProbe
 from .rabbit_record import RabbitRecord, may_be_copy
@@ -77,7 +77,7 @@ class RecordBatcher:
     def _is_channel_confirmed(self, channel: Channel, epoch: int) -> bool:
         if self._probe is None or self._probed != (channel, epoch):
             self._probe, self._probed = ChannelProbe(channel), (channel, epoch)
-        return self._probe.is_answered()
+        return self._probe.has_reply()
 
     def _flush_for_ever(self) -> None:
         while True:

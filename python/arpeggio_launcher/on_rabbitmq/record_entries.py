@@ -19,8 +19,8 @@ from ..shared_with_operator import SENT_AGAIN_HEADER, TELLING_HEADERS
 def tag_of(message: Message) -> str:
     """Celery's retries have the same id, and are messages of their own. In protocol 1 the body has both values."""
     body = message._decoded_cache  # Empty if the body cannot be read.
-    said = {**body, **message.headers} if isinstance(body, dict) else message.headers
-    return '{}.{}'.format(said.get('id'), said.get('retries') or 0)
+    fields = {**body, **message.headers} if isinstance(body, dict) else message.headers
+    return '{}.{}'.format(fields.get('id'), fields.get('retries') or 0)
 
 
 def call_of(message: Message) -> str:

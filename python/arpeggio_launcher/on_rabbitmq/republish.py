@@ -11,7 +11,7 @@ from typing import Any, Callable
 from kombu import Producer
 from kombu.message import Message
 
-from ..message_origin import origin_of
+from ..consuming.message_origin import origin_of
 from ..pod_status import log
 from ..shared_with_operator import SENT_ANEW_HEADER
 from .record_entries import sendable_headers

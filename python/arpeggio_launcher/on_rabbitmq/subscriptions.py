@@ -57,8 +57,8 @@ class Subscriptions:
         """Subscribes to all queues whose limits let a task begin now. Returns whether it added a subscription."""
         consumer, before = self.consumer, len(self.consumer._active_tags)
         for queue in list(consumer._queues.values()):
-            is_wanted = queue.name not in consumer._active_tags and not self._limits.is_keyed_queue(queue.name)
-            if is_wanted and self._limits.may_begin(queue.name):
+            should_subscribe = queue.name not in consumer._active_tags and not self._limits.is_keyed_queue(queue.name)
+            if should_subscribe and self._limits.may_begin(queue.name):
                 consumer._basic_consume(queue, no_ack=consumer.no_ack, nowait=True)
         self._stopped_at = None
         return len(consumer._active_tags) > before

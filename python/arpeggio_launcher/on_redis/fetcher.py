@@ -16,7 +16,7 @@ from kombu.transport.redis import Channel
 from kombu.utils.scheduling import priority_cycle, round_robin_cycle, sorted_cycle
 from redis.exceptions import NoScriptError
 
-from ..in_flight_record import InFlightRecord
+from ..consuming.in_flight_record import InFlightRecord
 from ..shared_with_operator import TAKE_FROM_REDIS_LUA
 from .held_messages import HeldMessages, Request, Taken
 from .list_watch import MAX_CONNECTIONS, ListWatch
@@ -77,7 +77,7 @@ class Fetcher:
         """Without a request, the connection is readable only because it has ended. That raises the error."""
         connection = self.channel.client.connection
         try:
-            answer = connection.read_response()
+            reply = connection.read_response()
         except NoScriptError:
             self._has_sent_script = False
             self.abandon_request()
@@ -90,7 +90,7 @@ class Fetcher:
             self.channel._in_poll = None
         request = self.request
         if request:
-            messages, facts = self._held.read(request, answer)
+            messages, facts = self._held.read(request, reply)
             self._deliver_all(request, messages, facts, deliver)
 
     def abandon_request(self) -> None:

@@ -14,9 +14,9 @@ import time
 from typing import Any, Callable, Iterable, NamedTuple, Sequence
 
 from .. import shared_with_operator as shared
-from ..dead_letters import message_in
-from ..in_flight_record import InFlightRecord
-from ..stored_revokes import remember_revoked
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.stored_revokes import remember_revoked
+from ..dead_letters.writer import message_in
 
 # No further message is added to a reply of this size. Redis serves nobody else while it copies them.
 MAX_BYTES = 1 << 20
@@ -24,6 +24,8 @@ TAG = re.compile(r'[^:]*:[^:]*:(?P<queue>.+):(?P<number>\d+)', re.DOTALL)
 
 
 class Request(NamedTuple):
+    """Sent to the Lua script as JSON, so the script depends on these field names."""
+
     queues: Sequence[str]
     steps: Sequence[str]
     first: int
@@ -76,16 +78,16 @@ class HeldMessages:
         request = json.dumps({**self.request._asdict(), 'nowMs': int(time.time() * 1000)})
         return [2, in_flight.messages_key, in_flight.index_key, self._worker[is_round_robin], request]
 
-    def read(self, request: Request, answer: list[Any]) -> tuple[list[Taken], dict[str, Any]]:
+    def read(self, request: Request, reply: list[Any]) -> tuple[list[Taken], dict[str, Any]]:
         """Returns the messages, which this worker holds from now on, and the metadata of the reply."""
         messages = []
-        for number, (list_index, text) in enumerate(zip(answer[1::2], answer[2::2]), request.first):
+        for number, (list_index, text) in enumerate(zip(reply[1::2], reply[2::2]), request.first):
             step, queue = divmod(list_index, len(request.queues))
             name = request.queues[queue]
             messages.append(Taken(f'{self._head}{name}:{number}', name, request.steps[step], text))
         self._in_flight.held.update(each.tag for each in messages)
         self._known_below, self.request = request.first + request.most, None
-        facts = json.loads(answer[0])
+        facts = json.loads(reply[0])
         if 'withdrawn' in facts:
             remember_revoked(messages[at].text for at in facts['withdrawn'])
         if 'lined' in facts:
@@ -165,6 +167,6 @@ class HeldMessages:
 
 def _text_in(entry: bytes) -> bytes:
     """The bytes that were in the list. The record stores them as a JSON string if they are not a JSON object."""
-    whole = entry.decode(errors='surrogateescape')
-    text = json.loads(message_in(whole)) if whole.startswith('["') else whole[1 : whole.rindex(', "", "')]
+    decoded = entry.decode(errors='surrogateescape')
+    text = json.loads(message_in(decoded)) if decoded.startswith('["') else decoded[1 : decoded.rindex(', "", "')]
     return str(text).encode(errors='surrogateescape')

@@ -19,11 +19,11 @@ from celery.worker.request import Request
 from kombu.transport import virtual
 from kombu.transport.redis import Channel, MultiChannelPoller, QoS
 
-from ..in_flight_record import InFlightRecord
-from ..intake import Intake, is_shutting_down, routing_key_of
-from ..orders import Orders
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import Intake, is_shutting_down, routing_key_of
+from ..liveness.instructions import Instructions
 from ..pod import Pod
-from ..redis_errors import REDIS_ERRORS
 from ..suspects.isolation import Isolation
 from ..unreadable.faults import envelope_in
 from ..unreadable.screening import Screening
@@ -34,11 +34,16 @@ from .lost_connection import LostConnection
 
 class RedisIntake(Intake):
     def __init__(
-        self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, screening: Screening
+        self,
+        pod: Pod,
+        in_flight: InFlightRecord,
+        instructions: Instructions,
+        isolation: Isolation,
+        screening: Screening,
     ) -> None:
-        super().__init__(pod, orders, isolation)
+        super().__init__(pod, instructions, isolation)
         self._held = HeldMessages(in_flight)
-        self.lost_connection = LostConnection(in_flight, self._held, orders)
+        self.lost_connection = LostConnection(in_flight, self._held, instructions)
         self.fetcher: Fetcher | None = None
         self._in_flight = in_flight
         self._screening = screening
@@ -173,18 +178,18 @@ class RedisIntake(Intake):
         """The lists of the consumed queues, except queues with rules, whose messages may have good reason to wait."""
         tasks = consumer.task_consumer
         for queue in tasks.queues if tasks else []:
-            if queue.name not in self._orders.queue_rules:
+            if queue.name not in self._instructions.queue_rules:
                 yield from (tasks.channel._q_for_pri(queue.name, step) for step in tasks.channel.priority_steps)
 
     def _fetch(self, fetcher: Fetcher) -> None:
-        channel, pod, weight_of = fetcher.channel, self._pod, self._orders.weight_of
+        channel, pod, weight_of = fetcher.channel, self._pod, self._instructions.weight_of
         queues = channel._queue_cycle.consume(len(channel.active_queues))
         limit = channel.qos.can_consume_max_estimate() or 1
         if not self.prefetches():
             limit = min(limit, pod.slots - len(state.reserved_requests))
         if self._isolation.running or pod.pool_type == 'solo':
             limit = 1
-        if self._orders.queue_rules and any(weight_of(queue) != 1 for queue in queues):
+        if self._instructions.queue_rules and any(weight_of(queue) != 1 for queue in queues):
             # The queue that comes first is served first. Those with a higher weight come first more often.
             queues, limit = sorted(queues, key=lambda queue: -(random.random() ** (1 / weight_of(queue)))), 1
         fetcher.fetch(queues, max(1, limit), len(state.reserved_requests))

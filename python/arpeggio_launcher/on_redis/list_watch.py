@@ -15,7 +15,7 @@ from kombu.asynchronous import Hub
 from kombu.transport.redis import MultiChannelPoller
 from redis import Redis
 
-from ..redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS
 
 MAX_CONNECTIONS = 16
 BLOCK_SECONDS = 10
@@ -43,12 +43,12 @@ class ListWatch:
 
     def watch(self, lists: list[str]) -> bool:
         """Watches the first lists. Returns whether a message in any of the lists will wake the worker."""
-        now, wanted = time.monotonic(), lists[:MAX_CONNECTIONS]
+        now, to_watch = time.monotonic(), lists[:MAX_CONNECTIONS]
         for name, watcher in list(self._watchers.items()):
-            is_silent = watcher.sent_at is not None and now - watcher.sent_at > 2 * BLOCK_SECONDS
-            if is_silent or (len(lists) > MAX_CONNECTIONS and name not in wanted):
+            is_unresponsive = watcher.sent_at is not None and now - watcher.sent_at > 2 * BLOCK_SECONDS
+            if is_unresponsive or (len(lists) > MAX_CONNECTIONS and name not in to_watch):
                 self._drop(name)
-        return sum(self._watch(name, now) for name in wanted) == len(lists)
+        return sum(self._watch(name, now) for name in to_watch) == len(lists)
 
     def read(self, fileno: int) -> bool:
         """Returns whether this file is one of the watchers."""

@@ -12,19 +12,19 @@ from celery.worker import state
 from kombu.transport import virtual
 from kombu.transport.redis import Channel, QoS
 
-from ..in_flight_record import InFlightRecord
-from ..orders import Orders
-from ..running_tasks import requests_in_work
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.running_tasks import requests_in_work
+from ..liveness.instructions import Instructions
 from ..shared_with_operator import DEATHS_HEADER, DELIVERIES_HEADER, TAG_START, YIELDED_HEADER
 from ..suspects.losses import count_in
 from .held_messages import HeldMessages
 
 
 class LostConnection:
-    def __init__(self, in_flight: InFlightRecord, held: HeldMessages, orders: Orders) -> None:
+    def __init__(self, in_flight: InFlightRecord, held: HeldMessages, instructions: Instructions) -> None:
         self._in_flight = in_flight
         self._held = held
-        self._orders = orders
+        self._instructions = instructions
         self._is_restoring = False
         self._requeued_tag: str | None = None
         # Messages that kombu itself has recorded and failed to requeue, such as those of the app's own consumers.
@@ -64,7 +64,7 @@ class LostConnection:
         message's tag to see that.
         """
         headers, (_exchange, queue) = payload.get('headers'), args[:2]
-        if isinstance(headers, dict) and self._orders.has_key_rules(queue):
+        if isinstance(headers, dict) and self._instructions.has_key_rules(queue):
             if self._is_restoring:
                 headers.setdefault(DEATHS_HEADER, [headers.get('retries') or 0, 0])
             elif self._requeued_tag:

@@ -10,7 +10,7 @@ import time
 
 from kombu.asynchronous import Hub
 
-from ..in_flight_record import InFlightRecord
+from ..consuming.in_flight_record import InFlightRecord
 
 # The maximum delay. If the worker dies within it, the ended task runs again.
 MAX_WAIT_SECONDS = 0.005

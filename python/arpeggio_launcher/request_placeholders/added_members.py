@@ -65,8 +65,10 @@ def leave_result_to_body(task: Task, value: object) -> Ignore:
 def _body_for(task: Task) -> Signature:
     """Builds the chord's body. It goes to the task's queue, because the app's default queue may have no workers."""
     request = task.request
-    way = request.delivery_info or {}
-    destination = {'exchange': way['exchange'], 'routing_key': way['routing_key']} if way.get('exchange') else {}
+    delivery = request.delivery_info or {}
+    destination = (
+        {'exchange': delivery['exchange'], 'routing_key': delivery['routing_key']} if delivery.get('exchange') else {}
+    )
     body = task.app.tasks['celery.accumulate'].s(index=0)
     body.set(task_id=request.id, headers={**headers_of(request), GATHERS_HEADER: True})
-    return marked_as_replacement(task, body.set(**(destination or {'queue': way.get('routing_key')})))
+    return marked_as_replacement(task, body.set(**(destination or {'queue': delivery.get('routing_key')})))

@@ -64,15 +64,15 @@ def show(request: Context) -> None:
 def hide(request: Context) -> None:
     """Removes the placeholders and records which were cleared. Raises ChainChanged for any other change."""
     shown = vars(request).pop('arpeggio_shown', {})
-    left = {name: list(request.get(name) or ()) for name in shown}
+    remaining = {name: list(request.get(name) or ()) for name in shown}
     for name in shown:
         setattr(request, name, None)
     if isinstance(request.chord, Placeholder):
         request.chord = None
-    cleared = [*cleared_of(request), *(name for name in shown if not left[name])]
+    cleared = [*cleared_of(request), *(name for name in shown if not remaining[name])]
     setattr(request, CLEARED_FIELD, ' '.join(cleared) or None)
     for name, count in shown.items():
-        if left[name] and left[name] != _placeholders(request, name, count):
+        if remaining[name] and remaining[name] != _placeholders(request, name, count):
             raise ChainChanged.of(request, name)
 
 

@@ -14,9 +14,9 @@ from celery import current_task
 
 from ..attempts.record import start_of_results
 from ..attempts.step_ids import step_id_of
+from ..connections.redis_errors import REDIS_ERRORS
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
-from ..result_store import call_when_back
+from ..results.result_store import call_with_retries
 from ..shared_with_operator import CANVAS_HEADER, CLAIM_STEPS_LUA
 
 if TYPE_CHECKING:
@@ -65,7 +65,7 @@ class Claims:
         member = '1' if is_chord_member else ''
         args = [self._prefix, step.header['uid'], step.plan_index, outcome, result_key, member]
         # The main process must not block where it stores nothing. The audit finds such an end by its attempt event.
-        claim = functools.partial(call_when_back, self._claim) if current_task or outcome != STOPPED else self._claim
+        claim = functools.partial(call_with_retries, self._claim) if current_task or outcome != STOPPED else self._claim
         try:
             verdict: bytes = claim(args=args)[0]
         except REDIS_ERRORS as error:

@@ -17,7 +17,7 @@ from arpeggio_celery.prepared import ORIGINAL_OPTION, message_of
 from arpeggio_celery.redis_lists import RedisLists, envelope_of
 from arpeggio_celery.shared_with_operator import PREPARED_OPTION
 
-from ..redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS
 from .step_endings import STEP_HEADERS
 
 if TYPE_CHECKING:
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from kombu import Producer
     from redis import Redis
 
-    from ..retrying_publisher import RetryingPublisher
+    from ..connections.retrying_publisher import RetryingPublisher
 
 # The options that give a task's position in its canvas. Celery adds some of them as it sends a group or a chord.
 POSITION_OPTIONS = (

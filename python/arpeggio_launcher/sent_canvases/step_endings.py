@@ -24,7 +24,7 @@ from ..request_placeholders import placeholders
 from ..request_placeholders.children import Child, add_children
 from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
 from .claims import DUPLICATE, FAILED, GRANTED, STOPPED, SUCCEEDED, UNRECORDED, CanvasStep, Claims, canvas_step_of
-from .successors import drop_successors, hand_to_engine, has_changed_successors, remember_successors
+from .successors import drop_successors, has_changed_successors, pass_to_engine, remember_successors
 
 if TYPE_CHECKING:
     from celery.worker.consumer import Consumer
@@ -86,7 +86,7 @@ class StepEndings:
         # The audit would take a successor that the task has removed for lost, and send it.
         outcome = STOPPED if has_changed_successors(request) else SUCCEEDED
         if step and not self._may_continue(step, request, outcome):
-            hand_to_engine(request)
+            pass_to_engine(request)
             add_children(task)
 
     def mark_as_done(
@@ -209,7 +209,7 @@ class StepEndings:
         """For a task that is still running. Without a record no engine follows the run, so Celery keeps it."""
         step = _step_of(request)
         if step and not self._may_continue(step, request, STOPPED):
-            hand_to_engine(request)
+            pass_to_engine(request)
             placeholders.show(request)
 
     def _may_continue(self, step: CanvasStep, request: Context, outcome: str) -> bool:

@@ -41,22 +41,24 @@ def drop_successors(request: Context) -> None:
     request.chain = request.callbacks = request.errbacks = request.chord = None
 
 
-def hand_to_engine(request: Context) -> None:
+def pass_to_engine(request: Context) -> None:
     """Makes the request look as if the engine had sent its message. Placeholders then report what the task does.
 
     Raises ChainChanged if the task has changed its chain or callbacks in another way than by clearing them.
     """
-    left = _successors_in(request)
-    received = vars(request).pop(RECEIVED, left)
+    remaining = _successors_in(request)
+    received = vars(request).pop(RECEIVED, remaining)
     texts = vars(request).pop(RECEIVED_TEXTS, None)
     drop_successors(request)
     setattr(request, CANVAS_HEADER, None)
     if request.headers:
         request.headers = {name: value for name, value in request.headers.items() if name != CANVAS_HEADER}
     setattr(request, FOLLOWS_HEADER, _follows_header(**received))
-    setattr(request, CLEARED_FIELD, ' '.join(name for name in CLEARABLE if received[name] and not left[name]) or None)
+    setattr(
+        request, CLEARED_FIELD, ' '.join(name for name in CLEARABLE if received[name] and not remaining[name]) or None
+    )
     for name in CLEARABLE:
-        if left[name] and texts and repr(left[name]) != texts[name]:
+        if remaining[name] and texts and repr(remaining[name]) != texts[name]:
             raise ChainChanged.of(request, name)
 
 

@@ -20,13 +20,13 @@ from celery.worker.worker import WorkController
 from .. import shared_with_operator as shared
 from ..attempts.observer import AttemptObserver
 from ..attempts.stopping import Withdrawals
-from ..dead_letters import keep_dead_letter, message_in
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import Intake
+from ..dead_letters.writer import keep_dead_letter, message_in
 from ..endings.ending import Ending, brief
 from ..endings.request_hook import RequestHook
-from ..in_flight_record import InFlightRecord
-from ..intake import Intake
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 from ..unique.primary_calls import PrimaryCalls
 from .causes import lost_workers_in, read_cause
 from .isolation import Isolation
@@ -119,8 +119,8 @@ class Admission:
         has_waited = hasattr(request, 'arpeggio_has_waited')
         is_marked = shared.SUSPECT_HEADER in headers or why_not_run(headers)
         if has_waited or is_marked or isolation.running or isolation.waiting:
-            if not hasattr(request, 'arpeggio_was_told'):
-                request.arpeggio_was_told = True
+            if not hasattr(request, 'arpeggio_has_logged_wait'):
+                request.arpeggio_has_logged_wait = True
                 log(f'{request.name}[{request.id}] waits for Redis, because a task may have killed a worker: {error}')
             self._wait_for_others(worker, request)
             return False

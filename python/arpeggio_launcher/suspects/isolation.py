@@ -11,7 +11,7 @@ from typing import Any, Mapping, NamedTuple
 from celery.worker import state
 from celery.worker.request import Request
 
-from ..in_flight_record import InFlightRecord
+from ..consuming.in_flight_record import InFlightRecord
 from ..shared_with_operator import DEATHS_KEY, SUSPECT_HEADER
 
 

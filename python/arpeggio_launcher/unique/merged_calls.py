@@ -21,11 +21,11 @@ from celery.exceptions import Ignore
 from celery.utils.saferepr import saferepr
 from kombu.exceptions import DecodeError
 
-from ..app_locks import release_singleton_lock
 from ..endings.ending import brief
 from ..request_placeholders.children import add_children
 from ..request_placeholders.own_ends import with_own_end_held
 from ..shared_with_operator import BINARY_HEADER, CANVAS_HEADER, FOLLOWS_HEADER, MERGED_HEADER, MERGED_INTO_FIELD
+from ..user_app.app_locks import release_singleton_lock
 from .outcome import NOT_SHARED_BASES, Outcome, OutcomeNotShared, outcome_in
 
 if TYPE_CHECKING:

@@ -45,7 +45,7 @@ from .outcome import NotShared, Outcome, text_of, text_of_unshared
 from .watcher import Watcher
 
 if TYPE_CHECKING:
-    from ..in_flight_record import InFlightRecord
+    from ..consuming.in_flight_record import InFlightRecord
 
 # The attribute of a task's request that has the state and the value of its last `update_state`.
 OWN_END = 'arpeggio_stored_end'

@@ -28,8 +28,8 @@ def copy_state(backend: Backend, primary_id: str, merged_ids: list[str]) -> None
     shared = _shared_state(backend, primary_id)
     if shared:
         # Celery stores REVOKED only for an id that looks as if it had not begun.
-        wanted = {each: _revoked(backend) if each in state.revoked else shared for each in merged_ids}
-        copies = {each: {**meta, MERGED_INTO_FIELD: primary_id} for each, meta in wanted.items()}
+        desired = {each: _revoked(backend) if each in state.revoked else shared for each in merged_ids}
+        copies = {each: {**meta, MERGED_INTO_FIELD: primary_id} for each, meta in desired.items()}
         # Copies are optional. Without MULTI, a full Redis does not make the watcher wait (`refused_calls.py`).
         with backend.client.pipeline(transaction=False) as pipe:
             _store_unless_final(backend, pipe, copies)
@@ -62,10 +62,10 @@ def _revoked(backend: RedisBackend) -> dict[str, Any]:
     return {'status': states.REVOKED, **NO_DETAILS, 'result': error, 'date_done': backend.app.now().isoformat()}
 
 
-def _store_unless_final(backend: RedisBackend, client: Redis, wanted: dict[str, dict[str, Any]]) -> None:
-    all_keys = [backend.get_key_for_task(task_id) for task_id in wanted]
+def _store_unless_final(backend: RedisBackend, client: Redis, desired: dict[str, dict[str, Any]]) -> None:
+    all_keys = [backend.get_key_for_task(task_id) for task_id in desired]
     keys, arguments = [], []
-    for (task_id, fields), key, text in zip(wanted.items(), all_keys, backend.mget(all_keys)):
+    for (task_id, fields), key, text in zip(desired.items(), all_keys, backend.mget(all_keys)):
         stored, meta = backend.decode(text) if text else {}, {**fields, 'task_id': task_id}
         if stored.get('status') not in states.READY_STATES and stored != meta:
             keys.append(key)

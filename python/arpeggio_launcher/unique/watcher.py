@@ -27,8 +27,8 @@ from .outcome import NotShared, Outcome
 from .state_copies import copy_state, store_revoked
 
 if TYPE_CHECKING:
+    from ..consuming.in_flight_record import InFlightRecord
     from ..endings.ending import Ending
-    from ..in_flight_record import InFlightRecord
 
 POLL_SECONDS = shared.PRIMARY_POLL_MS / 1000
 # The thread pauses after each batch of polls, so that it takes a fifth of the process's time at most.

@@ -69,9 +69,11 @@ def fault_in(message: Message) -> Fault | None:
         compression = message.headers.get('compression')
         if not compression:
             return Fault('MalformedBody', 'body is not UTF-8')
-        way = 'let the client compress in a way that the image of the workers knows (task_compression), or not at all'
-        said = f'headers.compression is {_short(compression)}, and the body cannot be read so'
-        return Fault('UnsupportedCompression', f'{said}: {way}')
+        advice = (
+            'let the client compress in a way that the image of the workers knows (task_compression), or not at all'
+        )
+        problem = f'headers.compression is {_short(compression)}, and the body cannot be read so'
+        return Fault('UnsupportedCompression', f'{problem}: {advice}')
     try:
         body = message.payload
     except (ContentDisallowed, SerializerNotInstalled):
@@ -95,9 +97,9 @@ def headers_of(message: Message) -> dict[str, Any]:
 
 
 def _unaccepted(message: Message) -> Fault:
-    said = f'content-type is {_short(message.content_type or "missing")}, which the app does not accept'
-    way = 'let the client write JSON (task_serializer), or add the type to accept_content'
-    return Fault('UnsupportedContentType', f'{said}: {way}')
+    problem = f'content-type is {_short(message.content_type or "missing")}, which the app does not accept'
+    advice = 'let the client write JSON (task_serializer), or add the type to accept_content'
+    return Fault('UnsupportedContentType', f'{problem}: {advice}')
 
 
 def _fault_in_headers(headers: dict[str, Any], needs_id: bool) -> Fault | None:

@@ -17,13 +17,13 @@ from kombu.exceptions import DecodeError
 from kombu.message import Message
 from kombu.utils.json import dumps
 
-from ..dead_letters import keep_dead_letter, message_in
-from ..in_flight_record import InFlightRecord
-from ..intake import is_shutting_down
-from ..message_origin import origin_of
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import is_shutting_down
+from ..consuming.message_origin import origin_of
+from ..dead_letters.writer import keep_dead_letter, message_in
 from ..on_rabbitmq.record_entries import entry_of
 from ..pod_status import log
-from ..redis_errors import REDIS_ERRORS
 from ..sent_canvases.step_endings import StepEndings
 from ..unique.primary_calls import PrimaryCalls
 from .faults import Fault, envelope_in, fault_in, fault_in_envelope

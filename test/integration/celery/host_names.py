@@ -9,12 +9,12 @@ from typing import Callable
 import redis.retry
 from celery import Celery
 
-from arpeggio_launcher.app_settings import AppSettings
-from arpeggio_launcher.certificate_check import trouble_with
-from arpeggio_launcher.certificate_rules import disable_strict_check_for_ca_file
+from arpeggio_launcher.connections.certificate_check import trouble_with
+from arpeggio_launcher.connections.certificate_rules import disable_strict_check_for_ca_file
+from arpeggio_launcher.connections.servers import Servers
 from arpeggio_launcher.pod import Pod
-from arpeggio_launcher.second_result_store import SecondResultStore
-from arpeggio_launcher.servers import Servers
+from arpeggio_launcher.results.second_result_store import SecondResultStore
+from arpeggio_launcher.settings.app_settings import AppSettings
 
 UNCHECKED = {'ssl_cert_reqs': 'none', 'ssl_check_hostname': False}
 # New releases ask a Sentinel again and again, with pauses.

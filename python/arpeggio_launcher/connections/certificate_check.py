@@ -1,0 +1,86 @@
+"""Checks the TLS certificates of the broker and the result store when a pod starts, and waits while one is rejected.
+
+The pool then reports `CertificateRefused` with advice. The operator makes the same check, but it may know a server by
+another name (`operatorBroker`). Other errors are left to Celery, which waits for an unreachable server.
+"""
+
+from __future__ import annotations
+
+import functools
+import os
+from typing import Callable, Iterator
+
+from kombu import Connection
+from redis import Redis
+from redis.sentinel import MasterNotFoundError
+
+from ..pod import Pod
+from ..startup.wait_until_fixed import refuse_while
+from .certificate_rules import describe_refusal
+from .servers import TIMEOUTS, Servers
+
+IN_SECRET = 'write a name of the certificate into the key {} of the connection'
+OF_SENTINELS = 'let the Sentinels give a name of the certificate (resolve-hostnames and announce-hostnames)'
+
+
+def wait_for_right_certificates(pod: Pod) -> None:
+    refuse_while(pod, 'CertificateRefused', lambda: trouble_with(Servers(pod, os.environ)))
+
+
+def trouble_with(servers: Servers) -> str | None:
+    return next(_troubles(servers), None)
+
+
+def _troubles(servers: Servers) -> Iterator[str]:
+    if servers.rabbitmq_trust:
+        yield from _refusal(
+            'the RabbitMQ', IN_SECRET.format('broker'), functools.partial(_connect_to_rabbitmq, servers)
+        )
+    stores = [('broker', servers.broker_url, servers.broker_sentinels, servers.connect_to_in_flight_store)]
+    stores.append(('results', servers.results_url, servers.results_sentinels, servers.connect_to_results))
+    for key, url, sentinels, connect in stores:
+        if sentinels and servers.sentinel_tls:
+            yield from _behind_sentinels(key, connect())
+        elif url.lower().startswith('rediss://'):
+            yield from _of_redis(f'the Redis of {key}', IN_SECRET.format(key), connect())
+
+
+def _behind_sentinels(key: str, master: Redis) -> Iterator[str]:
+    """One Sentinel that can be trusted is enough."""
+    pool = master.connection_pool
+    for sentinel in pool.sentinel_manager.sentinels:
+        sentinel.connection_pool.connection_kwargs.pop('retry', None)  # New releases would try each for seconds.
+    try:
+        pool.get_master_address()
+    except MasterNotFoundError:
+        for sentinel in pool.sentinel_manager.sentinels:
+            yield from _of_redis(f'a Sentinel of {key}', IN_SECRET.format(key), sentinel)
+    except Exception:
+        return
+    else:
+        yield from _of_redis(f'the master {pool.service_name} of {key}', OF_SENTINELS, master)
+    finally:
+        for sentinel in pool.sentinel_manager.sentinels:
+            sentinel.connection_pool.disconnect()
+
+
+def _of_redis(server: str, other_name: str, client: Redis) -> list[str]:
+    try:
+        return _refusal(server, other_name, client.ping)
+    finally:
+        client.connection_pool.disconnect()
+
+
+def _connect_to_rabbitmq(servers: Servers) -> None:
+    seconds = TIMEOUTS['socket_connect_timeout']
+    with Connection(servers.broker_url, ssl=dict(servers.rabbitmq_trust), connect_timeout=seconds) as connection:
+        connection.ensure_connection(max_retries=0)
+
+
+def _refusal(server: str, other_name: str, connect: Callable[[], object]) -> list[str]:
+    try:
+        connect()
+    except Exception as error:
+        refusal = describe_refusal(error, server, other_name)
+        return [refusal] if refusal else []
+    return []

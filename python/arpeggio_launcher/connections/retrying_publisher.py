@@ -1,0 +1,148 @@
+"""Retries publishing through a broker outage, for all tasks that a worker sends: next steps, callbacks and retries.
+
+Celery gives up after a few attempts, and then fails the task that has just succeeded. Here the sender retries
+indefinitely. With RabbitMQ it soon stores the message in Redis instead, and the operator sends it
+(`io/brokers/rabbitmq/republish.ts`). So the task can end, and neither its time limit nor the end of its pod loses the
+message.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import time
+from typing import Any, Callable
+
+from amqp.exceptions import MessageNacked, NotFound
+from celery.app.amqp import AMQP
+from kombu import Connection, Producer
+from kombu.exceptions import OperationalError
+from redis.exceptions import DataError, NoPermissionError
+
+from ..consuming.in_flight_record import InFlightRecord
+from ..on_rabbitmq.deferred_messages import defer_to_operator
+from ..pod_status import log
+from .redis_errors import REDIS_ERRORS
+
+# The operator polls for deferred messages twice a minute, so retrying here is quicker after a short outage.
+DEFER_AFTER_SECONDS = 10
+# How long after a deferral further messages for that queue are deferred without an attempt. A group has many.
+FOLLOW_SECONDS = 5
+PAUSE_STEP_SECONDS = 0.2
+MAX_PAUSE_SECONDS = 2
+# If one queue of an exchange is full, the others get a copy with each attempt.
+MAX_REFUSALS = 30
+
+
+class RetryingPublisher:
+    def __init__(self, in_flight: InFlightRecord, broker_url: str, defer_after_seconds: float | None) -> None:
+        self._in_flight = in_flight
+        self._own_addresses = addresses_of(broker_url)
+        is_rabbitmq = broker_url.lower().startswith('amqp')
+        self._defer_after_seconds = (defer_after_seconds or DEFER_AFTER_SECONDS) if is_rabbitmq else math.inf
+        # By queue, when a message was last deferred after a failed attempt. A success removes the entry.
+        self._deferred_at: dict[str, float] = {}
+
+    def make_sender(self, create_sender: Callable[..., Any], amqp: AMQP) -> Callable[..., Any]:
+        send = create_sender(amqp)
+        retries_by_default = amqp.app.conf.task_publish_retry
+
+        def send_with_retries(producer: Producer, *args: Any, **options: Any) -> Any:
+            # An app or a call that disables retries, or has its own retry policy, keeps that behaviour.
+            retries = retries_by_default if options.get('retry') is None else options['retry']
+            is_own = not retries or options.get('retry_policy')
+            # Another broker may be gone for good, and the operator would send its messages to that of the pool.
+            is_elsewhere = address_of(producer.connection) not in self._own_addresses
+            return send(producer if is_own or is_elsewhere else _RetryingProducer(producer, self), *args, **options)
+
+        return send_with_retries
+
+    def publish(self, producer: Producer, body: object, options: dict[str, Any]) -> Any:
+        queue, began = options.get('routing_key') or '', time.monotonic()
+        if began - self._deferred_at.get(queue, -math.inf) < FOLLOW_SECONDS and self._defer(body, options):
+            return None
+        pause, refusals = 0.0, 0
+        while True:
+            try:
+                sent = _publish_once(producer, body, options)
+            except Exception as error:
+                refusals += isinstance(error, MessageNacked) and bool(options.get('exchange'))
+                if not is_transient(error, producer) or refusals > MAX_REFUSALS:
+                    raise
+                disconnect(producer)
+                is_late = queue in self._deferred_at or time.monotonic() - began >= self._defer_after_seconds
+                if is_late and self._defer(body, options):
+                    self._deferred_at[queue] = time.monotonic()
+                    log(f'a task for {queue} waits in Redis until RabbitMQ takes it: {error!r}')
+                    return None
+                if pause == PAUSE_STEP_SECONDS:  # Once, and not for a pooled connection that had only gone stale.
+                    log(f'a task for {queue} waits until the broker takes it: {error!r}')
+            else:
+                self._deferred_at.pop(queue, None)
+                return sent
+            time.sleep(pause)
+            pause = min(pause + PAUSE_STEP_SECONDS, MAX_PAUSE_SECONDS)
+
+    def _defer(self, body: object, options: dict[str, Any]) -> bool:
+        try:
+            return defer_to_operator(self._in_flight, body, options)
+        except REDIS_ERRORS:
+            return False
+
+
+class _RetryingProducer:
+    """Replaces the producer while Celery sends one task. A second message is the event `task-sent`."""
+
+    def __init__(self, producer: Producer, sending: RetryingPublisher) -> None:
+        self._producer = producer
+        self._sending = sending
+        self._has_sent = False
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._producer, name)
+
+    def publish(self, body: object, **options: Any) -> Any:
+        if self._has_sent:
+            return _publish_once(self._producer, body, options)  # Celery keeps an event that it cannot send.
+        self._has_sent = True
+        return self._sending.publish(self._producer, body, options)
+
+
+def addresses_of(broker_url: str) -> set[tuple[object, ...]]:
+    """A URL may name several Sentinels."""
+    return {address_of(Connection(url)) for url in broker_url.split(';')}
+
+
+def address_of(connection: Connection) -> tuple[object, ...]:
+    """Normalizes the address, because kombu fills in the default port and resolves localhost when it connects."""
+    host = '127.0.0.1' if connection.hostname == 'localhost' else connection.hostname
+    return host, None if connection.port in (5671, 5672) else connection.port, connection.virtual_host or '/'
+
+
+def _publish_once(producer: Producer, body: object, options: dict[str, Any]) -> Any:
+    producer.connection.ensure_connection(max_retries=0)
+    return producer.publish(body, **{**options, 'retry': False, 'retry_policy': {}})
+
+
+def is_transient(error: Exception, producer: Producer) -> bool:
+    """Whether a retry may succeed: the broker is unreachable or full, or the node of the queue is down."""
+    if isinstance(error, (DataError, NoPermissionError)) or 'WRONGTYPE' in str(error):
+        return False
+    if isinstance(error, NotFound):
+        return 'is down' in str(error)
+    connection = producer.connection
+    passing = (
+        OperationalError,
+        MessageNacked,
+        *connection.connection_errors,
+        *connection.recoverable_connection_errors,
+    )
+    return isinstance(error, passing)
+
+
+def disconnect(producer: Producer) -> None:
+    """The next attempt makes a new connection and a new channel."""
+    connection = producer.connection
+    with contextlib.suppress(Exception):
+        connection.collect()
+    producer.revive(connection)

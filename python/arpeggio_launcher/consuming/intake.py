@@ -1,0 +1,112 @@
+"""`Intake`, the base class that controls when a worker takes messages from the broker, and how it releases them.
+
+`on_redis/` and `on_rabbitmq/` implement it. The rest of the launcher uses this interface for either broker.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from typing import Any, Callable
+
+from celery.worker import state
+from celery.worker.consumer import Consumer
+from celery.worker.request import Request
+
+from ..liveness.instructions import Instructions
+from ..pod import Pod
+from ..suspects.isolation import Isolation
+from .rate_limits import RateLimits
+from .running_tasks import requests_in_work
+
+
+class Intake(ABC):
+    def __init__(self, pod: Pod, instructions: Instructions, isolation: Isolation) -> None:
+        self._pod = pod
+        self._instructions = instructions
+        self._isolation = isolation
+        self.rate_limits = RateLimits(pod, is_shutting_down, self.adjust_capacity)
+
+    def is_closed(self) -> bool:
+        """Whether the worker must not fetch messages now. Some pools would fetch while they shut down."""
+        is_full = not self.prefetches() and len(state.reserved_requests) >= self._pod.slots
+        return self._instructions.is_cordoned() or self._isolation.blocks_intake() or is_full or is_shutting_down()
+
+    def prefetches(self) -> bool:
+        """Never true with keyed queues: a prefetched message would hold its key's permit, and delay the next key."""
+        instructions = self._instructions
+        return self._pod.prefetch > 1 and not (
+            instructions.queue_rules and any(map(instructions.has_key_rules, self._pod.queues))
+        )
+
+    def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
+        """Drops the tasks that wait for a suspect or a rate limit. They are redelivered on the next connection."""
+        requests, self._isolation.waiting = self._isolation.waiting, []
+        for request in [*requests, *self.rate_limits.take_all()]:
+            state.task_ready(request)
+            self.abandon(request)
+        return on_close(consumer)
+
+    def adjust_capacity(self, consumer: Consumer, change: int) -> None:
+        """Raises or lowers the prefetch count by one, for a task that waits for its rate limit."""
+        if change > 0:
+            consumer.qos.increment_eventually()
+        else:
+            consumer.qos.decrement_eventually()
+
+    def keep_slots(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
+        """After a lost connection, keeps the slots of the tasks that still run, and lets all other slots be filled."""
+        closed = on_close(consumer)
+        # Celery before 5.7 forgets these tasks. A thread may end one of them between the two steps.
+        in_work = requests_in_work()
+        state.reserved_requests.update(in_work)
+        state.reserved_requests.difference_update(set(in_work).difference(requests_in_work()))
+        # Celery 5.3 would ask for fewer messages until as many new tasks have ended, and has no setting against that.
+        consumer.initial_prefetch_count = max(consumer.initial_prefetch_count, self._pod.slots * self._pod.prefetch)
+        consumer._maximum_prefetch_restored = True
+        return closed
+
+    def on_permit_released(self) -> None:  # noqa: B027
+        """A task that was acknowledged early has ended, so the next one of its key may begin. Any thread calls it."""
+
+    def end(self) -> None:  # noqa: B027
+        """Called when the worker has stopped, before its in-flight record is closed."""
+
+    @abstractmethod
+    def abandon(self, request: Request) -> None:
+        """Lets any worker run the message of a task that had not begun when the connection ended."""
+
+    @abstractmethod
+    def expect_settlement(self, request: Request, returns: bool) -> None:
+        """Celery's loop is about to acknowledge or requeue the message. A broken connection may drop that call."""
+
+    @abstractmethod
+    def may_still_receive(self) -> bool:
+        """Whether a message may be on its way. Until none is, the pod does not report itself as cordoned."""
+
+    @abstractmethod
+    def tag_of(self, request: Request) -> str:
+        """The tag of the request's message in the in-flight record."""
+
+    @abstractmethod
+    def queue_of(self, request: Request) -> str:
+        """The queue from which the request's message came."""
+
+    @abstractmethod
+    def is_dispatched(self, request: Request) -> bool:
+        """Whether a reserved request has left the intake for Celery's pool."""
+
+    @abstractmethod
+    def work_waits(self, consumer: Consumer) -> bool:
+        """Whether messages wait that this worker should have taken."""
+
+    @abstractmethod
+    def compare_record(self) -> None:
+        """After a reconnect or a lost reply, reconciles the in-flight record with what the worker really holds."""
+
+
+def is_shutting_down() -> bool:
+    return state.should_stop is not None or state.should_terminate is not None
+
+
+def routing_key_of(request: Request, pod: Pod) -> str:
+    return (request.delivery_info or {}).get('routing_key') or ','.join(pod.queues)

@@ -1,0 +1,113 @@
+"""Enforces Celery's `rate_limit` so that a task that waits for a token does not occupy a slot.
+
+Celery holds such tasks before the intake sees them, and counts them as prefetched. A pool prefetches nothing, so a few
+of them would block the worker. Here they wait after the intake, where the in-flight record has them, and each lets the
+worker take one more message. The token buckets are Celery's, so remote control still changes them.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from typing import Callable
+from weakref import WeakSet
+
+from celery.worker import state
+from celery.worker.consumer import Consumer
+from celery.worker.request import Request
+from celery.worker.worker import WorkController
+
+from ..pod import Pod
+from .running_tasks import is_merged
+
+# The maximum wait between checks, because remote control may have raised the rate.
+RECHECK_SECONDS = 1
+# Replaces a `worker_prefetch_multiplier` of 0, with which Celery holds any number of messages.
+MAX_MULTIPLIER = 1000
+
+
+class RateLimits:
+    def __init__(
+        self, pod: Pod, is_shutting_down: Callable[[], bool], adjust_capacity: Callable[[Consumer, int], None]
+    ) -> None:
+        self._pod = pod
+        self._is_shutting_down = is_shutting_down
+        self._adjust_capacity = adjust_capacity
+        self._is_on = False
+        # The maximum number of waiting tasks for which the worker takes an extra message.
+        self._capacity = 0
+        # The waiting requests by task name, in the order of arrival.
+        self._backlogs: dict[str, deque[Request]] = {}
+        self._count = 0
+        self._with_token: WeakSet[Request] = WeakSet()
+        self._waited: WeakSet[Request] = WeakSet()
+
+    def take_over(self, worker: WorkController, multiplier: int) -> None:
+        """`multiplier` is the app's own. With it, Celery's worker would hold as many messages as this one may."""
+        self._is_on, worker.disable_rate_limits = not worker.disable_rate_limits, True
+        prefetch = self._pod.prefetch
+        self._capacity = self._pod.slots * (max(multiplier or MAX_MULTIPLIER, prefetch) + 1 - prefetch)
+
+    def may_begin(self, worker: WorkController, request: Request) -> bool:
+        """Takes a token if the task needs one. A revoked or merged task will not run, so it needs none."""
+        bucket = worker.consumer.task_buckets[request.task.name] if self._is_on else None
+        if not bucket or request in self._with_token or request.id in state.revoked or is_merged(request):
+            return True
+        if request.task.name in self._backlogs or not bucket.can_consume(1):
+            return False
+        self._with_token.add(request)
+        return True
+
+    def keep(self, worker: WorkController, request: Request) -> None:
+        """Frees the slot of the request. It goes to the worker again when it has its token."""
+        state.task_ready(request)
+        self._waited.add(request)
+        self._count += 1
+        if self._count <= self._capacity:
+            self._adjust_capacity(worker.consumer, 1)
+        name = request.task.name
+        backlog = self._backlogs.setdefault(name, deque())
+        backlog.append(request)
+        if len(backlog) == 1:
+            self._schedule_release(worker, name, backlog)
+
+    def has_waited(self, request: Request) -> bool:
+        return request in self._waited
+
+    def waiting(self) -> list[Request]:
+        return [request for backlog in list(self._backlogs.values()) for request in list(backlog)]
+
+    def has_capacity(self) -> bool:
+        return self._count < self._capacity
+
+    def beyond_capacity(self, is_meant: Callable[[Request], bool]) -> int:
+        """How many of the selected waiting tasks exceed the capacity, so that the worker takes no extra message."""
+        return max(0, sum(map(is_meant, self.waiting())) - self._capacity) if self._count > self._capacity else 0
+
+    def take_all(self) -> list[Request]:
+        """Removes all waiting requests when a connection ends. The next connection has a new prefetch count."""
+        requests, self._backlogs, self._count = self.waiting(), {}, 0
+        return requests
+
+    def _schedule_release(self, worker: WorkController, name: str, backlog: deque[Request]) -> None:
+        bucket = worker.consumer.task_buckets[name]
+        seconds = min(bucket.expected_time(1), RECHECK_SECONDS) if bucket else 0
+        worker.consumer.timer.call_after(seconds, self._release_due, (worker, name, backlog))
+
+    def _release_due(self, worker: WorkController, name: str, backlog: deque[Request]) -> None:
+        while self._backlogs.get(name) is backlog and not self._is_shutting_down():
+            bucket = worker.consumer.task_buckets[name]
+            if bucket and not bucket.can_consume(1):
+                self._schedule_release(worker, name, backlog)
+                return
+            request = backlog.popleft()
+            if not backlog:
+                del self._backlogs[name]
+            self._release(worker, request)
+
+    def _release(self, worker: WorkController, request: Request) -> None:
+        self._count -= 1
+        if self._count < self._capacity:
+            self._adjust_capacity(worker.consumer, -1)
+        self._with_token.add(request)
+        state.task_reserved(request)
+        worker.process_task(request)

@@ -1,0 +1,57 @@
+"""Tracks which requests a worker is still running, also after a lost connection, when Celery would
+forget some of them.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Callable, Iterable
+from weakref import WeakSet
+
+from celery.worker import state
+from celery.worker.request import Request
+
+from ..shared_with_operator import MERGED_HEADER
+
+if TYPE_CHECKING:
+    from celery.concurrency.asynpool import AsynPool
+
+# Requests that Celery does not count as active, although their messages must not go back to their queues: they wait
+# for a thread of the pool, or their tasks are ending.
+unsettled_requests: WeakSet[Request] = WeakSet()
+
+
+def keep_running_jobs(flush: Callable[..., None], pool: AsynPool) -> None:
+    """Keeps running jobs across a flush.
+
+    Celery 5.3 and 5.4 would miss their ends, and up to 5.6 it would give their processes more tasks.
+    """
+    running = {key: job for key, job in pool._cache.items() if getattr(job, '_accepted', False)}
+    flush(pool)
+    pool._cache.update(running)
+    processes = {job._worker_pid for job in running.values() if not job.ready()}
+    pool._busy_workers.update(each.inqW_fd for each in pool._pool if each.pid in processes)
+
+
+def requests_in_work() -> list[Request]:
+    """The requests that the worker will finish even if its connection breaks. A shutdown drops unstarted ones."""
+    goes_on = state.should_stop is None
+    active = snapshot_of(state.active_requests)
+    return active + [each for each in snapshot_of(unsettled_requests) if goes_on or each.time_start]
+
+
+def is_merged(request: Request) -> bool:
+    """Whether the request is a duplicate of a `unique` call, which runs no task (`unique/merged_calls.py`)."""
+    return MERGED_HEADER in request.request_dict
+
+
+def has_task() -> bool:
+    """With its connection, Celery may forget the reserved requests and keep the active ones."""
+    return bool(state.reserved_requests or state.active_requests)
+
+
+def snapshot_of(requests: Iterable[Request]) -> list[Request]:
+    while True:
+        try:
+            return list(requests)
+        except RuntimeError:
+            pass  # Another thread changed the set while it was read.

@@ -1,0 +1,28 @@
+"""Writes a message that will never run to the dead-letter list of its queue in Redis.
+
+The list is trimmed to a maximum length. The format is that of `io/brokers/redis/dead-letters.ts`.
+"""
+
+from __future__ import annotations
+
+import json
+import time
+
+from .. import shared_with_operator as shared
+from ..consuming.in_flight_record import InFlightRecord
+
+
+def keep_dead_letter(in_flight: InFlightRecord, queue: str, reason: str, why: str, text: str) -> None:
+    """`text` is the message as it would be in a Redis list."""
+    client = in_flight.client
+    limit = int(client.hget(in_flight.prefix + shared.KEPT_FAILURES_KEY, queue) or shared.MAX_DEAD_LETTERS)
+    at = time.strftime('%Y-%m-%dT%H:%M:%S.000Z', time.gmtime())
+    key = in_flight.prefix + shared.DEAD_LETTERS_KEY + queue
+    with client.pipeline() as pipe:
+        pipe.lpush(key, json.dumps({'reason': reason, 'message': why, 'at': at, 'text': text}))
+        pipe.ltrim(key, 0, limit - 1).execute()
+
+
+def message_in(entry: str) -> str:
+    """Extracts the message from an entry of the in-flight record, exactly as it was written."""
+    return entry[1 : json.JSONDecoder().raw_decode(entry, 1)[1]]

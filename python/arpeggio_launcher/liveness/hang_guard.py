@@ -1,0 +1,82 @@
+"""A watchdog process that kills a worker whose main process is frozen: it is stopped, or a C function holds the GIL.
+
+No thread of the worker could detect that. The watchdog needs no server, only two bytes of shared memory. It never kills
+a worker that has a task: with prefork, the task may continue while the main process hangs. It is forked before Celery
+is imported, so it is small and unaffected by gevent.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import mmap
+import os
+import signal
+import time
+from typing import Callable, Iterator
+
+from ..pod_status import report_termination
+
+MAX_MISSED_CHECKS = 12
+PR_SET_PDEATHSIG = 1
+# The shared bytes. The first changes every second while the worker is online and runs Python.
+PULSE, HAS_TASK = 0, 1
+
+
+class HangGuard:
+    def __init__(self, hanging_seconds: float) -> None:
+        self._check_seconds = hanging_seconds / MAX_MISSED_CHECKS
+        self._shared = mmap.mmap(-1, 2)
+        self._requests_made = 0
+
+    def start_process(self) -> None:
+        worker = os.getpid()
+        if os.fork():
+            return
+        try:
+            ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+            self._watch(worker)
+        finally:
+            os._exit(0)
+
+    def arm(self) -> None:
+        """Starts the watch. Until the worker is online, it may take any amount of time."""
+        self._shared[PULSE] = 1
+
+    def pulse_for_ever(self, has_task: Callable[[], bool]) -> None:
+        """Runs in a thread of the worker."""
+        before = self._requests_made
+        while True:
+            # Celery counts a request a moment after it was made.
+            self._shared[HAS_TASK] = 1 if has_task() or self._requests_made != before else 0
+            before = self._requests_made
+            self._shared[PULSE] = self._shared[PULSE] % 255 + 1
+            time.sleep(1)
+
+    def on_request(self) -> None:
+        self._requests_made += 1
+        self._shared[HAS_TASK] = 1
+
+    def _watch(self, worker: int) -> None:
+        seen, checks = 0, 0
+        while os.getppid() == worker:
+            time.sleep(self._check_seconds)
+            # Count checks, not time: pausing the whole container pauses this process too.
+            checks = checks + 1 if self._shared[PULSE] == seen else 0
+            seen = self._shared[PULSE]
+            if seen and checks >= MAX_MISSED_CHECKS and not self._shared[HAS_TASK]:
+                report_termination(
+                    'WorkerStalled', 'the main process of this worker hangs, and has no task: it starts again'
+                )
+                for child in set(_children_of(worker)) - {os.getpid()}:
+                    os.kill(child, signal.SIGKILL)
+                os.kill(worker, signal.SIGKILL)
+
+
+def _children_of(parent: int) -> Iterator[int]:
+    for name in filter(str.isdigit, os.listdir('/proc')):
+        try:
+            with open(f'/proc/{name}/stat', 'rb') as file:
+                if int(file.read().rsplit(b') ', 1)[1].split()[1]) == parent:
+                    yield int(name)
+        except OSError:
+            pass  # The process has ended.

@@ -1,0 +1,38 @@
+"""The operator's instructions to this worker: whether it is cordoned, the rules of its queues, and
+pending cancellations.
+
+`lease.py` refreshes them from Redis with each lease renewal, and the intake reads them.
+"""
+
+from __future__ import annotations
+
+import time
+
+
+class Instructions:
+    def __init__(self) -> None:
+        # By queue, its pause, limits and weight (`encodeTrafficRules` in `core/traffic/traffic-rules.ts`).
+        self.queue_rules: dict[str, bytes] = {}
+        # Whether messages of cancelled tasks may still wait in a queue.
+        self.has_withdrawn = False
+        self._cordoned_until = 0.0
+
+    def update(self, cordon_ms: int, has_withdrawn: bool, queue_rules: dict[bytes, bytes]) -> None:
+        self.take_rules(queue_rules)
+        self.has_withdrawn = has_withdrawn
+        self._cordoned_until = time.monotonic() + max(0, cordon_ms) / 1000
+
+    def take_rules(self, queue_rules: dict[bytes, bytes]) -> None:
+        self.queue_rules = {queue.decode(): rule for queue, rule in queue_rules.items()}
+
+    def is_cordoned(self) -> bool:
+        """A cordoned pod is about to be removed, and takes no messages."""
+        return time.monotonic() < self._cordoned_until
+
+    def has_key_rules(self, queue: str) -> bool:
+        """Whether the queue has `perKey` or `unique`. Only those rules contain a JSON object."""
+        return b'{' in self.queue_rules.get(queue, b'')
+
+    def weight_of(self, queue: str) -> int:
+        fields = self.queue_rules.get(queue, b'').split()
+        return int(fields[3]) if len(fields) > 3 else 1

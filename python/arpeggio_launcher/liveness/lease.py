@@ -1,0 +1,111 @@
+"""Renews the worker's lease in Redis, which shows the operator that the worker is alive and what it is doing.
+
+Celery's heartbeat or a thread of `run_worker.py` triggers each renewal. The same transaction reads the operator's
+instructions (`instructions.py`).
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import threading
+import time
+from dataclasses import dataclass, field
+
+from celery.worker import state
+
+from .. import shared_with_operator as shared
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import Intake, routing_key_of
+from ..pod import Pod
+from ..suspects.isolation import Isolation
+from .instructions import Instructions
+from .loading_processes import LoadingProcesses
+from .work_done import WorkDone
+
+RENEW_SECONDS = 2
+
+
+@dataclass(eq=False)
+class Lease:
+    pod: Pod
+    in_flight: InFlightRecord
+    instructions: Instructions
+    intake: Intake
+    isolation: Isolation
+    work: WorkDone
+    # See `settings/unsafe_settings.py`.
+    concerns: dict[str, list[str]] = field(default_factory=dict)
+    loading: LoadingProcesses = field(default_factory=LoadingProcesses)
+
+    _renewed_at: float = 0
+    _was_loading: bool = False
+    _has_ended: bool = False
+    _exchanging: threading.Lock = field(default_factory=threading.Lock)
+
+    def renew(self, **_: object) -> None:
+        self._renewed_at = time.monotonic()
+        report = self._report()
+        with contextlib.suppress(*REDIS_ERRORS):
+            with self._exchanging:
+                if not self._has_ended:
+                    self._exchange(report)
+            self.intake.compare_record()
+        with contextlib.suppress(*REDIS_ERRORS):
+            self.isolation.acquit_ended()
+
+    def renew_if_due(self) -> None:
+        """For times in which Celery sends no heartbeats, each of which would renew the lease."""
+        if time.monotonic() - self._renewed_at >= RENEW_SECONDS:
+            self.renew()
+
+    def renew_if_loaded(self) -> None:
+        """Renews the lease as soon as all pool processes have loaded.
+
+        The operator measures the pod's start until then.
+        """
+        if self._was_loading and not self.loading.are_there():
+            self.renew()
+
+    def end(self) -> None:
+        with self._exchanging:
+            self._has_ended = True
+
+    def _report(self) -> str:
+        is_cordon_complete = self.instructions.is_cordoned() and not self.intake.may_still_receive()
+        # The in-flight record does not have messages that were acknowledged before their tasks began.
+        early = [routing_key_of(each, self.pod) for each in list(state.active_requests) if each.acknowledged]
+        report = {
+            'pool': self.pod.worker_pool,
+            'slots': self.pod.slots,
+            'busy': len(early),
+            'queues': self.pod.queues,
+            'canRest': True,
+            'knowsKeys': True,
+            'continuesCanvases': True,
+            'keyRulesVersion': shared.KEY_RULES_VERSION,
+            'isResting': is_cordon_complete,
+            'early': early,
+            'concerns': self.concerns,
+        }
+        self._was_loading = self.loading.are_there()
+        return json.dumps({**report, **self.work.totals(), **({'isLoading': True} if self._was_loading else {})})
+
+    def _exchange(self, report: str) -> None:
+        in_flight, prefix = self.in_flight, self.in_flight.prefix
+        ended = list(in_flight.to_remove)
+        with in_flight.client.pipeline() as pipe:
+            pipe.pttl(in_flight.cordon_key)
+            pipe.exists(prefix + shared.WITHDRAWN_KEY)
+            pipe.hgetall(prefix + shared.QUEUE_RULES_KEY)
+            pipe.set(in_flight.lease_key, report, px=shared.LEASE_MS)
+            pipe.zadd(in_flight.index_key, {shared.REPORTED_MEMBER: time.time()})
+            in_flight.register(pipe)
+            for tag in ended:
+                in_flight.remove(pipe, tag)
+            cordon_ms, has_withdrawn, queue_rules, *_ = pipe.execute()
+        in_flight.to_remove.difference_update(ended)
+        in_flight.held.difference_update(ended)
+        self.instructions.update(cordon_ms, bool(has_withdrawn), queue_rules)
+        in_flight.early.renew()

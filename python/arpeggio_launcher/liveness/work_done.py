@@ -1,0 +1,34 @@
+"""Counts a worker's finished tasks and their running time, which `lease.py` reports.
+
+The operator computes from these totals how fast a queue is processed, and how many pods a pool needs.
+"""
+
+from __future__ import annotations
+
+import time
+
+from celery.worker import state
+from celery.worker.request import Request
+
+from ..consuming.running_tasks import is_merged
+
+
+class WorkDone:
+    def __init__(self) -> None:
+        self._ended = 0
+        self._seconds = 0.0
+
+    def count_end(self, request: Request) -> None:
+        if request in state.active_requests and not is_merged(request):
+            self._ended += 1
+            self._seconds += _seconds_of(request)
+
+    def totals(self) -> dict[str, int]:
+        running = [each for each in list(state.active_requests) if not is_merged(each)]
+        seconds = self._seconds + sum(map(_seconds_of, running))
+        return {'ended': self._ended, 'workedMs': round(seconds * 1000), 'running': len(running)}
+
+
+def _seconds_of(request: Request) -> float:
+    """A task that never began has no start."""
+    return max(0.0, time.time() - float(request.time_start)) if request.time_start else 0.0

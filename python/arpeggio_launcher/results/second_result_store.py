@@ -1,0 +1,129 @@
+"""Stores the results of Workflow steps in the connection's Redis too, for an app that keeps its own result backend.
+
+The operator reads only that Redis. In the other direction, it asks a worker to copy the results that it has stored
+itself into the app's backend.
+"""
+
+from __future__ import annotations
+
+import functools
+import threading
+from typing import Any, Callable
+
+from celery import Celery, current_task, states
+from celery.backends.base import Backend
+from celery.backends.redis import RedisBackend, SentinelBackend
+
+from ..attempts.step_ids import is_carrier_id, step_id_of
+from ..connections.servers import Servers
+from ..pod_status import log
+from ..shared_with_operator import COPY_RESULTS_HEADER, COPY_RESULTS_TASK
+from .result_store import KEY_PREFIXES, prefix_that_celery_omits
+
+# An unreachable database is retried for an hour.
+COPY_AGAIN_SECONDS, MAX_COPY_RETRIES = 10, 360
+
+
+class AppWithSettings:
+    """The application, with other settings. A result store calls errbacks through its app, so it needs the real one."""
+
+    def __init__(self, app: Celery, settings: dict[str, Any]) -> None:
+        self._app = app
+        self.conf = Celery(set_as_current=False, fixups=[]).conf
+        self.conf.update(settings)
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._app, name)
+
+
+class SecondResultStore:
+    def __init__(self, servers: Servers, settings: dict[str, Any]) -> None:
+        """`settings` are those with which Celery reaches the connection's result store."""
+        self._servers = servers
+        self._settings = settings
+        self._omitted_prefix = prefix_that_celery_omits(servers).encode()
+        # Celery's result stores belong to one thread each.
+        self._of_thread = threading.local()
+        # The options of chords' bodies that are failing just now, by their ids.
+        self._failing_bodies: dict[object, object] = {}
+
+    def also_store_here(self, make_backend: Callable[[Celery], Backend], app: Celery) -> Backend:
+        own = make_backend(app)
+        own.is_of_app = True
+        own.store_result = functools.partial(self._store_in_both, own, own.store_result)
+        return own
+
+    def used_by_carriers(self, backend: property) -> property:
+        """The task that brings an errback reads the failure that the operator has stored (`core/celery/carrier.ts`)."""
+
+        def backend_of(app: Celery) -> Backend:
+            is_carrier = current_task and is_carrier_id(current_task.request.id)
+            return self._store_of(app) if is_carrier else backend.__get__(app)
+
+        return backend.getter(backend_of)
+
+    def track_failing_body(
+        self, fail: Callable[..., Any], backend: Backend, callback: Any, *args: Any, **kwargs: Any
+    ) -> Any:
+        """Celery stores a ChordError without a request, so nothing else shows that a client id belongs to a step."""
+        task_id = callback.options.get('task_id')
+        self._failing_bodies[task_id] = callback.options
+        try:
+            return fail(backend, callback, *args, **kwargs)
+        finally:
+            self._failing_bodies.pop(task_id, None)
+
+    def copy_on_request(self, app: Celery) -> None:
+        """The operator asks for copies of the ends that it has stored (`core/celery/copy-request.ts`)."""
+        task = app.tasks[COPY_RESULTS_TASK]
+        run = task.run
+
+        @functools.wraps(run)
+        def run_or_copy(*args: Any, **kwargs: Any) -> Any:
+            if not task.request.get(COPY_RESULTS_HEADER):
+                return run(*args, **kwargs)
+            try:
+                for task_id in args:
+                    self._copy(task.app, task_id)
+            except Exception as error:
+                again = {'countdown': COPY_AGAIN_SECONDS, 'max_retries': MAX_COPY_RETRIES}
+                raise task.retry(exc=error, headers={COPY_RESULTS_HEADER: True}, **again) from None
+            return None
+
+        task.run = run_or_copy
+
+    def _copy(self, app: Celery, task_id: str) -> None:
+        meta = self._store_of(app).get_task_meta(task_id, cache=False)
+        own = app.backend.get_task_meta(task_id, cache=False)
+        # The row that a worker has written may have more fields.
+        is_there = own['status'] == meta['status'] and repr(own['result']) == repr(meta['result'])
+        # After Redis has lost data, the operator no longer knows the value of a task that succeeded.
+        is_better = own['status'] == states.SUCCESS != meta['status']
+        if meta['status'] in states.READY_STATES and not (is_there or is_better):
+            app.backend.store_result(task_id, meta['result'], meta['status'], traceback=meta['traceback'])
+
+    def _store_in_both(self, own: Backend, store: Callable[..., Any], task_id: str, *args: Any, **kwargs: Any) -> Any:
+        if not step_id_of(task_id, kwargs.get('request') or self._failing_bodies.get(task_id)):
+            return store(task_id, *args, **kwargs)
+        try:
+            # If both stores use the same keys, skip the app's: the operator would read its format first.
+            if _location_of(own) != _location_of(self._store_of(own.app)):
+                store(task_id, *args, **kwargs)
+        except Exception as error:  # The Workflow does not depend on this copy.
+            log(f"the app's own result store did not take the state of task {task_id}: {error!r}")
+        return self._store_of(own.app).store_result(task_id, *args, **kwargs)
+
+    def _store_of(self, app: Celery) -> RedisBackend:
+        if not hasattr(self._of_thread, 'store'):
+            kind = SentinelBackend if self._servers.results_sentinels else RedisBackend
+            store = kind(app=AppWithSettings(app, self._settings), url=self._servers.results_url)
+            for name in KEY_PREFIXES:
+                setattr(store, name, self._omitted_prefix + getattr(store, name))
+            self._of_thread.store = store
+        return self._of_thread.store
+
+
+def _location_of(store: Backend) -> object:
+    if not isinstance(store, RedisBackend):
+        return None
+    return [store.task_keyprefix, *(store.connparams.get(part) for part in ('host', 'port', 'db'))]

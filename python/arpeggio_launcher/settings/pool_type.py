@@ -1,0 +1,26 @@
+"""Determines which Celery pool really runs, since the app's `worker_pool` overrides `--pool prefork`.
+
+The launcher accepts the app's choice: an app may have chosen threads because it cannot be forked.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Mapping
+
+from ..pod import Pod
+
+TYPES = ('prefork', 'threads', 'gevent', 'eventlet', 'solo')
+OTHER_NAMES = {'processes': 'prefork', 'thread': 'threads'}
+
+
+def type_of(pool: object) -> str | None:
+    """Takes a name, a path or a class. None for a pool that is not Celery's own."""
+    module = pool.__module__ if isinstance(pool, type) else str(pool or 'prefork').replace('.TaskPool', ':')
+    name = module.partition(':')[0].replace('celery.concurrency.', '')
+    name = OTHER_NAMES.get(name, name)
+    return name if name in TYPES else None
+
+
+def follow_real_type(pod: Pod, options: Mapping[str, Any], **_: object) -> None:
+    """Receives `celeryd_init`. A custom pool class, such as one for coroutines, counts as the type in the spec."""
+    pod.pool_type = type_of(options.get('pool') or pod.pool_type) or pod.pool_type

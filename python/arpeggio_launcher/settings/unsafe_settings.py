@@ -1,0 +1,82 @@
+"""Finds settings of the application with which tasks would be lost, run twice, or have results that nobody sees.
+
+The worker reports them with its lease, each as a reason with the tasks or values in question, and
+`core/celery/settings/setting-concerns.ts` has the messages. Only the worker can detect most of them: it knows what the
+application set before the pool's overrides, and what it set afterwards.
+"""
+
+from __future__ import annotations
+
+from typing import Collection
+
+from celery import Celery, Task
+from celery.app import trace
+from celery.backends.redis import RedisBackend
+from celery.worker.worker import WorkController
+
+from ..pod import Pod
+from .app_settings import AppSettings
+
+BROKERS_OF_CONNECTIONS = ('redis', 'rediss', 'sentinel', 'amqp', 'amqps', 'pyamqp', 'librabbitmq')
+
+
+def concerns_of(worker: WorkController, settings: AppSettings, pod: Pod, queues: set[str]) -> dict[str, list[str]]:
+    app = worker.app
+    conf, backend = app.conf, type(app.backend)
+    found: dict[str, Collection[str]] = {
+        'ResultsElsewhere': [] if issubclass(backend, RedisBackend) else [f'{backend.__module__}.{backend.__name__}'],
+        'SettingOverruled': settings.overruled_in(conf),
+        'ClientsLookElsewhere': _own_result_store(app),
+        'ClientsSendElsewhere': _own_broker(app),
+        'OptionRefused': _refused_options(worker, pod),
+        'PrefixDiffers': settings.other_prefixes,
+        # The operator leaves out those that have a TaskQueue.
+        'QueueMissing': queues,
+    }
+    if pod.keeps_result_store:
+        # Workflows then use a result store of their own.
+        found.update(ResultsElsewhere=[], ClientsLookElsewhere=[])
+    return {**concerns_of_app(app, pod), **_first_names(found)}
+
+
+def concerns_of_app(app: Celery, pod: Pod) -> dict[str, list[str]]:
+    """The concerns that can be found without a worker, so that `kubectl arpeggio init` reports them too."""
+    conf = app.conf
+    tasks = {name: task for name, task in app.tasks.items() if not name.startswith('celery.')}
+    accepts = [str(each).rsplit('/')[-1] for each in conf.accept_content or []]
+    # Later releases store a result if the message asks for it.
+    obeys_message = hasattr(trace, 'get_actual_ignore_result')
+    is_readable = pod.keeps_result_store or conf.result_serializer == 'json'
+    found: dict[str, Collection[str]] = {
+        'JsonRefused': [] if 'json' in accepts else accepts or ['nothing'],
+        'ResultsNotJson': [] if is_readable else [str(conf.result_serializer)],
+        'ResultsIgnored': [] if obeys_message else [name for name, task in tasks.items() if task.ignore_result],
+        'AcknowledgedEarly': [name for name, task in tasks.items() if pod.acks_late and not task.acks_late],
+        'OwnStrategy': [name for name, task in tasks.items() if pod.prefetch == 1 and task.Strategy != Task.Strategy],
+    }
+    return _first_names(found)
+
+
+def _first_names(found: dict[str, Collection[str]]) -> dict[str, list[str]]:
+    return {reason: sorted(what)[: 200 if reason == 'QueueMissing' else 5] for reason, what in found.items() if what}
+
+
+def _refused_options(worker: WorkController, pod: Pod) -> list[str]:
+    """The API server sees neither joined options, as in `-EB`, nor variables such as `CELERY_WORKER_BEAT`."""
+    given = {name: worker.options.get(name) for name in ('beat', 'purge', 'autoscale')}
+    given['exclude-queues'] = set(pod.queues) - set(worker.app.amqp.queues.consume_from)
+    given['concurrency'] = worker.concurrency != pod.slots
+    return [f'--{name}' for name, value in given.items() if value]
+
+
+def _own_broker(app: Celery) -> list[str]:
+    """The kind of broker that the application itself names, if no connection can name it. The URL holds a password."""
+    urls = app.conf.first('broker_write_url', 'broker_url', 'BROKER_URL') or ''
+    scheme, is_url, _ = str(urls if isinstance(urls, str) else urls[0]).partition('://')
+    return [scheme + is_url] if is_url and scheme.lower() not in BROKERS_OF_CONNECTIONS else []
+
+
+def _own_result_store(app: Celery) -> list[str]:
+    """Where the application itself keeps results, if that is no Redis. Its other processes look for them there."""
+    scheme = str(app.conf.first('result_backend', 'CELERY_RESULT_BACKEND') or '').split(':')[0]
+    return [] if scheme in ('', 'redis', 'rediss', 'sentinel', 'disabled') else [scheme]

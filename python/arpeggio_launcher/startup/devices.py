@@ -1,0 +1,63 @@
+"""Assigns separate GPUs to each prefork child through `CUDA_VISIBLE_DEVICES` or AMD's equivalent
+(`accelerator.perTask`).
+
+Libraries discover their devices when a process first uses one. So the variable is set as soon as the process starts,
+before the application's signal receivers, which may load a model.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+from typing import Mapping
+
+from billiard.process import current_process
+from celery import signals
+
+from ..pod import Pod
+from ..pod_status import refuse
+
+UUID_STARTS = ('GPU-', 'MIG-')
+
+
+def share_devices(pod: Pod) -> None:
+    if pod.options.get('devices'):
+        resource, count, per_task = pod.options['devices']
+        signals.worker_process_init.connect(Devices(resource, count, per_task, os.environ).take_share, weak=False)
+
+
+class Devices:
+    def __init__(self, resource: str, count: int, per_task: int, env: Mapping[str, str]) -> None:
+        is_amd = resource.startswith('amd.com/')
+        self.variable = 'ROCR_VISIBLE_DEVICES' if is_amd else 'CUDA_VISIBLE_DEVICES'
+        self._names = ([] if is_amd else _uuids(resource, count, env)) or [str(n) for n in range(count)]
+        self._per_task = per_task
+
+    def share_of(self, process_index: int) -> str:
+        first = process_index * self._per_task % len(self._names)
+        return ','.join(self._names[first : first + self._per_task])
+
+    def take_share(self, **_: object) -> None:
+        # A process that replaces another one has its index.
+        os.environ[self.variable] = self.share_of(getattr(current_process(), 'index', None) or 0)
+
+
+def _uuids(resource: str, count: int, env: Mapping[str, str]) -> list[str]:
+    """MIG devices need UUIDs, since CUDA counts whole GPUs only. Other devices also have numbers from 0."""
+    listed = env.get('NVIDIA_VISIBLE_DEVICES', '').split(',')
+    if not listed[0].startswith(UUID_STARTS) and resource.startswith('nvidia.com/mig-'):
+        listed = _query_nvidia_smi(resource, count)
+    return listed if len(listed) == count and listed[0].startswith(UUID_STARTS) else []
+
+
+def _query_nvidia_smi(resource: str, count: int) -> list[str]:
+    try:
+        text = subprocess.run(['nvidia-smi', '-L'], stdout=subprocess.PIPE, timeout=60, check=False).stdout.decode()
+    except (OSError, subprocess.SubprocessError) as error:
+        text = str(error)
+    listed = re.findall(r'UUID: (MIG-[^)\s]+)', text)
+    if len(listed) < count:
+        need = f'accelerator.perTask needs the UUIDs of {count} devices {resource}'
+        refuse('DevicesUnknown', f'{need}, and nvidia-smi -L lists {len(listed)}: {text}')
+    return listed

@@ -1,0 +1,47 @@
+"""Checks at startup that the image has a supported Python and Celery, redis-py, and the library of its pool type.
+
+If not, the pod exits with a one-sentence explanation.
+"""
+
+import sys
+from typing import NoReturn
+
+from ..pod_status import refuse
+from ..shared_with_operator import NEWEST_CELERY, OLDEST_CELERY
+
+
+def require_python() -> None:
+    version = tuple(sys.version_info[:2])
+    if version < (3, 7):
+        needed = 'Celery {} or later is needed, and with it Python 3.7'.format(OLDEST_CELERY)
+        refuse('CeleryTooOld', 'the image has Python {}.{}: {}'.format(version[0], version[1], needed))
+
+
+def import_celery(pool_type: str) -> None:
+    """Imports Celery, and lets gevent or eventlet patch Python before anything imports a client of a server."""
+    try:
+        import celery
+    except ImportError as error:
+        advice = (
+            'install celery[redis], or name the right Python in spec.celery.command; '
+            'if it was installed with Poetry or pip --user, add Home to spec.celery.keep'
+        )
+        refuse('CeleryMissing', f'the image has no Celery for {sys.executable} ({error}): {advice}')
+    if tuple(celery.VERSION[:2]) < tuple(map(int, OLDEST_CELERY.split('.'))):
+        refuse('CeleryTooOld', f'the image has Celery {celery.__version__}: {OLDEST_CELERY} or later is needed')
+    try:
+        celery.maybe_patch_concurrency(['', '--pool', pool_type])
+    except ImportError as error:
+        refuse('PoolMissing', f'spec.celery.pool is {pool_type}, and the image cannot load it: {error}')
+    try:
+        import kombu  # noqa: F401
+        import redis  # noqa: F401
+    except ImportError as error:
+        refuse('RedisMissing', f'the image has Celery without its client for Redis ({error}): install celery[redis]')
+
+
+def refuse_release(problem: str) -> NoReturn:
+    """Ends the worker, because its Celery is not built as the launcher expects."""
+    celery, kombu, redis = (sys.modules[name].__version__ for name in ('celery', 'kombu', 'redis'))
+    advice = f'install a Celery from {OLDEST_CELERY} to {NEWEST_CELERY}, or upgrade Arpeggio'
+    refuse('CeleryUnsupported', f'Celery {celery} with kombu {kombu} and redis {redis} {problem}: {advice}')

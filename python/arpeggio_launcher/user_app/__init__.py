@@ -1,0 +1,1 @@
+"""Imports and inspects the user's Celery app: its routes, task signatures and locks."""

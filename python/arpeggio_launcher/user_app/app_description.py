@@ -1,0 +1,145 @@
+"""Prints a JSON description of a Celery app (queues, tasks, locks and settings) for `kubectl arpeggio init`.
+
+It imports the app as a worker does, but starts no worker.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+import traceback
+from importlib.util import find_spec
+from typing import TYPE_CHECKING, Any, NoReturn
+
+from ..pod_status import refuse
+from ..shared_with_operator import DESCRIPTION_BEGUN, DESCRIPTION_MARK
+from ..startup.image_check import import_celery
+
+if TYPE_CHECKING:
+    from celery import Celery
+    from kombu import Queue
+
+GPU_MODULES = ('torch', 'tensorflow', 'jax', 'cupy')
+
+
+def print_description(name: str) -> NoReturn:
+    # The application may redirect its output.
+    out = os.fdopen(os.dup(1), 'w')
+    print('\n' + DESCRIPTION_BEGUN, file=out, flush=True)
+    needs_home = _needs_home()
+    if not needs_home:
+        os.environ['HOME'] = '/tmp'  # as in a pool
+    import_celery('prefork')
+    from celery import Task
+
+    Task.acks_late = True  # as in a pool, so that a task's own value can be told from the app's
+    description = {**describe(_load(name)), 'needsHome': needs_home}
+    sys.stdout.flush()
+    print('\n' + DESCRIPTION_MARK + json.dumps(description, default=str), file=out, flush=True)
+    os._exit(0)  # Threads of the application would keep the pod alive.
+
+
+def describe(app: Celery) -> dict[str, Any]:
+    """The fields of `AppDescription` in `cli/kubectl/init/app-description.ts`. None of them holds a password."""
+    from .app_locks import lock_of
+    from .app_routes import AppRoutes
+    from .sample_call import sample_call_of
+
+    routes, conf = AppRoutes(app), app.conf
+    names = sorted(routes.queue_names() | {routes.default_queue})
+    pool = getattr(conf.worker_pool, '__module__', conf.worker_pool)
+    has_django_beat = 'django_celery_beat' in sys.modules
+    scheduler = getattr(conf.beat_scheduler, '__module__', conf.beat_scheduler)
+    scheduler = None if str(scheduler).startswith('celery.beat') else scheduler
+    locks = {name: lock_of(app.tasks[name]) for name in routes.tasks}
+    calls = (sample_call_of(app.tasks[name]) for name in routes.tasks if not name.startswith('celery.'))
+    return {
+        'defaultQueue': routes.default_queue,
+        'queues': [_queue_fields(name, routes.queue_named(name)) for name in names],
+        'tasks': routes.tasks,
+        'sampleCall': next(filter(None, calls), None),
+        'locks': {name: lock for name, lock in locks.items() if lock},
+        # `first` bypasses the environment variable with which the connection overrides the app's own URL.
+        'broker': _scheme_of(conf.first('broker_url', 'BROKER_URL')),
+        'resultStore': _scheme_of(conf.result_backend),
+        'keyPrefix': (conf.broker_transport_options or {}).get('global_keyprefix'),
+        'resultKeyPrefix': (conf.result_backend_transport_options or {}).get('global_keyprefix'),
+        'pool': str(pool).rsplit('.', 1)[-1],
+        'concurrency': conf.worker_concurrency,
+        'hasSchedule': bool(conf.beat_schedule or has_django_beat or scheduler),
+        'beatScheduler': scheduler,
+        'hasDjangoBeat': has_django_beat,
+        'virtualenvPython': sys.executable if sys.prefix != sys.base_prefix else None,
+        'settings': _notices_of(app),
+        'gpuModules': [name for name in GPU_MODULES if name in sys.modules],
+    }
+
+
+def _notices_of(app: Celery) -> dict[str, list[str]]:
+    """The warnings that the generated pool will report, except about addresses, which `init` reports itself."""
+    from ..connections.servers import Servers
+    from ..pod import Pod
+    from ..settings.address_settings import BROKER_PARTS, RESULTS_PARTS, URL_SETTINGS
+    from ..settings.app_settings import PREFIX_KEYS, AppSettings
+    from ..settings.named_settings import notices_of
+    from ..settings.pool_type import type_of
+    from ..settings.unsafe_settings import concerns_of_app
+
+    conf = app.conf
+    has_own_store = _scheme_of(conf.result_backend) not in ('', 'disabled', 'redis', 'rediss', 'sentinel')
+    options = {'pool': type_of(conf.worker_pool), 'keepsResultBackend': has_own_store}
+    pod = Pod({'ARPEGGIO_CELERY': json.dumps(options), 'ARPEGGIO_CONNECTION_DIR': os.devnull})
+    broker = 'amqp://' if 'amqp' in _scheme_of(conf.first('broker_url', 'BROKER_URL')) else 'redis://'
+    urls = {'CELERY_BROKER_URL': broker + 'localhost', 'CELERY_RESULT_BACKEND': 'redis://localhost'}
+    settings = AppSettings(pod, Servers(pod, urls), '')
+    settings.record_own_values(conf)
+    if pod.pool_type == 'solo':
+        settings.differing.discard('broker_heartbeat')
+    reported = {*URL_SETTINGS, *BROKER_PARTS, *RESULTS_PARTS, *(f'{key}.global_keyprefix' for key in PREFIX_KEYS)}
+    notices = notices_of(app, pod, settings.differing - reported - {'worker_concurrency'}, bool(conf.task_acks_late))
+    return {**concerns_of_app(app, pod), **notices}
+
+
+def _load(name: str) -> Celery:
+    from celery.app.utils import find_app
+
+    from .app_import import explain, is_celery_app, require_celery_app
+
+    try:
+        app = find_app(name)
+        if is_celery_app(app):
+            app.loader.import_default_modules()
+            app.finalize()
+    except (Exception, SystemExit) as error:
+        traceback.print_exc()
+        refuse('AppNotImportable', explain(name, error, has_pool=False))
+    require_celery_app(name, app)
+    return app
+
+
+def _queue_fields(name: str, queue: Queue | None) -> dict[str, Any]:
+    from kombu.transport.base import to_rabbitmq_queue_arguments
+
+    if queue is None:
+        return {'name': name, 'arguments': {}, 'exchanges': [], 'isTransient': False}
+    keys = ('expires', 'message_ttl', 'max_length', 'max_length_bytes', 'max_priority')
+    options = {key: getattr(queue, key) for key in keys}
+    return {
+        'name': name,
+        'arguments': to_rabbitmq_queue_arguments(queue.queue_arguments or {}, **options),
+        'exchanges': [each.exchange.name for each in queue.bindings or [queue] if each.exchange is not None],
+        'isTransient': bool(not queue.durable or queue.auto_delete or queue.exclusive),
+    }
+
+
+def _scheme_of(url: object) -> str:
+    first = url[0] if isinstance(url, (list, tuple)) and url else url
+    return str(first or '').split(':')[0]
+
+
+def _needs_home() -> bool:
+    """Whether Python finds packages through the image's HOME, as with `pip --user` and Poetry."""
+    home, celery = os.environ.get('HOME', '').rstrip('/'), find_spec('celery')
+    locations = [sys.prefix, celery.origin or '' if celery else '', *sys.path]
+    return bool(home) and any(location.startswith(home + '/.') for location in locations)
