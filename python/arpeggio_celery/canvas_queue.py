@@ -64,7 +64,7 @@ class CanvasQueue:
     def _fault_of(self, connection: Connection) -> str | None:
         kind = connection.transport.driver_type
         if kind not in ('redis', 'amqp'):
-            return f'its broker is {kind}, and Arpeggio works with Redis and RabbitMQ'
+            return f"the app's broker is {kind}, and Arpeggio supports only Redis and RabbitMQ"
         if self._is_marked(connection) if kind == 'redis' else self._exists(connection):
             return None
         return f'no TaskQueue takes canvases from the queue {self._name} of this broker; give one `canvases: {{}}`'
@@ -97,7 +97,7 @@ class CanvasQueue:
         )
         text = serialization.dumps(body, serializer='json')[2]
         if len(text) > MAX_MIB * 2**20:
-            raise UnsupportedCanvas(f'it is more than {MAX_MIB} MiB long as JSON')
+            raise UnsupportedCanvas(f'the canvas is more than {MAX_MIB} MiB as JSON')
         headers = {**headers, EXPIRES_HEADER: self._expiry(), **more_headers}
         delivery = {'exchange': '', 'routing_key': self._name, 'delivery_mode': 2}
         return RunMessage(run_id, text, {**delivery, 'headers': headers, **properties})

@@ -47,7 +47,7 @@ class DirectSender:
                 with self._app.producer_or_acquire(producer) as acquired:
                     self._rule = read_rule(self._app, acquired.connection, self._queue)
             except Exception as error:
-                logger.debug('The rule for sending canvases directly could not be read: %r', error)
+                logger.debug('Could not read the rule for sending canvases directly to workers: %r', error)
                 self._rule = None
             self._read_at = time.monotonic()
         return self._rule
@@ -92,7 +92,7 @@ class DirectSender:
         try:
             is_added = _run_script(rule.results, script, keys, args)[0] in (b'Added', 'Added')
         except Exception as error:
-            logger.debug('The record of a canvas could not be added: %r', error)
+            logger.debug('Could not record a canvas in Redis, so it is sent to the operator: %r', error)
             is_added = False
         if not is_added:
             self._rule = None  # Stop sending directly until the rule is read again.
@@ -110,7 +110,9 @@ class DirectSender:
             for each in firsts[1:]:
                 publish_json(self._app, *each, of_call)
         except Exception as error:  # The run has begun. A caller that sent it again would run its tasks twice.
-            logger.warning('The operator will send the rest of the first group of %s: %r', name, error)
+            logger.warning(
+                'Could not send all tasks of the first group of %s; the operator will send the rest: %r', name, error
+            )
 
 
 def _script_head(rule: DirectRule) -> tuple[str, ...]:

@@ -32,14 +32,14 @@ class LaterResult:
     is_read = False
 
     def __repr__(self) -> str:
-        return '<the result of the step before>'
+        return '<the result of the previous step>'
 
     def __deepcopy__(self, _memo: object) -> LaterResult:
         return self
 
     def _read(self, *_: object) -> NoReturn:
         self.is_read = True
-        raise TypeError('the result of the step before does not exist yet')
+        raise TypeError('the result of the previous step does not exist yet')
 
     __str__ = __format__ = __bool__ = __eq__ = __hash__ = __len__ = __iter__ = __getitem__ = _read
 
@@ -70,7 +70,7 @@ class Draft:
         """Gives the call the arguments and options of its message. Raises what Celery would raise for it."""
         call, task = self._call, task_of(self._call)
         name = call.sig.task
-        needs_result = f'apply_async or the router of {name} needs the result of the step before'
+        needs_result = f'apply_async or the router of {name} needs the result of the previous step'
         try:
             apply = functools.partial(self._apply, task, is_errback and _is_called_inline(task), is_sent_immediately)
             modules = _modules_with_hooks(self._app, task)
@@ -80,7 +80,7 @@ class Draft:
             else:
                 apply()
             if len(self._captured) != 1 or self._captured[0][0] != name:
-                raise UnsupportedCanvas(f'apply_async of {name} does not send the task at once, or not only once')
+                raise UnsupportedCanvas(f'apply_async of {name} does not send the task immediately and exactly once')
             _, args, call.kwargs, options = self._captured[0]
             call.options = self._routed(task, args, options)
         except Exception as error:
@@ -111,7 +111,7 @@ class Draft:
     def _routed(self, task: Task | None, args: tuple[Any, ...], options: Options) -> Options:
         name = self._call.sig.task
         if options.get('link') or options.get('link_error') or options.get('connection'):
-            raise UnsupportedCanvas(f'apply_async of {name} adds a callback or names a connection')
+            raise UnsupportedCanvas(f'apply_async of {name} adds a callback or passes its own connection')
         router = options.get('router') or self._app.amqp.router
         router_options = {key: value for key, value in options.items() if key not in NOT_FOR_ROUTER}
         call_router = functools.partial(
@@ -123,7 +123,7 @@ class Draft:
         try:
             queue = queue_of(route, self._app.amqp.queues, self._app.conf.task_default_queue)
         except NoSingleQueue as reason:
-            raise UnsupportedCanvas(f'{name} has no single queue: {reason}') from None
+            raise UnsupportedCanvas(f'{name} is not routed to exactly one queue: {reason}') from None
         return {**options, **route, 'queue': queue}
 
 

@@ -65,7 +65,7 @@ class Effects:
             return action()
         self.require_none_known(hook)
         if sys.getprofile() is not None:
-            raise UnsupportedCanvas(f'{hook} cannot be watched for effects while a profiler runs')
+            raise UnsupportedCanvas(f'{hook} cannot be checked for side effects while a profiler runs')
         watch, tracer = _Watch(sys._getframe(), modules), sys.gettrace()
         try:
             sys.setprofile(watch.see)
@@ -74,7 +74,8 @@ class Effects:
             watch.end(tracer)
             # This applies even if the hook has caught `Stopped`, or has raised another exception instead.
             if watch.effect:
-                self._found[hook] = f'{hook} may have an effect that must wait until its step is due ({watch.effect})'
+                problem = f'{hook} may have a side effect that must wait until its step is due'
+                self._found[hook] = f'{problem} ({watch.effect})'
                 raise UnsupportedCanvas(self._found[hook]) from None
 
 

@@ -42,9 +42,9 @@ def install(app: Celery, *, queue: str = 'workflows', fallback: bool = True, tru
     """
     global _is_wrapped
     if not isinstance(app, Celery):
-        raise TypeError(f'install() takes the Celery app, and got {app!r}')
+        raise TypeError(f'install() expects the Celery app, but got {app!r}')
     if not isinstance(queue, str) or not queue:
-        raise TypeError(f"install() takes the name of a queue, such as queue='workflows', and got {queue!r}")
+        raise TypeError(f"install() expects the name of a queue, such as queue='workflows', but got {queue!r}")
     with _lock:
         if not _is_wrapped:
             _wrap_celery()

@@ -53,7 +53,7 @@ class Receivers:
         except UnsupportedCanvas as reason:
             return reason
         except Exception:
-            logger.exception('%s raised', name)  # Celery too only logs it.
+            logger.exception('%s raised an exception', name)  # Celery too only logs it.
         return None
 
 

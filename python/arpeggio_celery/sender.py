@@ -90,7 +90,7 @@ class Sender:
             raise reason
         if str(reason) not in self._logged:
             self._logged.add(str(reason))
-            logger.warning('A canvas runs natively, not through Arpeggio: %s. This is said once.', reason)
+            logger.warning('A canvas runs natively, not through Arpeggio: %s. This is logged only once.', reason)
 
     def _check_app(self, options: Mapping[str, Any]) -> None:
         conf = self._app.conf
@@ -100,7 +100,7 @@ class Sender:
         if isinstance(self._app.backend, RPCBackend):
             raise UnsupportedCanvas('the result backend rpc:// gets results only from tasks that the client sends')
         if options.get('connection'):
-            raise UnsupportedCanvas('its call names a connection')
+            raise UnsupportedCanvas('apply_async was called with the option connection')
 
     def _check_call(self, call: Call) -> None:
         task, name = task_of(call), call.sig.task

@@ -101,7 +101,7 @@ class StepReader:
         if isinstance(sig, canvas._chord):
             return self._read_chord(sig, given)
         if not isinstance(sig, (canvas._basemap, canvas.chunks)):
-            raise UnsupportedCanvas(f"it has a signature of the type {sig.subtask_type}, which is not one of Celery's")
+            raise UnsupportedCanvas(f'the canvas has a signature of the custom type {sig.subtask_type}')
         options = {'route_name': self._signature(sig.kwargs['task']).task, **given.options}
         if isinstance(sig, canvas.chunks):
             return [self._read_group(sig.group().tasks, Given(options=options))]
@@ -135,7 +135,7 @@ class StepReader:
         body = kwargs.pop('body', None)
         body = sig.body if body is None else body
         if body is None:
-            raise UnsupportedCanvas('it has a chord without a body')
+            raise UnsupportedCanvas('the canvas has a chord without a body')
         options = {name: value for name, value in given.options.items() if name not in OF_CHORD_UNLOCK}
         is_group = isinstance(sig.tasks, canvas.group)
         header = self._read_group(sig.tasks.tasks if is_group else sig.tasks, Given(given.args, kwargs, options))

@@ -24,7 +24,7 @@ def app_with_tasks(given: Celery | ModuleType | str | None) -> Celery:
     given = given.__name__ if isinstance(given, ModuleType) else given
     app = find_app(given) if isinstance(given, str) else given or _state.get_current_app()
     if not isinstance(app, Celery):
-        raise TypeError(f'app is {given!r}; give a Celery app, or its module as after celery -A')
+        raise TypeError(f'app is {given!r}; give a Celery app, or its module name as for celery -A')
     app = getattr(app, '_get_current_object', lambda: app)()
     if app not in _loaded:
         app.loader.import_default_modules()

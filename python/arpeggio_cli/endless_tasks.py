@@ -40,12 +40,12 @@ class EndlessTasks:
 
     def limit_error_for(self, job: dict[str, Any]) -> str | None:
         if job['requeues'] > MAX_REQUEUES:
-            return f'a task was put back {MAX_REQUEUES} times; let it end, or replace it'
+            return f'a task was requeued {MAX_REQUEUES} times; make it finish, or stub it with the option tasks'
         if sum(self._sent.values()) <= self._max_sent:
             return None
         [(name, _)] = self._sent.most_common(1)
         what = f'tasks have sent or retried more than {self._max_sent} tasks, most often {name}'
-        return f'{what}; let that end, replace it, or raise the option most_sent'
+        return f'{what}; stop the loop, stub that task with the option tasks, or increase the option most_sent'
 
     def _count(self, sender: str, **_: object) -> None:
         self._sent[sender] += 1
@@ -62,7 +62,7 @@ def _without_waiting(wait: Callable[..., Any], *args: Any, **options: Any) -> An
         if own:
             own()
         if next(checks):
-            why = 'a task waits for the result of another, which cannot run meanwhile in the thread of the test'
-            pytest.fail(f'{why}; replace the one that waits, or try it with arpeggio run')
+            why = 'a task is waiting for the result of another task, but the test runs only one task at a time'
+            pytest.fail(f'{why}; stub the waiting task with the option tasks, or use arpeggio run')
 
     return wait(*args, **{**options, 'on_interval': refuse_second})

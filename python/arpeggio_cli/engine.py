@@ -33,7 +33,9 @@ class Engine:
         )
         if not (self._process.stdout and self._process.stdout.readline()):
             self.stop()
-            raise ProgramUnusable(f'{command[0]} ended with {self._process.returncode} as it started; see its stderr')
+            raise ProgramUnusable(
+                f'{command[0]} exited at startup with code {self._process.returncode}; see its stderr'
+            )
 
     @contextlib.contextmanager
     def linked(self) -> Iterator[None]:

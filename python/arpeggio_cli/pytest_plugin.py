@@ -1,4 +1,4 @@
-"""The fixture `arpeggio`. pytest loads this module at every start, so it imports the rest only for a test that asks."""
+"""The fixture `arpeggio`. pytest loads this module at every start, so it imports the rest only when a test uses it."""
 
 from __future__ import annotations
 

@@ -123,7 +123,7 @@ class Run:
     def _move(self, does: str, **more: object) -> None:
         __tracebackhide__ = True
         if self._is_broken:
-            raise WorkflowError('this run is being moved already, or was interrupted in a task; start another')
+            raise WorkflowError('this run is already advancing, or was interrupted during a task; start a new run')
         self._is_broken = True
         self._work({'run': self._number, 'does': does, **more})
         self._is_broken = False
@@ -165,7 +165,7 @@ class Run:
 def name_of(task: Any) -> str:
     name = task if isinstance(task, str) else getattr(task, 'name', None)
     if not isinstance(name, str):
-        raise TypeError(f'{task!r} is no task; give a task of Celery, or its name')
+        raise TypeError(f'{task!r} is not a task; give a Celery task or its name')
     return name
 
 
@@ -173,5 +173,5 @@ def duration_for_engine(duration: Duration) -> str | float:
     if isinstance(duration, timedelta):
         return duration / timedelta(milliseconds=1)
     if not isinstance(duration, str):
-        raise TypeError(f"{duration!r} is no duration; give a timedelta, or text such as '90s' or '1h30m'")
+        raise TypeError(f"{duration!r} is not a duration; give a timedelta, or a string such as '90s' or '1h30m'")
     return duration

@@ -28,7 +28,7 @@ GivenWorkflow = Union[str, 'os.PathLike[str]', Mapping[str, Any]]
 
 
 class Cache:
-    """Runs of one test that get the same one share the results of their tasks with `cache`."""
+    """A result cache. Runs that are given the same cache share the results of their tasks with `cache`."""
 
     def __init__(self) -> None:
         self.name = uuid.uuid4().hex
@@ -43,7 +43,7 @@ class Workflows:
         return Cache()
 
     def run(self, workflow: GivenWorkflow, app: Celery | ModuleType | str | None = None, **options: Any) -> Run:
-        """Runs a Workflow to its end, and lets time pass whenever it waits. It takes the options of `start`."""
+        """Runs a Workflow to its end, and advances the clock whenever it waits. Accepts the options of `start`."""
         __tracebackhide__ = True
         run = self.start(workflow, app, **options)
         run.finish()
@@ -64,10 +64,10 @@ class Workflows:
         cache: Cache | None = None,
         most_sent: int | None = None,
     ) -> Run:
-        """Runs what is due at once. The clock then stands still until the test moves it.
+        """Runs the tasks that are due immediately. The clock then stops until the test advances it.
 
         `workflow` is a path, YAML text, or a dictionary with the object or only its spec. `app` is the Celery app, its
-        module as after `celery -A`, or by default the current one. `tasks` has stand-ins, and `durations` says how
+        module as for `celery -A`, or by default the current one. `tasks` has stubs, and `durations` sets how
         long tasks take; the keys of both are tasks or their names.
         """
         __tracebackhide__ = True
@@ -97,7 +97,7 @@ class Workflows:
     def _source_of(self, workflow: GivenWorkflow) -> dict[str, str]:
         __tracebackhide__ = True
         if isinstance(workflow, Signature):
-            raise TypeError('workflow is a canvas of Celery; give a Workflow, which arpeggio from-celery makes of it')
+            raise TypeError('workflow is a Celery canvas; convert it to a Workflow with arpeggio from-celery')
         if isinstance(workflow, Mapping):
             return {'json': dumps(dict(workflow))}
         if isinstance(workflow, str) and re.search(r'\n|: |^\s*\{', workflow):
@@ -113,7 +113,7 @@ def _validate_options(stubs: Mapping[str, object], start_at: object, **counts: o
     __tracebackhide__ = True
     for name, stub in stubs.items():
         if not callable(stub):
-            raise TypeError(f'the stand-in for {name} is {stub!r}; give a function, such as lambda *args: 42')
+            raise TypeError(f'the stub for {name} is {stub!r}; give a function, such as lambda *args: 42')
     if start_at is not None and not (isinstance(start_at, datetime) and start_at.tzinfo):
         raise TypeError(f'start_at is {start_at!r}; give a datetime with a time zone')
     for name, count in counts.items():

@@ -38,7 +38,7 @@ def main() -> None:
     try:
         from .run_worker import run_worker
     except ImportError as error:
-        refuse_release('lacks a name that the launcher imports ({})'.format(error))
+        refuse_release('lacks a module or attribute that Arpeggio needs ({})'.format(error))
     sys.exit(run_worker(pod, guard, sys.argv[1:]))
 
 

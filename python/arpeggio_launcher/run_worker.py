@@ -62,7 +62,7 @@ def run_worker(pod: Pod, guard: HangGuard, argv: list[str]) -> Any:
         replacements = list(replacements_for(parts))
         missing = missing_targets(replacements)
         if missing:
-            refuse_release(f'has no {", ".join(missing)}, which the launcher needs')
+            refuse_release(f'has no {", ".join(missing)}, which Arpeggio needs')
         replace_all(replacements)
         parts.logs.begin()
         _connect_signals(parts)
@@ -171,7 +171,7 @@ def _maintain_lease(parts: WorkerParts, consumer: Consumer) -> None:
         except (*REDIS_ERRORS, RuntimeError):
             pass  # RuntimeError: the worker changed a set while it was read here.
         except Exception as error:  # Without its lease, a worker that lives looks dead.
-            log(f'the worker could not report what it does: {error!r}')
+            log(f'the worker could not report its status to the operator: {error!r}')
 
 
 def _start_thread(target: Callable[..., None], *args: object) -> None:

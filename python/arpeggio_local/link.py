@@ -72,7 +72,7 @@ def _read_line(connection: socket.socket, while_waiting: Callable[[], None] | No
             while_waiting()
             continue
         if not part:
-            raise ConnectionResetError('the command arpeggio has ended')
+            raise ConnectionResetError('the arpeggio command has exited')
         line += part
     return line
 

@@ -35,7 +35,7 @@ class LocalBackend(KeyValueStoreBackend):
     @property
     def client(self) -> Any:
         """Apps use the Redis client of their backend for locks, so explain why there is none."""
-        raise AttributeError('the embedded result store is no Redis, and has no client; open one from your settings')
+        raise AttributeError('the embedded result store is not Redis, and has no client; create one from your settings')
 
     def encode(self, data: Any) -> Any:
         own = self.app.conf.result_serializer

@@ -136,9 +136,7 @@ class Runner:
         if name in self._with_own_store:
             self._with_own_store.remove(name)
             on_cluster = 'on a cluster, a Workflow reads only the result store of its connection'
-            link.request(
-                'log', level='warn', text=f'{name} has a backend of its own, which is not used here; {on_cluster}'
-            )
+            link.request('log', level='warn', text=f'{name} has its own backend, which is not used here; {on_cluster}')
 
     def _request_of(self, job: dict[str, Any]) -> Request | None:
         """None for a message that cannot be run. It has then failed."""

@@ -1,7 +1,8 @@
 """Finds the Python signatures that a call of a task must match: those of its decorators, and that of its function.
 
 `signature_mismatches.py` checks calls against them. A decorator may add or remove arguments, and `functools.wraps`
-hides that. So the signature behind a decorator counts only if the decorator's source shows that it forwards its arguments.
+hides that. So the signature behind a decorator counts only if the decorator's source shows that it forwards its
+arguments.
 """
 
 from __future__ import annotations

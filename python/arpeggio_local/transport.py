@@ -36,7 +36,7 @@ class Channel(virtual.Channel):
         elif exchange.endswith('.pidbox'):
             _control(loads(base64.b64decode(message['body'])))
         elif 'hostname' not in headers:  # That is one of Celery's events, to which nobody listens.
-            _warn(f'a message for {exchange or routing_key} is no task, and was not sent to any broker')
+            _warn(f'a message for {exchange or routing_key} is not a task, and was not sent to any broker')
 
     def _queue_bind(self, *_: object) -> None:
         pass
@@ -64,7 +64,7 @@ def is_embedded(connection: Connection) -> bool:
 
 def _control(request: dict[str, Any]) -> None:
     if request['method'] != 'revoke':
-        _warn(f'remote control reaches no worker here, so {request["method"]} has no effect; only revoke has')
+        _warn(f'the remote control command {request["method"]} has no effect in a local run; only revoke works')
         return
     ids = request['arguments']['task_id']
     link.request(

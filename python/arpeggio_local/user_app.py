@@ -71,7 +71,7 @@ def _as_app(found: object, what: str) -> Any:
     from celery import Celery
 
     if not isinstance(found, Celery):
-        refuse(f'{what} is a {type(found).__name__}, and no Celery app; name the app as MODULE:VARIABLE')
+        refuse(f'{what} is a {type(found).__name__}, not a Celery app; name the app as MODULE:VARIABLE')
     return found
 
 
@@ -106,15 +106,14 @@ def _explain(error: BaseException, app_name: str | None) -> str:
     summary = f'{type(error).__name__}: {error}'
     is_misnamed = missing and f'{app_name}.'.replace(':', '.').startswith(f'{missing}.'.replace(':', '.'))
     if is_misnamed or _is_raised_in(error, 'find_app'):
-        return f'{summary}; write it as after celery -A, and run the command in the folder in which you run celery'
+        return f'{summary}; use the value that you pass to celery -A, and run this command where you run celery'
     if missing:
         return f'{summary}; install it for {sys.executable}, or {OTHER_PYTHON}'
     if type(error).__name__ == 'AppRegistryNotReady' or 'settings are not configured' in summary:
-        return (
-            f"{summary.rstrip('.')}; Django is set up by the project's Celery app: name that, as in --app mysite.celery"
-        )
+        advice = "Django is set up by the project's Celery app: pass that app, as in --app mysite.celery"
+        return f'{summary.rstrip(".")}; {advice}'
     if isinstance(error, KeyError) or type(error).__name__ == 'ImproperlyConfigured':
-        return f'{summary}; if a variable of the environment is missing, set it for this command'
+        return f'{summary}; if an environment variable is missing, set it for this command'
     return summary
 
 

@@ -114,6 +114,6 @@ def test_a_router_that_never_answers_does_not_hold_the_worker_back(monkeypatch):
         pass
 
     try:
-        assert AppRoutes(app).tasks['stuck'] == {'doubt': 'the router is too slow to be asked'}
+        assert AppRoutes(app).tasks['stuck'] == {'doubt': 'the router timed out'}
     finally:
         released.set()

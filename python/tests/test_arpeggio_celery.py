@@ -83,7 +83,7 @@ def natively_sent(app):
     return [message.headers['task'] for message in taken(app, app.conf.task_default_queue)]
 
 
-def said(caplog):
+def logged(caplog):
     return [record.getMessage() for record in caplog.records if record.name == 'arpeggio_celery']
 
 
@@ -213,9 +213,13 @@ class RunsHere(Task):
         ({}, {'serializer': 'pickle'}, 'the task last uses the serializer pickle'),
         ({'result_serializer': 'pickle'}, {}, 'result_serializer uses the serializer pickle'),
         ({'result_backend': 'rpc://'}, {}, 'rpc://'),
-        ({}, {'base': ReadsResult}, 'of last needs the result of the step before'),
+        ({}, {'base': ReadsResult}, 'of last needs the result of the previous step'),
         ({'task_routes': [by_size]}, {}, 'needs the'),
-        ({'task_routes': {'last': {'queue': Broadcast('all')}}}, {}, 'last has no single queue: it is broadcast'),
+        (
+            {'task_routes': {'last': {'queue': Broadcast('all')}}},
+            {},
+            'last is not routed to exactly one queue: it is broadcast',
+        ),
         ({}, {'base': RunsHere}, 'runs the task in the calling process'),
     ],
 )
@@ -224,7 +228,7 @@ def test_what_cannot_go_through_arpeggio_runs_natively_and_is_logged_once(app, c
     canvas = app.tasks['a'].s() | task(app, 'last', **of_task).s()
     assert [arpeggio_celery.workflow_name(canvas.clone()()) for _ in range(2)] == [None, None]
     assert natively_sent(app) == ['a', 'a']
-    assert [reason in message for message in said(caplog)] == [True]
+    assert [reason in message for message in logged(caplog)] == [True]
     arpeggio_celery.install(app, fallback=False)
     with pytest.raises(arpeggio_celery.UnsupportedCanvas, match=reason):
         canvas()
@@ -237,7 +241,7 @@ def test_a_reminder_waits_with_celery_only_if_no_run_lasts_so_long(app, caplog, 
     (a | b).apply_async(**when)
     (b | a.clone().set(**when)).apply_async()
     assert natively_sent(app) == ['a', 'b']
-    assert 'the task a is due in more than 490 days' in said(caplog)[0]
+    assert 'the task a is due in more than 490 days' in logged(caplog)[0]
     for options in [{**when, 'arpeggio': True}, {'countdown': 601}, {'countdown': 489 * 86_400}]:
         (a | b).apply_async(**options)
         assert outline(sent(app)) == '(a | b)'
@@ -359,7 +363,7 @@ def test_other_hooks_with_effects_are_left_to_celery_too_and_are_named(app, fold
     signals.before_task_publish.disconnect(lock)
     signals.after_task_publish.disconnect(lock)
     assert (natively_sent(app), os.listdir(folder)) == (['a'], ['a'])
-    assert ['may have an effect' in each and 'posix.mkdir' in each for each in said(caplog)] == [True]
+    assert ['may have a side effect' in each and 'posix.mkdir' in each for each in logged(caplog)] == [True]
 
 
 tenant = contextvars.ContextVar('tenant', default='acme')
@@ -385,7 +389,7 @@ def test_a_hook_that_only_adds_headers_goes_through_arpeggio_and_changes_no_sign
     canvas()
     headers = [each['options']['headers'] for each in sent(app)['kwargs']['tasks'][0]['kwargs']['tasks']]
     assert [(each['own'], each['tenant'], each['step']) for each in headers] == [(1, 'acme', 'x'), (1, 'acme', 'y')]
-    assert (canvas.options['headers'], said(caplog)) == ({'own': 1}, [])
+    assert (canvas.options['headers'], logged(caplog)) == ({'own': 1}, [])
 
 
 def test_a_profiler_is_left_in_place(app):
@@ -452,7 +456,7 @@ def test_plain_calls_other_apps_and_canvases_that_opt_out_stay_with_celery_witho
     (b | a).apply_async(arpeggio=False)
     group(c, d.set(arpeggio=False) | e)()
     (task(other, 'x').s() | other.signature('y'))()
-    assert (natively_sent(app), said(caplog)) == (['a', 'b', 'c', 'd', 'x'], [])
+    assert (natively_sent(app), logged(caplog)) == (['a', 'b', 'c', 'd', 'x'], [])
 
 
 def test_an_eager_app_runs_its_canvases_in_the_process(app):

@@ -6,9 +6,9 @@ from arpeggio_launcher.connections.certificate_rules import describe_refusal
 @pytest.mark.parametrize(
     ('reason', 'remedy'),
     [
-        ('unable to get local issuer certificate', 'put its authority into the key ca.crt'),
-        ('Missing Authority Key Identifier', 'put its authority into the key ca.crt'),
-        ('certificate has expired', 'renew it'),
+        ('unable to get local issuer certificate', 'add its CA to the key ca.crt'),
+        ('Missing Authority Key Identifier', 'add its CA to the key ca.crt'),
+        ('certificate has expired', 'renew the certificate'),
         ('certificate is not yet valid', 'correct the clock'),
         ('EE certificate key too weak', 'give the server a certificate whose chain has stronger keys'),
         ('unsuitable certificate purpose', 'give the server a certificate whose extended key usage'),

@@ -15,15 +15,15 @@ def refusal_of(path):
 @pytest.mark.parametrize(('beside', 'may_be_hidden'), [('shop.py', False), ('old.log', True)])
 def test_a_volume_is_advised_only_where_it_hides_no_code(tmp_path, beside, may_be_hidden):
     (tmp_path / beside).touch()
-    said = explain('shop', refusal_of(tmp_path / 'shop.log'))
-    assert f'end the Dockerfile with "RUN chgrp -R 0 {tmp_path} && chmod -R g=u {tmp_path}"' in said
-    assert said.endswith(f'or add an emptyDir to spec.volumes at {tmp_path}') == may_be_hidden
-    assert 'runAsUser' not in said
+    message = explain('shop', refusal_of(tmp_path / 'shop.log'))
+    assert f'end the Dockerfile with "RUN chgrp -R 0 {tmp_path} && chmod -R g=u {tmp_path}"' in message
+    assert message.endswith(f'or add an emptyDir to spec.volumes at {tmp_path}') == may_be_hidden
+    assert 'runAsUser' not in message
 
 
 def test_a_folder_of_the_system_is_not_opened():
     assert permission_advice_for(refusal_of('/etc/no-shop')).endswith(
-        'make /etc/no-shop in the Dockerfile and end that with '
+        'create /etc/no-shop in the Dockerfile and end the Dockerfile with '
         '"RUN chgrp -R 0 /etc/no-shop && chmod -R g=u /etc/no-shop"'
     )
 

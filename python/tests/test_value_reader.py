@@ -18,7 +18,7 @@ class Values:
     def stored(self, reference):
         return json.dumps(self._get(reference['arpeggio.dev/value'])).encode()
 
-    def kept(self, fields):
+    def results(self, fields):
         return [self._get(field) for field in fields]
 
     def _get(self, name):

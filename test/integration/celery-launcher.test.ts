@@ -149,7 +149,10 @@ test('a traceback names file and line of the launcher, and shows the line', asyn
   await once(pod.child, 'close');
   const [, line = '', text] =
     /File "arpeggio_launcher\/user_app\/app_import.py", line (\d+), in \w+\n(.*)/.exec(pod.output()) ?? [];
-  const source = readFileSync(new URL('../../python/arpeggio_launcher/user_app/app_import.py', import.meta.url), 'utf8');
+  const source = readFileSync(
+    new URL('../../python/arpeggio_launcher/user_app/app_import.py', import.meta.url),
+    'utf8',
+  );
   expect(text?.trim(), pod.output()).toContain('find_app(');
   expect(source.split('\n')[Number(line) - 1]?.trim()).toBe(text?.trim());
 });

@@ -45,7 +45,7 @@ def run_beat(pod: Pod, argv: list[str]) -> Any:
     replacements = list(beat.replacements())
     missing = missing_targets(replacements)
     if missing:
-        refuse_release(f'has no {", ".join(missing)}, which the launcher needs')
+        refuse_release(f'has no {", ".join(missing)}, which Arpeggio needs')
     replace_all(replacements)
     try:
         with tempfile.TemporaryDirectory() as folder:
@@ -106,7 +106,7 @@ class _Beat:
             raise SystemExit
         servers = Servers(self._pod, os.environ)
         if (servers.broker_url, servers.results_url) != (self._servers.broker_url, self._servers.results_url):
-            log('the connection Secret has changed: beat starts again')
+            log('the connection Secret has changed; restarting beat')
             raise SystemExit
         faulthandler.dump_traceback_later(self._pod.options.get('hangingSeconds') or HANGING_SECONDS, exit=True, file=2)
 
@@ -120,7 +120,7 @@ def _check(make: Callable[..., Scheduler], service: Service) -> None:
         refuse('AppNotImportable', f'the scheduler {service.scheduler_cls} cannot be loaded ({error}): {advice}')
     if any(each.__module__.startswith('redbeat.') for each in kind.__mro__):
         advice = 'set spec.celery.beat.scheduler to celery.beat:PersistentScheduler, which sends beat_schedule'
-        refuse('CeleryUnsupported', f'RedBeat has a lock and a loop of its own, so it may send twice: {advice}')
+        refuse('CeleryUnsupported', f'RedBeat has its own lock and loop, so it may send a task twice: {advice}')
     if hasattr(kind, '_get_crontab_exclude_query'):
         from django.db.models import Q
 

@@ -18,7 +18,7 @@ from .publisher import Publisher, messages_in
 from .state_store import EMPTY_BATCH, MessageBatch, StateStore, Superseded
 
 PAUSE_SECONDS = 1
-STILL_WAITING = 'RabbitMQ has not taken the run before this one'
+STILL_WAITING = 'RabbitMQ has not yet accepted the previous run'
 
 
 @dataclass
@@ -110,7 +110,7 @@ class Sender:
                 self._send_run(run)
             except Exception as error:
                 if self._publisher.recover_from(error):
-                    problem = self._log_problem(f'RabbitMQ does not take the run of {name}: {error!r}')
+                    problem = self._log_problem(f'RabbitMQ did not accept the run of {name}: {error!r}')
                     self._keep_lease()
                     continue
                 cursor = self.cursors.get(name)
@@ -122,7 +122,7 @@ class Sender:
 
     def on_redis_error(self, error: Exception) -> None:
         self._state_store.reconnect()
-        self._log_problem(f'Redis does not take the state of the schedule: {error}')
+        self._log_problem(f'beat cannot read or write its schedule state in Redis: {error}')
 
     def _send_run(self, run: _Unconfirmed) -> None:
         may_be_copy, run.may_be_copy = run.may_be_copy, True
@@ -131,13 +131,13 @@ class Sender:
             del run.messages[0]
 
     def _record_missed(self, name: str, cursor: Cursor, error: Exception) -> None:
-        log(f'the run of {name} is missed, because the broker refuses it: {error!r}')
-        self.move(name, as_failed(cursor, f'the broker refuses it: {error!r}'))
+        log(f'the run of {name} was missed, because the broker rejected its message: {error!r}')
+        self.move(name, as_failed(cursor, f'the broker rejected its message: {error!r}'))
 
     def _wait_after(self, error: Exception) -> None:
         """The first retry is immediate, because the connection may only have gone stale."""
         is_repeated = bool(self._problem)
-        self._log_problem(f'a due task waits until the broker takes it: {error!r}')
+        self._log_problem(f'a due task could not be sent; retrying until the broker accepts it: {error!r}')
         self._state_store.reconnect()
         self._keep_lease()
         if is_repeated:

@@ -19,8 +19,8 @@ from ..startup.wait_until_fixed import refuse_while
 from .certificate_rules import describe_refusal
 from .servers import TIMEOUTS, Servers
 
-IN_SECRET = 'write a name of the certificate into the key {} of the connection'
-OF_SENTINELS = 'let the Sentinels give a name of the certificate (resolve-hostnames and announce-hostnames)'
+IN_SECRET = 'use a host name from the certificate in the key {} of the connection Secret'
+OF_SENTINELS = 'make the Sentinels announce a host name from the certificate (resolve-hostnames and announce-hostnames)'
 
 
 def wait_for_right_certificates(pod: Pod) -> None:
@@ -33,16 +33,14 @@ def trouble_with(servers: Servers) -> str | None:
 
 def _troubles(servers: Servers) -> Iterator[str]:
     if servers.rabbitmq_trust:
-        yield from _refusal(
-            'the RabbitMQ', IN_SECRET.format('broker'), functools.partial(_connect_to_rabbitmq, servers)
-        )
+        yield from _refusal('RabbitMQ', IN_SECRET.format('broker'), functools.partial(_connect_to_rabbitmq, servers))
     stores = [('broker', servers.broker_url, servers.broker_sentinels, servers.connect_to_in_flight_store)]
     stores.append(('results', servers.results_url, servers.results_sentinels, servers.connect_to_results))
     for key, url, sentinels, connect in stores:
         if sentinels and servers.sentinel_tls:
             yield from _behind_sentinels(key, connect())
         elif url.lower().startswith('rediss://'):
-            yield from _of_redis(f'the Redis of {key}', IN_SECRET.format(key), connect())
+            yield from _of_redis(f'the {key} Redis', IN_SECRET.format(key), connect())
 
 
 def _behind_sentinels(key: str, master: Redis) -> Iterator[str]:
@@ -54,11 +52,11 @@ def _behind_sentinels(key: str, master: Redis) -> Iterator[str]:
         pool.get_master_address()
     except MasterNotFoundError:
         for sentinel in pool.sentinel_manager.sentinels:
-            yield from _of_redis(f'a Sentinel of {key}', IN_SECRET.format(key), sentinel)
+            yield from _of_redis(f'a Sentinel of the {key} Redis', IN_SECRET.format(key), sentinel)
     except Exception:
         return
     else:
-        yield from _of_redis(f'the master {pool.service_name} of {key}', OF_SENTINELS, master)
+        yield from _of_redis(f'the master {pool.service_name} of the {key} Redis', OF_SENTINELS, master)
     finally:
         for sentinel in pool.sentinel_manager.sentinels:
             sentinel.connection_pool.disconnect()

@@ -14,13 +14,13 @@ REFUSED = re.compile(r'certificate verify failed: (.*?)\.? \(_ssl\.c')
 OTHER_HOST = re.compile(r"mismatch, certificate is not valid for '(.*)'")
 # By OpenSSL's reason: the faults that no `ca.crt` can repair.
 REMEDIES = {
-    'expired': 'renew it, or its authority if that has expired',
+    'expired': 'renew the certificate, or its CA certificate if that has expired',
     'not yet valid': 'correct the clock of the node, or of the machine that issued the certificate',
     'too weak': 'give the server a certificate whose chain has stronger keys and signatures',
     'purpose': 'give the server a certificate whose extended key usage includes serverAuth',
 }
 # This advice also covers what the strict check rejects, because `ca.crt` turns that check off.
-TRUST_AUTHORITY = 'put its authority into the key ca.crt of the connection, or give the server another certificate'
+TRUST_AUTHORITY = 'add its CA to the key ca.crt of the connection Secret, or give the server another certificate'
 
 
 def disable_strict_check_for_ca_file(pod: Pod) -> None:

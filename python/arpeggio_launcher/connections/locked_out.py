@@ -42,7 +42,7 @@ class LockedOut:
         if not is_locked_out or not is_shutting_down():
             return
         report_termination(
-            'LockedOut', 'Redis refuses the password or the certificate of this pod: its tasks run again elsewhere'
+            'LockedOut', 'Redis refuses the password or the certificate of this pod; its tasks will run in another pod'
         )
         for child in active_children():
             with suppress(ProcessLookupError):

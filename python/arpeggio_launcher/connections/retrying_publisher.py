@@ -73,10 +73,10 @@ class RetryingPublisher:
                 is_late = queue in self._deferred_at or time.monotonic() - began >= self._defer_after_seconds
                 if is_late and self._defer(body, options):
                     self._deferred_at[queue] = time.monotonic()
-                    log(f'a task for {queue} waits in Redis until RabbitMQ takes it: {error!r}')
+                    log(f'a task for {queue} is stored in Redis until RabbitMQ accepts it: {error!r}')
                     return None
                 if pause == PAUSE_STEP_SECONDS:  # Once, and not for a pooled connection that had only gone stale.
-                    log(f'a task for {queue} waits until the broker takes it: {error!r}')
+                    log(f'a task for {queue} could not be sent; retrying until the broker accepts it: {error!r}')
             else:
                 self._deferred_at.pop(queue, None)
                 return sent

@@ -144,6 +144,6 @@ def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:
         except REDIS_ERRORS as error:
             if str(error) != logged:
                 logged = str(error)
-                server = 'Redis of the results' if servers.is_rabbitmq else 'broker'
-                log(f'the {server} does not answer, the worker waits for it: {logged}')
+                server = 'results Redis' if servers.is_rabbitmq else 'broker'
+                log(f'the {server} is unavailable, so the worker is waiting for it: {logged}')
             time.sleep(1)

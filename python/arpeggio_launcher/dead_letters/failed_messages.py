@@ -51,4 +51,4 @@ class FailedMessages:
                 text = dumps(message._raw) if hasattr(message, '_raw') else text_on_rabbit(message, queue)
                 keep_dead_letter(in_flight, queue, reason, why, text)
         except Exception as failure:  # Nothing may keep Celery from ending the task.
-            log(f'{title} has failed, and no dead letter could be kept of it: {failure!r}')
+            log(f'{title} has failed, and its message could not be stored as a dead letter: {failure!r}')

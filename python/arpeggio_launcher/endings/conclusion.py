@@ -117,7 +117,7 @@ class Conclusion:
             ending.abandon_reason = (
                 f'it ran {runs} times, and last ended with {brief(ending.error)}; it is not run again'
             )
-            log(f'{request.name}[{request.id}] is given up: {ending.abandon_reason}')
+            log(f'{request.name}[{request.id}] has failed permanently: {ending.abandon_reason}')
             if isinstance(ending.error, WorkerLostError):  # For that error, a Workflow would send the task again.
                 ending.error = PoisonMessage(ending.abandon_reason)
         ending.state, ending.settlement = 'Raised', Settlement.ACKNOWLEDGE

@@ -79,7 +79,7 @@ def ending_by(info: ExceptionInfo, was_traced: bool) -> Ending:
     try:
         state, details = _event_fields_of(error, time.time())
     except Exception as failure:  # An application can put anything into its exceptions.
-        log(f'the end of a task could not be described: {failure!r}')
+        log(f"the details of a task's exception could not be recorded: {failure!r}")
         state, details = 'Raised', {'error': type(error).__name__}
     traceback = str(info.traceback or '')[-MAX_TRACEBACK_CHARACTERS:]
     was_traced = was_traced and not isinstance(error, Reject)

@@ -62,7 +62,7 @@ def _end(request: WatchedRequest, escaped: Escaped) -> None:
         try:
             request.on_failure(escaped.info)
         except Exception as error:
-            log(f'Celery could not end a task, which counts as failed: {error!r}')
+            log(f'Celery could not handle the failure of a task; the task counts as failed: {error!r}')
 
 
 def _shut_down_if_requested(error: BaseException) -> None:

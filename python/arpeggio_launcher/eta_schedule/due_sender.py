@@ -43,7 +43,7 @@ class DueSender:
                 outcomes[at] = None
                 outcomes[at] = self._publish(queue, message)
         except Exception as error:
-            log(f'due messages could not be sent to RabbitMQ, the worker tries again: {error!r}')
+            log(f'messages whose eta has passed could not be sent to RabbitMQ; retrying: {error!r}')
             self._disconnect()
         return outcomes
 

@@ -75,7 +75,7 @@ class EarlyMessages:
         try:
             verdict = self._schedule.store(entry, seconds) if entry and (seconds or is_in_doubt) else 'Off'
         except REDIS_ERRORS as error:
-            log(f'{request.name}[{request.id}] could not be scheduled, the worker tries again: {error}')
+            log(f'{request.name}[{request.id}] could not be stored in Redis to wait for its eta; retrying: {error}')
             again = (early, consumer, is_in_doubt or not isinstance(error, ResponseError))
             pause = min(seconds, STORE_AGAIN_SECONDS) or STORE_AGAIN_SECONDS
             request._eta_timer_entry = consumer.timer.call_after(pause, self._store, again)

@@ -144,7 +144,7 @@ class FullRedis:
     def _wait_for_reserve(self, call: RefusedCall, own_key: str, mode: str) -> list[Any]:
         who = f'{current_task.name}[{current_task.request.id}]' if current_task else 'the worker'
         log(
-            f'Redis is full, so {who} waits with what it has to store or send. '
+            f'Redis is full, so {who} is blocked until it can store its result or send its messages. '
             'Raise maxmemory, delete stored results or purge a queue'
         )
         replies: list[Any] | None = None
@@ -153,7 +153,7 @@ class FullRedis:
             while replies is None:
                 self.waits.sleep(pause)
                 replies, pause = _try_reserve(call, own_key, mode), min(2 * pause, MAX_PAUSE_SECONDS)
-        log(f'Redis has memory again, and {who} goes on')
+        log(f'Redis has free memory again, so {who} continues')
         return replies
 
     def _charge_to_message(self, call: RefusedCall) -> bool:

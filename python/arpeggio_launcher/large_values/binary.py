@@ -106,7 +106,7 @@ def _tensor_of(value: Any) -> tuple[Tensor, dict[str, Any]]:
     numpy = sys.modules['numpy']
     if type(value) not in (numpy.ndarray, numpy.memmap):
         name = type(value).__name__
-        raise TypeError(f'a {name} would lose what it has beside its items; return numpy.asarray() of it')
+        raise TypeError(f'a {name} cannot be stored without losing its extra attributes; return numpy.asarray() of it')
     if value.dtype.hasobject or not (value.dtype.names or numpy.dtype(value.dtype.str) == value.dtype):
         raise TypeError(f'an array of the type {value.dtype} cannot be stored without pickle; return its tolist()')
     data = value.tobytes()
@@ -137,11 +137,11 @@ def _value_of(tensor: Tensor, fields: dict[str, Any]) -> Any:
     except ImportError:
         if held_as:
             what = f'an argument has an array of the type {fields["descr"]}'
-            raise NeedsNumPy(f'{what}, which only NumPy has; add numpy to the image') from None
+            raise NeedsNumPy(f'{what}, which requires NumPy; add numpy to the image') from None
         return _lists_of(tensor)
     dtype = numpy.lib.format.descr_to_dtype(_descr_of(fields['descr'])) if held_as else TYPES[tensor.dtype][0]
     if numpy.dtype(dtype).hasobject:  # Its bytes would be read as pointers.
-        raise ValueError('a stored array holds objects')
+        raise ValueError('a stored array contains Python objects, which cannot be loaded safely')
     # The copy can be changed, and does not keep the whole object in memory.
     return numpy.ndarray(fields.get('shape', tensor.shape), dtype, tensor.data).copy()
 

@@ -28,7 +28,7 @@ TIMEOUT_SECONDS = 30
 # Python's timeout covers a whole `sendall`, so an upload is sent in chunks.
 UPLOAD_CHUNK_BYTES = 64 * 1024
 THROTTLED_STATUSES = (429, 503)
-OTHER_ENDPOINT = 'write a name of the certificate into the endpoint in the key values of the connection'
+OTHER_ENDPOINT = 'use a host name from the certificate as the endpoint in the key "values" of the connection Secret'
 
 
 class ObjectStore(ValueStore):

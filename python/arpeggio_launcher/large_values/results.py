@@ -127,10 +127,10 @@ class LargeResults:
 
     def _put(self, backend: RedisBackend, content: bytes, run: str, pauses_seconds: Sequence[float]) -> str:
         if len(content) > shared.MAX_VALUE_BYTES:
-            size = f'it has {len(content)} bytes, and a task can return {shared.MAX_VALUE_BYTES}'
+            size = f'it has {len(content)} bytes, but a task can return at most {shared.MAX_VALUE_BYTES}'
             raise StoreRefused(f'{size}; store it yourself, and return its address')
         if not is_run(run):
-            raise StoreRefused('its message does not name the run of the task')
+            raise StoreRefused('the task message does not identify its run')
         name = f'{run}/{hashlib.sha256(content).hexdigest()}'
 
         def put() -> None:

@@ -65,7 +65,7 @@ class HangGuard:
             seen = self._shared[PULSE]
             if seen and checks >= MAX_MISSED_CHECKS and not self._shared[HAS_TASK]:
                 report_termination(
-                    'WorkerStalled', 'the main process of this worker hangs, and has no task: it starts again'
+                    'WorkerStalled', 'the main process of this worker is frozen and is running no task; restarting it'
                 )
                 for child in set(_children_of(worker)) - {os.getpid()}:
                     os.kill(child, signal.SIGKILL)

@@ -35,8 +35,8 @@ def watch_for_stall(intake: Intake, consumer: Consumer, schedule: Schedule, max_
             is_stalled = False
         since = (since or time.monotonic()) if is_stalled else None
         if since and time.monotonic() - since >= max_idle_seconds:
-            idle = f'this worker has taken none for {int(max_idle_seconds)} s'
-            report_termination('WorkerStalled', f'messages wait, and {idle}: it starts again')
+            idle = f'this worker has consumed none for {int(max_idle_seconds)} s'
+            report_termination('WorkerStalled', f'messages are waiting, but {idle}; restarting it')
             for child in active_children():
                 os.kill(child.pid, signal.SIGKILL)
             os._exit(75)

@@ -66,7 +66,7 @@ class ExistingQueues:
         if difference == self._differences.get(queue):
             return
         if difference:
-            log(f'a queue is used as it is, although the app declares it otherwise: {difference}')
+            log(f'using an existing queue, although the app declares it with different arguments: {difference}')
             self._differences[queue] = difference
         else:
             del self._differences[queue]
@@ -113,6 +113,6 @@ def _stream_problem(queue: str, attempt: Callable[[Arguments], Any], arguments: 
     if not _is_stream(attempt, arguments, attempt(arguments)):
         return None
     return (
-        f'the queue {queue} is a stream, which gives each task to every pod, and none to a pod that starts later: '
-        'delete it in RabbitMQ and let the app declare a classic or a quorum queue, or take it out of spec.queues'
+        f'the queue {queue} is a stream, which delivers each task to every pod, and none to a pod that starts later: '
+        'delete it in RabbitMQ and let the app declare a classic or a quorum queue, or remove it from spec.queues'
     )

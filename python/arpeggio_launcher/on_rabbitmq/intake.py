@@ -177,7 +177,7 @@ class RabbitIntake(Intake):
             self._is_redis_full = False
         except REDIS_ERRORS as error:
             if not is_redis_full(error):
-                log(f'a task waits, because the Redis of the results does not answer: {error}')
+                log(f'a task cannot start yet, because the results Redis is unavailable: {error}')
             elif not self._is_redis_full:
                 log('Redis is full, so tasks wait in RabbitMQ. Raise maxmemory, or delete stored results')
             self._is_redis_full = is_redis_full(error)

@@ -115,7 +115,7 @@ class KeyQueueFetcher:
             if self._errors == 1:
                 self._due_at = 0  # The server may only have closed an idle connection.
             elif self._errors == 2:
-                log(f'tasks wait, because the Redis of the results does not answer: {error}')
+                log(f'tasks cannot start yet, because the results Redis is unavailable: {error}')
             return
         self._errors = 0
         if not self._waker.is_closed:

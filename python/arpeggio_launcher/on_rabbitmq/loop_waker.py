@@ -68,7 +68,7 @@ class LoopWaker:
             try:
                 next(passes)
             except Exception as error:  # Celery's own loop notices a broken connection by itself.
-                log(f'a message that waited for its key could not be taken: {error!r}')
+                log(f'a message could not be fetched from its per-key queue: {error!r}')
                 passes = self.hub.create_loop()
                 time.sleep(1)
                 self.wake()

@@ -184,7 +184,7 @@ class Parking:
         except REDIS_ERRORS as error:
             if str(error) != self._last_errors.get(queue):
                 self._last_errors[queue] = str(error)
-                log(f'messages of {queue} cannot be parked in the Redis of the results now: {error}')
+                log(f'messages of {queue} cannot be moved to per-key queues in the results Redis yet: {error}')
             self._updates = {
                 name: updates.get(name, []) + self._updates.get(name, []) for name in {*updates, *self._updates}
             }

@@ -28,7 +28,7 @@ def requeue_or_republish(reject: Callable[..., None], message: Message, requeue:
     try:
         _send_copy(message)
     except Exception as error:
-        log(f'a message could not be sent anew, and goes back to its queue: {error!r}')
+        log(f'a message could not be republished, so it is requeued instead: {error!r}')
         return reject(message, requeue)
     Message.ack(message)  # The method of the base class, which is not replaced.
     return None

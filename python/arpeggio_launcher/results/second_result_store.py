@@ -110,7 +110,7 @@ class SecondResultStore:
             if _location_of(own) != _location_of(self._store_of(own.app)):
                 store(task_id, *args, **kwargs)
         except Exception as error:  # The Workflow does not depend on this copy.
-            log(f"the app's own result store did not take the state of task {task_id}: {error!r}")
+            log(f"the state of task {task_id} could not be written to the app's own result backend: {error!r}")
         return self._store_of(own.app).store_result(task_id, *args, **kwargs)
 
     def _store_of(self, app: Celery) -> RedisBackend:

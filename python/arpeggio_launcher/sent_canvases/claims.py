@@ -69,7 +69,9 @@ class Claims:
         try:
             verdict: bytes = claim(args=args)[0]
         except REDIS_ERRORS as error:
-            log(f'step {step.encoded_id} could not be claimed, so the operator continues its canvas: {error!r}')
+            log(
+                f'the end of step {step.encoded_id} could not be recorded; the operator continues the canvas: {error!r}'
+            )
             return TAKEN_OVER
         return verdict.decode()
 

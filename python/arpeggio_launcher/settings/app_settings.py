@@ -105,8 +105,8 @@ class AppSettings:
             ours = self.merged.get(key, {}).get('global_keyprefix')
             if ours is not None and theirs not in ('', ours):
                 log(
-                    f'{key} has the global_keyprefix {theirs!r}, the connection {ours!r}, which counts: '
-                    f'if clients use that of the app, write it as {secret_key} into the connection Secret'
+                    f"{key} sets global_keyprefix to {theirs!r}, but the worker uses the connection's prefix {ours!r}: "
+                    f"if clients use the app's prefix, set it as {secret_key} in the connection Secret"
                 )
                 self.other_prefixes.add(f'{theirs} ({secret_key})')
 

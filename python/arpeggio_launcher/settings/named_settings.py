@@ -64,17 +64,17 @@ def notices_of(app: Celery, pod: Pod, replaced: set[str], app_acks_late: bool) -
 
 def log_notices(notices: Mapping[str, list[str]]) -> None:
     for name in notices.get('SettingsReplaced', []):
-        log(f'the pool replaces {name} of the app by {REPLACED_SETTINGS[name]}')
+        log(f"the pool overrides the app's {name} with {REPLACED_SETTINGS[name]}")
     for name in notices.get('SettingsUnknown', []):
-        log(f'it is not known what {name} of the app would do in a pool: it stays as it is')
+        log(f"Arpeggio does not recognize the app's setting {name}, and leaves it unchanged")
     for name in notices.get('SettingsDormant', []):
-        log(f'{name} needs task_acks_late in the app: the late acknowledgement of the pool runs no task again for it')
+        log(f'{name} reruns tasks only if the app itself sets task_acks_late, although the pool acknowledges late')
     for name in notices.get('PoolTypeDiffers', []):
-        log(f'worker_pool of the app wins over spec.celery.pool, as in Celery: the worker runs {name}')
+        log(f"the app's worker_pool overrides spec.celery.pool, as in Celery: the worker runs {name}")
     for name in notices.get('OptionRefused', []):
-        log(f'the worker has the option {name}, which contradicts its pool: take it out')
+        log(f'the worker has the option {name}, which conflicts with its WorkerPool; remove the option')
     for release in notices.get('CeleryUntested', []):
-        log(f'Celery {release} is newer than {NEWEST_CELERY}, the last release with which pools are tested')
+        log(f'Celery {release} is newer than {NEWEST_CELERY}, the latest release that Arpeggio is tested with')
 
 
 def _value_of(conf: Settings, name: str) -> Any:

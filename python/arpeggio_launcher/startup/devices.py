@@ -58,6 +58,6 @@ def _query_nvidia_smi(resource: str, count: int) -> list[str]:
         text = str(error)
     listed = re.findall(r'UUID: (MIG-[^)\s]+)', text)
     if len(listed) < count:
-        need = f'accelerator.perTask needs the UUIDs of {count} devices {resource}'
-        refuse('DevicesUnknown', f'{need}, and nvidia-smi -L lists {len(listed)}: {text}')
+        need = f'accelerator.perTask needs the UUIDs of {count} {resource} devices'
+        refuse('DevicesUnknown', f'{need}, but nvidia-smi -L lists {len(listed)}: {text}')
     return listed

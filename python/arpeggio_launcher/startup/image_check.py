@@ -13,7 +13,7 @@ from ..shared_with_operator import NEWEST_CELERY, OLDEST_CELERY
 def require_python() -> None:
     version = tuple(sys.version_info[:2])
     if version < (3, 7):
-        needed = 'Celery {} or later is needed, and with it Python 3.7'.format(OLDEST_CELERY)
+        needed = 'Celery {} or later is needed, which requires Python 3.7 or later'.format(OLDEST_CELERY)
         refuse('CeleryTooOld', 'the image has Python {}.{}: {}'.format(version[0], version[1], needed))
 
 
@@ -23,8 +23,8 @@ def import_celery(pool_type: str) -> None:
         import celery
     except ImportError as error:
         advice = (
-            'install celery[redis], or name the right Python in spec.celery.command; '
-            'if it was installed with Poetry or pip --user, add Home to spec.celery.keep'
+            'install celery[redis], or set spec.celery.command to the right Python; '
+            'if Celery was installed with Poetry or pip --user, add Home to spec.celery.keep'
         )
         refuse('CeleryMissing', f'the image has no Celery for {sys.executable} ({error}): {advice}')
     if tuple(celery.VERSION[:2]) < tuple(map(int, OLDEST_CELERY.split('.'))):
@@ -37,11 +37,11 @@ def import_celery(pool_type: str) -> None:
         import kombu  # noqa: F401
         import redis  # noqa: F401
     except ImportError as error:
-        refuse('RedisMissing', f'the image has Celery without its client for Redis ({error}): install celery[redis]')
+        refuse('RedisMissing', f'the image has Celery but no Redis client ({error}): install celery[redis]')
 
 
 def refuse_release(problem: str) -> NoReturn:
     """Ends the worker, because its Celery is not built as the launcher expects."""
     celery, kombu, redis = (sys.modules[name].__version__ for name in ('celery', 'kombu', 'redis'))
-    advice = f'install a Celery from {OLDEST_CELERY} to {NEWEST_CELERY}, or upgrade Arpeggio'
+    advice = f'install a Celery version from {OLDEST_CELERY} to {NEWEST_CELERY}, or upgrade Arpeggio'
     refuse('CeleryUnsupported', f'Celery {celery} with kombu {kombu} and redis {redis} {problem}: {advice}')

@@ -33,7 +33,7 @@ def refuse_while(pod: Pod, reason: str, find_problem: Callable[[], str | None]) 
             refuse(reason, problem)
     while problem:
         if problem != logged:
-            log(f'the pod waits, because {problem}')
+            log(f'the pod is waiting, because {problem}')
         time.sleep(POLL_SECONDS)
         problem, logged = find_problem(), problem
 

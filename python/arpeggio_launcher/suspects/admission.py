@@ -121,10 +121,11 @@ class Admission:
         if has_waited or is_marked or isolation.running or isolation.waiting:
             if not hasattr(request, 'arpeggio_has_logged_wait'):
                 request.arpeggio_has_logged_wait = True
-                log(f'{request.name}[{request.id}] waits for Redis, because a task may have killed a worker: {error}')
+                why = 'a task on this worker is suspected of having crashed an earlier worker'
+                log(f'{request.name}[{request.id}] waits for Redis, because {why}: {error}')
             self._wait_for_others(worker, request)
             return False
-        log(f'a task begins without a look at whether it was cancelled: {error}')
+        log(f'starting a task without checking whether it was cancelled, because Redis is unavailable: {error}')
         return self._has_rate(worker, request)
 
     def _others_beside(self, request: Request) -> int:

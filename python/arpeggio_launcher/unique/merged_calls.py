@@ -115,7 +115,9 @@ def _end(steps: StepEndings, task: Task, request: Context, outcome: Outcome) -> 
         elif outcome.stored_state:
             _store_own_end(task, outcome)
     except Exception as error:
-        trace.logger.exception('Task %s[%s] cannot end as %s has', task.name, request.id, outcome.into)
+        trace.logger.exception(
+            'Task %s[%s] could not be completed with the outcome of %s', task.name, request.id, outcome.into
+        )
         outcome = Outcome(outcome.into, states.FAILURE, error, ExceptionInfo().traceback)
     if outcome.status == states.FAILURE:
         stores = not is_ignored or task.store_errors_even_if_ignored

@@ -203,7 +203,7 @@ def _logging_errors(call: AwaitingCall) -> Iterator[None]:
     try:
         yield
     except Exception as error:
-        log(f'the end of the unique task {call.id} could not be reported, so an equal call may run: {error!r}')
+        log(f'the outcome of the unique task {call.id} could not be reported, so a duplicate may run: {error!r}')
 
 
 def record_own_end(

@@ -104,7 +104,7 @@ def _unaccepted(message: Message) -> Fault:
 
 def _fault_in_headers(headers: dict[str, Any], needs_id: bool) -> Fault | None:
     if not headers.get('task') or not isinstance(headers['task'], str):
-        return Fault('MissingHeader', 'headers.task is not a string: the message is no task')
+        return Fault('MissingHeader', 'headers.task is not a string: the message is not a task')
     # Celery also runs a task whose id is a UUID or a number, and in protocol 1 one with `args` and without an id.
     if (needs_id and headers.get('id') in (None, '')) or isinstance(headers.get('id'), (list, dict)):
         return Fault('MissingHeader', 'headers.id is not a string')

@@ -89,11 +89,11 @@ class Screening:
                 keep_dead_letter(self._in_flight, queue, fault.reason, fault.why, text)
                 break
             except REDIS_ERRORS as error:
-                log(f'an unreadable message of {queue} cannot be kept as a dead letter now: {error}')
+                log(f'an unreadable message from {queue} could not be stored as a dead letter; retrying: {error}')
                 if is_shutting_down():
                     return False
                 time.sleep(1)
-        log(f'a message of {queue} is kept as a dead letter ({fault.reason}): {fault.why}')
+        log(f'a message from {queue} is kept as a dead letter ({fault.reason}): {fault.why}')
         self._store_failure(text, fault)
         return True
 

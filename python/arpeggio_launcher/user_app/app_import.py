@@ -14,7 +14,7 @@ from celery import Celery
 from ..pod_status import refuse
 from .permission_advice import permission_advice_for
 
-VARIABLE_HINT = 'if the ENTRYPOINT of the image sets a variable that is missing, add Entrypoint to spec.celery.keep'
+VARIABLE_HINT = "if the image's ENTRYPOINT sets a missing environment variable, add Entrypoint to spec.celery.keep"
 
 
 def find_app_or_refuse(find_app: Callable[..., Celery], name: str, *args: Any, **kwargs: Any) -> Celery:
@@ -34,8 +34,8 @@ def is_celery_app(app: object) -> bool:
 def require_celery_app(name: str, app: object) -> None:
     """Celery takes whatever a module calls `app`, which is often the web application."""
     if not is_celery_app(app):
-        advice = 'write spec.celery.app as after celery -A, such as proj.worker or proj.main:celery'
-        refuse('AppNotImportable', f'{name} gives a {type(app).__name__}, which is no Celery app; {advice}')
+        advice = 'set spec.celery.app to the value that you pass to celery -A, such as proj.worker or proj.main:celery'
+        refuse('AppNotImportable', f'{name} resolves to a {type(app).__name__}, not a Celery app; {advice}')
 
 
 def explain(name: str, error: BaseException, *, has_pool: bool = True) -> str:
@@ -44,7 +44,7 @@ def explain(name: str, error: BaseException, *, has_pool: bool = True) -> str:
     if missing == name and ':' in name:
         error = error.__context__ or error  # For proj:nothing, the module exists and has no such attribute.
     is_misnamed = missing and (name.replace(':', '.') + '.').startswith(missing.replace(':', '.') + '.')
-    hint = f'; write spec.celery.app as after celery -A in the folder {os.getcwd()}' if is_misnamed else ''
+    hint = f'; set spec.celery.app to the value that you pass to celery -A in {os.getcwd()}' if is_misnamed else ''
     if has_pool and (isinstance(error, KeyError) or type(error).__name__ == 'ImproperlyConfigured'):
         hint = f'; {VARIABLE_HINT}'
     permission_advice = permission_advice_for(error)

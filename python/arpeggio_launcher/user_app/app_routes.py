@@ -45,7 +45,7 @@ class AppRoutes:
         thread.start()
         thread.join(MAX_SECONDS)
         is_late.set()
-        self.tasks = {name: routes.get(name, {'doubt': 'the router is too slow to be asked'}) for name in tasks}
+        self.tasks = {name: routes.get(name, {'doubt': 'the router timed out'}) for name in tasks}
 
     def queue_names(self) -> set[str]:
         """Every queue that the application lists or sends to, also for tasks that only other programs have."""

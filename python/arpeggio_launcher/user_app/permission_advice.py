@@ -29,9 +29,10 @@ def _advice(path: str) -> str:
     location = path
     while not os.path.exists(location):
         location = os.path.dirname(location)
-    refusal = f'pools never run as root, and user {os.getuid()} lacks rights for {location}'
+    refusal = f'pools never run as root, and user {os.getuid()} lacks permissions for {location}'
     if location in SYSTEM_FOLDERS:
-        return f'{refusal}: let the app use /tmp, or make {path} in the Dockerfile and end that with {_chmod_line(path)}'
+        create = f'create {path} in the Dockerfile and end the Dockerfile with {_chmod_line(path)}'
+        return f'{refusal}: make the app use /tmp, or {create}'
     owner = os.stat(location).st_uid
     remedies = [] if owner in (0, os.getuid()) else [f'set spec.runAsUser to {owner}']
     remedies.append(f'end the Dockerfile with {_chmod_line(location)}')

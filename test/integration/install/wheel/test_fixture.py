@@ -219,7 +219,7 @@ def test_runs_share_a_cache_only_if_they_get_one(arpeggio):
         ({'task': 'echo'}, {'durations': {'ecco': '1h'}}, 'the option durations names ecco'),
         ({'task': 'echo'}, {'durations': {'echo': 'long'}}, 'long is no duration'),
         ({'task': 'echo', 'suspend': True}, {}, 'does not end'),
-        ({'task': 'never_ready'}, {}, 'put back 100 times'),
+        ({'task': 'never_ready'}, {}, 'requeued 100 times'),
         ({'task': 'poll', 'args': [0]}, {'most_sent': 5}, 'more than 5 tasks, most often poll'),
         ({'task': 'poll', 'args': [1]}, {'most_sent': 5}, 'more than 5 tasks, most often poll'),
         ('nowhere.yaml', {}, 'there is no file .*nowhere.yaml'),
@@ -232,7 +232,7 @@ def test_a_mistake_is_named(arpeggio, workflow, options, said):
 
 @pytest.mark.parametrize('sent', [echo.s(), group(echo.s(), echo.s())])
 def test_a_task_that_waits_for_another_ends_the_test(arpeggio, sent):
-    with pytest.raises(pytest.fail.Exception, match='waits for the result of another'):
+    with pytest.raises(pytest.fail.Exception, match='is waiting for the result of another'):
         arpeggio.run({'task': 'fetch'}, app, tasks={fetch: lambda: sent.delay().get(disable_sync_subtasks=False)})
 
 
@@ -259,7 +259,7 @@ def test_a_task_keeps_what_it_has_put_into_itself(arpeggio):
 
 def test_the_own_backend_of_a_task_is_left_alone(arpeggio):
     own = stores_apart.backend
-    with pytest.warns(UserWarning, match='stores_apart has a backend of its own'):
+    with pytest.warns(UserWarning, match='stores_apart has its own backend'):
         run = arpeggio.run({'task': 'stores_apart'}, app)
     assert (run.state, own.get_state(run.result), stores_apart.backend) == ('Succeeded', 'PENDING', own)
 
