@@ -1,4 +1,4 @@
-# Every value is described in values.schema.json, which refuses unknown and misspelt ones.
+# Every value is described in values.schema.json, which rejects unknown keys.
 
 nameOverride: ""
 fullnameOverride: ""
@@ -13,53 +13,53 @@ image:
   digest: ""
   pullPolicy: IfNotPresent
 
-# For WorkerPools that name no image of their own. Empty: the plain worker image of this version, beside the operator's:
-# of registry.example and arpeggio/operator that is registry.example/arpeggio/worker. It holds no tasks; yours are made FROM it.
+# The image of WorkerPools without spec.image. Defaults to the base worker image of this version, next to the operator's image:
+# registry.example/arpeggio/operator gives registry.example/arpeggio/worker. It contains no tasks; build your images FROM it.
 workerImage: ""
 
-# The user of all pods: fixed is 65532 (Redis: 999), namespace the one that the namespace gives them, as OpenShift demands.
+# The user ID of all pods. fixed: 65532 (Redis: 999). namespace: the ID that the namespace assigns, as OpenShift requires.
 podUser: auto # namespace on OpenShift, else fixed
 
-# Annotations that WorkerPools may give their pods: prometheus.io/*, proxy.istio.io/config. None when empty: some
-# annotations give a pod rights, in a cloud say.
+# Annotations that WorkerPools may set on their pods, such as prometheus.io/* or proxy.istio.io/config. None by default,
+# because some annotations grant permissions, for example a cloud IAM role.
 allowedPodAnnotations: []
-# The same for labels: azure.workload.identity/use, kueue.x-k8s.io/*, team.
+# Labels that WorkerPools may set on their pods, such as azure.workload.identity/use, kueue.x-k8s.io/* or team.
 allowedPodLabels: []
 
-replicas: 2 # they divide the namespaces, and take over from each other
-divideWork: true # false: one leads in all namespaces, and the others stand by
-busyNamespaces: [] # each gets an operator of its own, as long as one is left for the rest
+replicas: 2 # operator pods partition the namespaces, and fail over to each other
+divideWork: true # false: one pod is the leader for all namespaces, and the others are standbys
+busyNamespaces: [] # each gets a dedicated operator pod, as long as one pod remains for the other namespaces
 logLevel: info
-showResults: true # small final results, reports of tasks and messages of their errors in the status of Workflows
+showResults: true # show small final results, task progress and error messages in the status of Workflows
 watchNamespaces: [] # empty: all
 
-# What values of Workflows may weigh, in bytes; what is larger fails with ResultTooLarge. See docs/look-up/limits.md before you raise it.
+# Size limits for values in Workflows, in bytes. A larger value fails with ResultTooLarge. See docs/look-up/limits.md before you raise them.
 payloads:
   maxResultBytes: 1048576 # one task's result: 1 KiB to 64 MiB
-  maxListBytes: 16777216 # a list of results, as one message carries it: up to 256 MiB, and no less than maxResultBytes
+  maxListBytes: 16777216 # a list of results in one message: up to 256 MiB, and no less than maxResultBytes
 
-# The results that tasks with cache keep, for each namespace. Beyond a bound, those used longest ago go. See docs/write/cache.md.
+# Limits of the task result cache, per namespace. Above a limit, the least recently used results are evicted. See docs/write/cache.md.
 cache:
-  maxEntries: 200000 # 0 keeps none
+  maxEntries: 200000 # 0 disables the cache
   maxBytes: 134217728 # in Redis: 128 MiB
-  maxLargeBytes: 107374182400 # in the store of large values: 100 GiB
+  maxLargeBytes: 107374182400 # in the value store: 100 GiB
 
-# Ended runs that stay findable after their Workflow is gone: kubectl get pastworkflows.
+# The history of finished runs, which remains after their Workflows are deleted: kubectl get pastworkflows.
 history:
-  maxRuns: 2000 # of each namespace; 0 keeps none
+  maxRuns: 2000 # per namespace; 0 keeps none
   maxAge: 720h
-  postgresSecret: "" # a Secret beside the operator whose key url names a PostgreSQL, which keeps all of them for maxAge
+  postgresSecret: "" # a Secret in the operator's namespace with a PostgreSQL URL in the key url; that database keeps all runs for maxAge
 
-# What Redis keeps about finished work: attempts and their counts, logs, past runs and their costs. See docs/operate/redis-sizing.md.
+# Retention in Redis for records of finished work: attempts and their counts, logs, past runs and their costs. See docs/operate/redis-sizing.md.
 records:
-  maxAge: "" # such as 6h; empty leaves each record its own lifetime
+  maxAge: "" # such as 6h; if empty, each kind of record has its default retention
 
-# Newer rules for the time zones of CronWorkflows than the operator's image has. See docs/operate/production.md.
+# Time zone data for CronWorkflows that is newer than the data in the operator's image. See docs/operate/production.md.
 timeZones:
-  configMap: "" # beside the operator, with ICU's file zoneinfo64.res
+  configMap: "" # in the operator's namespace, with ICU's file zoneinfo64.res
 
 connections:
-  # Hosts that connection Secrets may name: redis.prod, redis.prod:6379, *.example.com, or * for any host but
+  # Hosts that connection Secrets may point to: redis.prod, redis.prod:6379, *.example.com, or * for any host but
   # loopback and link-local addresses.
   allowedHosts: ["*"]
   # Object stores for which the operator uses its own IAM role: "s3://values/{namespace}?region=eu-west-1". See docs/write/large-values.md.
@@ -68,7 +68,7 @@ connections:
 # Groups of namespaces that may share one server, database and prefix: [[team-a, team-b]].
 sharedConnections: []
 
-# Dead letters, waiting tasks and results for kubectl, under the rights of whoever asks.
+# Serves dead letters, waiting tasks and results to kubectl, with the caller's RBAC permissions.
 dataApi:
   enabled: null
   replicas: 1
@@ -80,7 +80,7 @@ dataApi:
     requests: { cpu: 10m, memory: 160Mi }
     limits: { memory: 512Mi }
 
-# Workflows, queues and pools in a browser, under the rights of whoever looks: kubectl port-forward, or an Ingress.
+# A web UI for Workflows, queues and pools, with the signed-in user's RBAC permissions. Reach it by kubectl port-forward or an Ingress.
 dashboard:
   enabled: null
   replicas: 1
@@ -97,10 +97,10 @@ dashboard:
 
 crds:
   install: true
-  keep: true # CRDs, and with them all objects, outlive helm uninstall
+  keep: true # helm uninstall keeps the CRDs and all their objects
 
 admissionPolicy:
-  # Freezes the spec of Workflows, and asks of who writes a WorkerPool that he may create pods himself.
+  # Makes the spec of Workflows immutable, and requires permission to create pods for writing a WorkerPool.
   enabled: true
 
 serviceAccount:
@@ -110,7 +110,7 @@ serviceAccount:
 
 rbac:
   create: true
-  # Adds viewing and editing of Arpeggio's objects to the cluster's own roles view, edit and admin.
+  # Adds permissions for Arpeggio's objects to the built-in ClusterRoles view, edit and admin.
   aggregate: true
   # Names of the connection Secrets that the operator may read; empty: any name. It may never list Secrets.
   secretNames: []
@@ -123,12 +123,12 @@ podDisruptionBudget:
 networkPolicy:
   enabled: false
 
-# What the operator measures, for Prometheus: docs/watch/metrics.md.
+# The operator's Prometheus metrics: docs/watch/metrics.md.
 metrics:
   enabled: false
-  # Names of tasks in each namespace. One costs some forty series.
+  # Maximum number of task names per namespace. Each adds about 40 series.
   taskNames: 100
-  # Of these two one is enough.
+  # Enable only one of these two.
   serviceMonitor: { enabled: false, interval: 30s, labels: {} }
   podMonitor: { enabled: false, interval: 30s, labels: {} }
   # What each alert means: docs/watch/alerts.md.
@@ -144,15 +144,15 @@ podAnnotations: {}
 podLabels: {}
 extraEnv: []
 
-# FOR TRYING OUT ONLY: one Redis with one disk, without replica, backup or TLS. For anything that matters, run a Redis
-# of your own and name it in a connection Secret.
+# FOR TRYING OUT ONLY: a single Redis with one disk, without replication, backups or TLS. In production, run your own
+# Redis and put its URL in a connection Secret.
 redis:
   enabled: false
   image: docker.io/valkey/valkey:8.1.12@sha256:5032c4dd7abe08d6fd9382054608183e2bf1f7e3895ef619b8784698454325f7
   imagePullPolicy: IfNotPresent
-  # Namespaces that get a connection Secret named arpeggio for this Redis, each with an account that reaches its own keys alone.
+  # Namespaces that get a connection Secret named arpeggio for this Redis, each with an account that can access only its own keys.
   connectionNamespaces: []
-  password: "" # of both bundled servers; empty: made once. Argo CD and helm template need one
+  password: "" # for both bundled servers; generated once if empty. Set it if you use Argo CD or helm template
   persistence:
     enabled: true
     size: 1Gi
@@ -163,8 +163,8 @@ redis:
   nodeSelector: {}
   tolerations: []
 
-# FOR TRYING OUT ONLY: one RabbitMQ with one disk, without replica, backup or TLS. Needs redis.enabled, for the results.
-# The connections of redis.connectionNamespaces then have it as broker.
+# FOR TRYING OUT ONLY: a single RabbitMQ with one disk, without replication, backups or TLS. Needs redis.enabled, for the results.
+# The connections of redis.connectionNamespaces then use it as their broker.
 rabbitmq:
   enabled: false
   image: docker.io/library/rabbitmq:4.2

@@ -17,7 +17,7 @@ export function buildChartReadme(chart: string): string {
   return [
     '<!-- Made by npm run generate from values.schema.json and values.yaml; do not edit. -->',
     '# The Arpeggio chart',
-    'Installs the operator, the three CRDs, and the admission policies that go with them, on Kubernetes 1.31 or newer, with Helm 3 or 4.',
+    'Installs the operator, the five CRDs, and the admission policies that go with them, on Kubernetes 1.31 or newer, with Helm 3 or 4.',
     '```\nhelm install arpeggio charts/arpeggio --namespace arpeggio-system --create-namespace\n```',
     'One installation serves a cluster. `helm upgrade` upgrades the CRDs as well; `helm uninstall` leaves them, and with them all TaskQueues, WorkerPools and Workflows, unless `crds.keep` is false.',
     'What it may do in the cluster stands in `templates/operator/role.yaml`: it never lists Secrets, and changes nothing but the status of its own objects, Deployments, annotations of their pods, Events, one Lease and one ConfigMap of its own. Beside it runs the data API, with the rights in `templates/data-api/role.yaml`, and the dashboard, with those in `templates/dashboard/role.yaml`. The dashboard can change nothing.',

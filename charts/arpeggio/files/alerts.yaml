@@ -1,5 +1,5 @@
-# Rules for Prometheus. docs/watch/alerts.md has a section for each alert. All of them add up over the pods of the operator, so
-# that an alert goes on when another pod takes over.
+# Rules for Prometheus. docs/watch/alerts.md has a section for each alert. All rules aggregate over the operator's pods, so
+# that an alert keeps firing after a failover.
 groups:
   - name: arpeggio
     rules:
@@ -8,13 +8,13 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: No operator of Arpeggio leads, so no Workflow goes on and no pool scales.
+          summary: No Arpeggio operator pod is the leader, so Workflows make no progress and WorkerPools do not scale.
       - alert: ArpeggioQueueNotReady
         expr: max by (namespace, queue) (arpeggio_queue_condition{condition="Ready"}) == 0
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "TaskQueue {{ $labels.queue }} in {{ $labels.namespace }} cannot be used."
+          summary: "TaskQueue {{ $labels.queue }} in {{ $labels.namespace }} is not ready, and cannot be used."
       - alert: ArpeggioRedisNearlyFull
         expr: >-
           max by (namespace, connection, server) (arpeggio_redis_memory_used_bytes / arpeggio_redis_memory_limit_bytes) >= 0.8
@@ -24,8 +24,8 @@ groups:
           summary: "The Redis at {{ $labels.server }} of connection {{ $labels.connection }} in {{ $labels.namespace }} uses {{ $value | humanizePercentage }} of its maxmemory."
           description: >-
             {{ with printf "min(arpeggio_redis_memory_full_in_seconds{namespace=%q,connection=%q,server=%q})" $labels.namespace $labels.connection $labels.server | query -}}
-            At the current growth it is full in {{ . | first | value | humanizeDuration }}.
-            {{- else }}Its memory is not growing.{{ end }}
+            At the current growth rate it will be full in {{ . | first | value | humanizeDuration }}.
+            {{- else }}Its memory usage is not growing.{{ end }}
       - alert: ArpeggioWritesRefused
         expr: max by (namespace, connection) (arpeggio_connection_writes_refused) == 1
         for: 30s
@@ -45,7 +45,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "TaskQueue {{ $labels.queue }} in {{ $labels.namespace }} has {{ $value }} messages that no worker could handle."
+          summary: "TaskQueue {{ $labels.queue }} in {{ $labels.namespace }} has {{ $value }} dead letters: messages that no worker could handle."
       - alert: ArpeggioTasksFail
         expr: >-
           sum by (namespace, queue) (rate(arpeggio_tasks_total{outcome=~"failed|lost"}[15m]))
@@ -65,13 +65,13 @@ groups:
         for: 20m
         labels: { severity: warning }
         annotations:
-          summary: "Pods of WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} find no node."
+          summary: "Pods of WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} cannot be scheduled on any node."
       - alert: ArpeggioPoolAtLimit
         expr: max by (namespace, pool) (arpeggio_pool_at_limit) == 1
         for: 1h
         labels: { severity: info }
         annotations:
-          summary: "WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} has needed more pods than it may have for an hour."
+          summary: "WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} has needed more pods than autoscaling.maxReplicas allows for an hour."
       - alert: ArpeggioRunsSkipped
         expr: time() - max by (namespace, schedule, reason) (arpeggio_schedule_last_skip_timestamp_seconds{reason!~"Suspended|Overlap|Edited"}) < 3600
         labels: { severity: warning }
@@ -88,7 +88,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "CronWorkflow {{ $labels.name }} in {{ $labels.namespace }} starts no run, because an earlier one does not end."
+          summary: "CronWorkflow {{ $labels.name }} in {{ $labels.namespace }} is not starting new runs, because an earlier run has not finished."
       - alert: ArpeggioScheduleFails
         expr: max by (namespace, name) (arpeggio_trouble{cause="RunsFail"}) == 1
         for: 10m
@@ -100,38 +100,38 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "WorkflowTemplate {{ $labels.name }} in {{ $labels.namespace }} has a mistake, so no Workflow can be made from it."
+          summary: "WorkflowTemplate {{ $labels.name }} in {{ $labels.namespace }} is invalid, so no Workflow can be created from it."
       - alert: ArpeggioWorkflowsWait
         expr: max by (namespace, state) (arpeggio_workflows{state=~"TemplateNotFound|NoQueue|RouteConflict|QueuesWithDifferentResults|QueueMoved"}) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value }} Workflows in {{ $labels.namespace }} wait for a template or a queue: {{ $labels.state }}."
+          summary: "{{ $value }} Workflows in {{ $labels.namespace }} are waiting for a WorkflowTemplate or a TaskQueue: {{ $labels.state }}."
       - alert: ArpeggioBeatFails
         expr: max by (namespace, name, cause) (arpeggio_trouble{cause=~"BeatEntryFails|BeatNotReplaced"}) == 1
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "The beat of WorkerPool {{ $labels.name }} in {{ $labels.namespace }} does not send all that it should: {{ $labels.cause }}."
+          summary: "Celery beat in WorkerPool {{ $labels.name }} in {{ $labels.namespace }} is failing to send some periodic tasks: {{ $labels.cause }}."
       - alert: ArpeggioBeatTaskFails
         expr: max by (namespace, name) (arpeggio_trouble{cause="BeatTaskFails"}) == 1
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "A task that the beat of WorkerPool {{ $labels.name }} in {{ $labels.namespace }} sends fails each time."
+          summary: "A periodic task sent by Celery beat in WorkerPool {{ $labels.name }} in {{ $labels.namespace }} fails every time."
       - alert: ArpeggioBeatNotSending
         expr: max by (namespace, pool) (arpeggio_pool_condition{condition="BeatSending"}) == 0
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "The beat of WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} does not send its schedule."
+          summary: "Celery beat in WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} is not sending its periodic tasks."
       - alert: ArpeggioBeatMissedRuns
         expr: >-
           max by (namespace, pool) (arpeggio_beat_missed_runs)
           - min by (namespace, pool) (min_over_time(arpeggio_beat_missed_runs[1h])) > 0
         labels: { severity: warning }
         annotations:
-          summary: "The beat of WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} has missed {{ $value }} runs within an hour."
+          summary: "Celery beat in WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} has missed {{ $value }} runs within an hour."
       - alert: ArpeggioOperatorFails
         expr: >-
           sum by (controller) (rate(arpeggio_reconcile_seconds_count{outcome="failed"}[10m]))
@@ -139,16 +139,16 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "The operator fails with {{ $value | humanizePercentage }} of what it does as {{ $labels.controller }}."
+          summary: "{{ $value | humanizePercentage }} of the reconciles of the operator's {{ $labels.controller }} controller fail."
       - alert: ArpeggioOperatorSlow
         expr: max(nodejs_eventloop_lag_p99_seconds and on (instance) arpeggio_leader == 1) > 1
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "The operator is {{ $value | humanizeDuration }} late with everything: it lacks processor time."
+          summary: "The operator's event loop lags by {{ $value | humanizeDuration }}: it needs more CPU."
       - alert: ArpeggioOperatorFull
         expr: max by (namespace) (arpeggio_workflows{state="OperatorFull"}) > 0
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value }} Workflows in {{ $labels.namespace }} wait, because the operator has no memory for their runs."
+          summary: "{{ $value }} Workflows in {{ $labels.namespace }} are waiting, because the operator does not have enough memory to run them."

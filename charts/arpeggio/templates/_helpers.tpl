@@ -23,7 +23,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
 {{- end -}}
 
-{{- /* What never changes about the pods of a component: selectors are immutable. */ -}}
+{{- /* The selector labels of a component. They must never change, because selectors are immutable. */ -}}
 {{- define "arpeggio.operatorSelector" -}}
 app.kubernetes.io/name: arpeggio
 app.kubernetes.io/instance: {{ .Release.Name }}
@@ -103,7 +103,7 @@ app.kubernetes.io/component: rabbitmq
 {{- end -}}
 {{- end -}}
 
-{{- /* Beside the operator's image: who mirrors one mirrors both. */ -}}
+{{- /* Derived from the operator's image, so that a registry mirror applies to both. */ -}}
 {{- define "arpeggio.workerImage" -}}
 {{- $beside := regexReplaceAll "[^/]+$" .Values.image.repository "worker" -}}
 {{- default (printf "%s%s:%s%s" (include "arpeggio.registry" .) $beside .Chart.AppVersion (include "arpeggio.releasedDigest" (list . "worker"))) .Values.workerImage -}}
@@ -147,7 +147,7 @@ capabilities:
 
 {{- define "arpeggio.maxListBytes" -}}
 {{- if lt (int64 .Values.payloads.maxListBytes) (int64 .Values.payloads.maxResultBytes) -}}
-{{- fail (printf "payloads.maxListBytes is %d: a list holds at least one result; make it %d (payloads.maxResultBytes) or more" (int64 .Values.payloads.maxListBytes) (int64 .Values.payloads.maxResultBytes)) -}}
+{{- fail (printf "payloads.maxListBytes is %d: a list must fit at least one result; set it to %d (payloads.maxResultBytes) or more" (int64 .Values.payloads.maxListBytes) (int64 .Values.payloads.maxResultBytes)) -}}
 {{- end -}}
 {{- .Values.payloads.maxListBytes | int64 -}}
 {{- end -}}
@@ -167,7 +167,7 @@ which sees no cluster, then shows another one each time. All templates share the
 {{- .Values.redis.password | default .Values.redis.serverPassword -}}
 {{- end -}}
 
-{{- /* Of a namespace's account: made from the server's password, which cannot be told from it. */ -}}
+{{- /* The password of a namespace's account: a one-way hash derived from the server's password. */ -}}
 {{- define "arpeggio.redisPassword" -}}
 {{- printf "%s:%s" .namespace .password | sha256sum -}}
 {{- end -}}
@@ -203,7 +203,7 @@ maxmemory {{ div (include "arpeggio.quantityBytes" . | int64) 2 }}
 {{- $number := regexFind "^[+]?[0-9.]+([eE][-+]?[0-9]+)?" (toString .) -}}
 {{- $unit := trimPrefix $number (toString .) -}}
 {{- if not (and $number (hasKey $units $unit)) -}}
-{{- fail (printf "redis.resources.limits.memory is %v: write a quantity such as 512Mi or 2Gi" .) -}}
+{{- fail (printf "redis.resources.limits.memory is %v: use a quantity such as 512Mi or 2Gi" .) -}}
 {{- end -}}
 {{- mulf (float64 $number) (get $units $unit) | int64 -}}
 {{- end -}}
@@ -263,7 +263,7 @@ The history has files because they follow the Secret, and a cloud's bundle is to
 {{- end }}
 {{- end }}
 
-{{/* What the API server would fill in. Argo CD takes that for a lasting difference. */}}
+{{/* The API server's defaults, written out. Otherwise Argo CD reports a permanent diff. */}}
 {{- define "arpeggio.matchDefaults" -}}
 matchPolicy: Equivalent
 namespaceSelector: {}

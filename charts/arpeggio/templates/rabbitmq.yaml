@@ -1,6 +1,6 @@
 {{- if .Values.rabbitmq.enabled }}
 {{- if not .Values.redis.enabled }}
-{{- fail "rabbitmq.enabled needs redis.enabled=true: RabbitMQ keeps no results" }}
+{{- fail "rabbitmq.enabled needs redis.enabled=true: task results are stored in Redis, not in RabbitMQ" }}
 {{- end }}
 {{- $name := printf "%s-rabbitmq" (include "arpeggio.fullname" .) }}
 {{- $definitions := include "arpeggio.rabbitmqDefinitions" . }}
@@ -14,7 +14,7 @@ metadata:
     {{- include "arpeggio.labels" . | nindent 4 }}
     app.kubernetes.io/component: rabbitmq
 stringData:
-  # Of the account arpeggio, which may do everything. Namespaces get accounts of their own.
+  # The password of the administrator account arpeggio. Each namespace gets its own account.
   password: {{ include "arpeggio.serverPassword" . | quote }}
   definitions.json: {{ $definitions | quote }}
   rabbitmq.conf: |
@@ -41,7 +41,7 @@ spec:
       labels:
         {{- include "arpeggio.rabbitmqSelector" . | nindent 8 }}
       annotations:
-        # RabbitMQ reads its accounts when it starts: with a new one it starts anew, and finds its data on its disk.
+        # RabbitMQ reads its accounts when it starts: a new account restarts the pod. The data remains on its disk.
         checksum/config: {{ sha256sum $definitions }}
     spec:
       automountServiceAccountToken: false

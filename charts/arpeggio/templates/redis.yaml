@@ -13,7 +13,7 @@ metadata:
     {{- include "arpeggio.labels" . | nindent 4 }}
     app.kubernetes.io/component: redis
 stringData:
-  # Of the account that may do everything. Namespaces get accounts of their own.
+  # The password of the administrator account. Each namespace gets its own account.
   password: {{ $password | quote }}
   redis.conf: |
     {{- $conf | nindent 4 }}
@@ -66,7 +66,7 @@ spec:
       labels:
         {{- include "arpeggio.redisSelector" . | nindent 8 }}
       annotations:
-        # Redis reads its accounts when it starts: with a new one it starts anew, and finds its data on its disk.
+        # Redis reads its accounts when it starts: a new account restarts the pod. The data remains on its disk.
         checksum/config: {{ sha256sum $conf }}
     spec:
       automountServiceAccountToken: false

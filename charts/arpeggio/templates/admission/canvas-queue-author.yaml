@@ -1,6 +1,6 @@
 {{- if .Values.admissionPolicy.enabled }}
 {{- $name := printf "%s-canvas-queue-author" (include "arpeggio.fullname" .) }}
-# The operator makes Workflows of the canvases that such a queue gets, so its writer must be one who may make them himself.
+# The operator creates Workflows for the canvases sent to such a queue, so its author needs permission to create Workflows.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -21,7 +21,7 @@ spec:
     - expression: >-
         !has(object.spec.canvases) || (request.operation == 'UPDATE' && object.spec == oldObject.spec)
         || authorizer.group('arpeggio.dev').resource('workflows').namespace(request.namespace).check('create').allowed()
-      message: a TaskQueue with canvases needs the right to create Workflows in its namespace, for it makes them
+      message: a TaskQueue with canvases needs the right to create Workflows in its namespace, because it creates Workflows on your behalf
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -21,11 +21,11 @@ spec:
     - expression: >-
         (request.operation == 'UPDATE' && object.spec == oldObject.spec)
         || authorizer.group('arpeggio.dev').resource('workflows').namespace(request.namespace).check('create').allowed()
-      message: a CronWorkflow needs the right to create Workflows in its namespace, for it makes them
+      message: a CronWorkflow needs the right to create Workflows in its namespace, because it creates Workflows on your behalf
       reason: Forbidden
     - expression: >-
         ({{ include "arpeggio.keptArgumentsExpression" . }}) && ({{ include "arpeggio.keptValuesExpression" . }})
-      message: kubectl apply leaves out keys that are null, and within args, kwargs, over and template.parameters tasks would miss them; use kubectl create, or kubectl apply --server-side
+      message: kubectl apply leaves out keys that are null, so tasks would not receive the null values in args, kwargs, over and template.parameters; use kubectl create, or kubectl apply --server-side
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

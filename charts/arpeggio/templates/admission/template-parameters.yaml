@@ -32,11 +32,11 @@ spec:
       expression: >-
         variables.parameters.filter(p, has(p.default) && p.default != null && has(p.enum) && p.enum != null && !(p.default in p.enum))
   validations:
-    # Schedules and queues of canvases run a template as it is then, so its author decides what their Workflows do.
+    # CronWorkflows and canvas queues run the current version of a template, so its author decides what their Workflows do.
     - expression: >-
         (request.operation == 'UPDATE' && object.spec == oldObject.spec)
         || authorizer.group('arpeggio.dev').resource('workflows').namespace(request.namespace).check('create').allowed()
-      message: a WorkflowTemplate needs the right to create Workflows in its namespace, for it says what they run
+      message: a WorkflowTemplate needs the right to create Workflows in its namespace, because it defines what Workflows run
       reason: Forbidden
     - expression: size(variables.wrongType) == 0
       messageExpression: >-
@@ -46,10 +46,10 @@ spec:
         'spec.parameters: the default of ' + string(variables.notListed[0].name) + ' is not in its enum; add it there, or choose another default'
     - expression: >-
         {{ include "arpeggio.keptArgumentsExpression" . }}
-      message: kubectl apply leaves out keys that are null, and within args, kwargs and over tasks would miss them; use kubectl create, or kubectl apply --server-side
+      message: kubectl apply leaves out keys that are null, so tasks would not receive the null values in args, kwargs and over; use kubectl create, or kubectl apply --server-side
     - expression: >-
         {{ include "arpeggio.keptDefaultsExpression" . }}
-      message: kubectl apply leaves out keys that are null, and within a default tasks would miss them; use kubectl create, or kubectl apply --server-side
+      message: kubectl apply leaves out keys that are null, so tasks would not receive the null values in a parameter's default; use kubectl create, or kubectl apply --server-side
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

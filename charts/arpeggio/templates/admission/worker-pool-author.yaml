@@ -1,6 +1,6 @@
 {{- if .Values.admissionPolicy.enabled }}
 {{- $name := printf "%s-worker-pool-author" (include "arpeggio.fullname" .) }}
-# The operator makes pods for whoever writes a WorkerPool, so the writer must be one who may make them himself.
+# The operator creates pods for a WorkerPool, so its author needs permission to create pods.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -21,7 +21,7 @@ spec:
     - expression: >-
         (request.operation == 'UPDATE' && object.spec == oldObject.spec)
         || authorizer.group('').resource('pods').namespace(request.namespace).check('create').allowed()
-      message: writing a WorkerPool needs the right to create pods in its namespace, for it runs pods
+      message: writing a WorkerPool needs the right to create pods in its namespace, because it runs pods on your behalf
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

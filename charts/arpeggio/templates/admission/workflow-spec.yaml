@@ -1,6 +1,6 @@
 {{- if .Values.admissionPolicy.enabled }}
 {{- $name := printf "%s-workflow-spec" (include "arpeggio.fullname" .) }}
-# A Workflow runs as it was written: its spec is frozen once it exists, but for what asks something of the run.
+# A Workflow's spec is immutable, except for the fields that control its run.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -22,15 +22,15 @@ spec:
         request.operation == 'CREATE' || ({{ include "arpeggio.frozenSpecExpression" . }})
         || ({{ include "arpeggio.sameFileExpression" . }})
         || ({{ include "arpeggio.resolvingExpression" . }})
-      # With its force, Flux makes an object anew only if the refusal has the words "is immutable".
+      # With force enabled, Flux recreates an object only if the error contains "is immutable".
       message: spec is immutable; of a Workflow's spec only {{ include "arpeggio.mutableSpecKeys" . }} can be changed once it exists; create a new Workflow
       reason: Forbidden
     - expression: >-
         request.operation != 'CREATE' || {{ include "arpeggio.keptArgumentsExpression" . }}
-      message: kubectl apply leaves out keys that are null, and within args, kwargs and over tasks would miss them; use kubectl create, or kubectl apply --server-side
+      message: kubectl apply leaves out keys that are null, so tasks would not receive the null values in args, kwargs and over; use kubectl create, or kubectl apply --server-side
     - expression: >-
         request.operation != 'CREATE' || !has(object.spec.template) || {{ include "arpeggio.keptValuesExpression" . }}
-      message: kubectl apply leaves out keys that are null, and within template.parameters tasks would miss them; remove the key, or use kubectl create or kubectl apply --server-side
+      message: kubectl apply leaves out keys that are null, so tasks would not receive the null values in template.parameters; remove the key, or use kubectl create or kubectl apply --server-side
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

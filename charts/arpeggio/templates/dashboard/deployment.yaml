@@ -1,5 +1,5 @@
 {{- if eq (include "arpeggio.hasDashboard" .) "true" }}
-# Shows the cluster's Workflows, queues and pools in a browser, beside the operator: neither needs the other.
+# Shows the cluster's Workflows, queues and pools in a browser. It runs independently of the operator.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

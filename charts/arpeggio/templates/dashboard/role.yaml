@@ -10,7 +10,7 @@ metadata:
     {{- include "arpeggio.labels" . | nindent 4 }}
 {{- if .Values.rbac.create }}
 ---
-# To ask who calls, and what he may see. Both questions change nothing.
+# To authenticate and authorize callers. Neither request changes anything.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -40,8 +40,8 @@ subjects:
     name: {{ $name }}
     namespace: {{ .Release.Namespace }}
 ---
-# What its lists are made from. It shows each row only to those who may list the object themselves. Everything else, and
-# every change, goes to the API server with the token of whoever asks.
+# The objects that the dashboard lists. It shows each row only to users who may list the object themselves. Everything else, and
+# every change, goes to the API server with the caller's token.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,5 +1,5 @@
 {{- if eq (include "arpeggio.hasDataApi" .) "true" }}
-# Serves what lies in the queues to kubectl, beside the operator: neither needs the other.
+# Serves the contents of queues to kubectl. It runs independently of the operator.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

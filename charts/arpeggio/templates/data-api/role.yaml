@@ -10,8 +10,8 @@ metadata:
     {{- include "arpeggio.labels" . | nindent 4 }}
 {{- if .Values.rbac.create }}
 ---
-# What it needs of the whole cluster: to ask whether a caller may do what he asks for, and to register itself. This role
-# owns the registration, which so goes with the chart.
+# Cluster-wide permissions of the data API: to authorize callers, and to register its APIService. This role
+# owns the APIService, so uninstalling the chart deletes it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -153,7 +153,7 @@ subjects:
     name: {{ $name }}
     namespace: {{ .Release.Namespace }}
 ---
-# How the API server shows itself is published there. Every cluster has this role for the servers of aggregated APIs.
+# To read the client CA with which the API server authenticates itself. Every cluster has this role for the servers of aggregated APIs.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

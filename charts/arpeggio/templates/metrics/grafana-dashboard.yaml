@@ -1,5 +1,5 @@
 {{- if .Values.metrics.grafanaDashboard.enabled }}
-# Grafana's sidecar finds the board by the label.
+# Grafana's sidecar finds the dashboard by its label.
 apiVersion: v1
 kind: ConfigMap
 metadata:

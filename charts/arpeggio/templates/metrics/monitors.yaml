@@ -1,6 +1,6 @@
 {{- with .Values.metrics }}
 {{- if and .serviceMonitor.enabled .podMonitor.enabled }}
-{{- fail "metrics.serviceMonitor and metrics.podMonitor are both enabled, and everything would be counted twice: enable one of them" }}
+{{- fail "metrics.serviceMonitor and metrics.podMonitor are both enabled, so every metric would be scraped twice: enable only one of them" }}
 {{- end }}
 {{- range $kind, $on := dict "serviceMonitor" .serviceMonitor.enabled "podMonitor" .podMonitor.enabled "prometheusRule" .prometheusRule.enabled "grafanaDashboard" .grafanaDashboard.enabled }}
 {{- if and $on (not $.Values.metrics.enabled) }}
@@ -9,7 +9,7 @@
 {{- end }}
 {{- end }}
 {{- if .Values.metrics.serviceMonitor.enabled }}
-# Without an address of its own: Prometheus reads each pod.
+# Headless, because Prometheus scrapes each pod.
 apiVersion: v1
 kind: Service
 metadata:

@@ -132,7 +132,7 @@ spec:
               value: {{ include "arpeggio.maxResultBytes" . | quote }}
             - name: ARPEGGIO_MAX_LIST_BYTES
               value: {{ include "arpeggio.maxListBytes" . | quote }}
-            # Without a limit, what the node has.
+            # Without a limit, this is the node's allocatable amount.
             - name: ARPEGGIO_MEMORY_BYTES
               valueFrom:
                 resourceFieldRef:
@@ -160,7 +160,7 @@ spec:
             - name: metrics
               containerPort: 8080
             {{- end }}
-          # On a node without time to spare it may take minutes to start: killed meanwhile, it would never come to it.
+          # On a node that is short of CPU, startup may take minutes. A shorter limit would cause a restart loop.
           startupProbe:
             httpGet:
               path: /healthz
@@ -174,7 +174,7 @@ spec:
               port: health
             periodSeconds: 10
             timeoutSeconds: 5
-            # A leader that hangs loses its place within seconds. To kill one that is only slow makes a starved node worse.
+            # A leader that hangs loses its lease within seconds anyway. Killing a slow one would add load to a starved node.
             failureThreshold: 12
           readinessProbe:
             httpGet:

@@ -1,5 +1,5 @@
 {{- if .Values.networkPolicy.enabled }}
-# Only the kubelet's probes talk to the operator, and who reads its metrics. Probes come from the node, which no policy keeps out.
+# Only the kubelet's probes and metrics scrapers connect to the operator. Probes come from the node, which no policy blocks.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -14,7 +14,7 @@ rules:
     resources: [taskqueues, workerpools, workflows, workflowtemplates, cronworkflows]
     verbs: [get, list, watch]
   # Created for schedules and for the canvases that Celery clients send to a TaskQueue with canvases, and patched to cancel them,
-  # to copy their template into them, and to note that they have run.
+  # to copy their template into them, and to record that they have run.
   - apiGroups: [arpeggio.dev]
     resources: [workflows]
     verbs: [create, patch, delete]
@@ -25,15 +25,15 @@ rules:
   - apiGroups: [arpeggio.dev]
     resources: [workerpools/finalizers]
     verbs: [update]
-  # Deployments go with their owner; the operator itself deletes none.
+  # Deployments are garbage-collected with their owner; the operator itself deletes none.
   - apiGroups: [apps]
     resources: [deployments]
     verbs: [get, list, watch, create, patch]
-  # Patched are annotations alone: which pods have nothing to do and go first, and which a cluster autoscaler may evict.
+  # Only annotations are patched: which pods are idle and are removed first, and which a cluster autoscaler may evict.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch]
-  # One by one: whether it is being deleted, for then what runs there is stopped.
+  # Read by name, to stop the runs of a namespace that is being deleted.
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
