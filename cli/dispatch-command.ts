@@ -16,7 +16,7 @@ async function dispatch(command: Command, terminal: Terminal): Promise<ExitCode>
       const text = usageOf(command.about);
       if (text === undefined)
         throw new Unusable(
-          `there is no command ${command.about ?? ''}; there are ${Object.keys(commandOptions).join(', ')}`,
+          `there is no command ${command.about ?? ''}; the commands are ${Object.keys(commandOptions).join(', ')}`,
         );
       terminal.out(text);
       return exitCodes.Succeeded;

@@ -7,9 +7,9 @@ export const usages = {
 
   arpeggio run FILE --app MODULE     runs a Workflow on this machine, with the tasks of a Celery app
   arpeggio run FILE --tasks MODULE   the same with the tasks of a file in Python or TypeScript
-  arpeggio check FILE...             says what is wrong with a file, and draws its graph
+  arpeggio check FILE...             validates a file, and draws its graph
   arpeggio from-celery FILE          prints a Celery canvas as a Workflow
-  arpeggio help COMMAND              more about one of them
+  arpeggio help COMMAND              shows the help of a command
   arpeggio --version
 
 Examples
@@ -22,34 +22,35 @@ Examples
 arpeggio run FILE --tasks MODULE [options]
 
 Runs a Workflow on this machine, with the operator's own engine. Queues, results and runs are in memory, so an app's own
-broker and result store are left alone. Every queue exists. FILE is YAML or JSON, - is stdin.
+broker and result backend are not used. Queues need not be declared. FILE is YAML or JSON, - is stdin.
 
 Options
-  -A, --app MODULE        a Celery app, as after celery -A
+  -A, --app MODULE        a Celery app, as passed to celery -A
   -t, --tasks PATH        a Python file with Celery tasks; a module in TypeScript or JavaScript; or a folder with tasks.ts
                           and *-tasks.ts (also .js, .mjs, .mts), or else with tasks.py; may be repeated
       --python PATH       the Python of the app, or its virtualenv; default: the active one
       --pdb               stop in Python's debugger when a task raises an exception; breakpoint() always stops
-  -n, --name NAME         the Workflow, WorkflowTemplate or CronWorkflow to run, where the file holds several
+  -n, --name NAME         the Workflow, WorkflowTemplate or CronWorkflow to run, if the file has several
   -p, --parameter N=V     the value of a template's parameter: text, or JSON for other types; may be repeated
       --at TIME           the time for which a CronWorkflow runs: 2027-01-31T02:30 in its zone, also with Z or an offset;
-                          a day means its first time on that day; default: its latest time
-      --from FILE         go on from a run that kubectl arpeggio pull wrote: only what did not succeed there runs
-      --cache-file FILE   keep the results of tasks with cache in this file, for later runs; default: only during the run
-      --no-cache          run tasks with cache even if it has their results
-  -c, --concurrency N     tasks at once, in each language; default: as many as there are processors
-  -o, --output FORMAT     what goes to stdout at the end: json, the result (default); text, the result, a string without
-                          its quotes; status, all that kubectl would show, also of a run that failed; failures, each failed
-                          item and task with its error, as JSON
-  -q, --quiet             no progress, no logs; on failure still why
-      --timeout DURATION  cancel the run after so long: 90s, 10m, 1h30m
+                          a date selects the first scheduled time on that day; default: the latest scheduled time
+      --from FILE         continue a run saved by kubectl arpeggio pull: only the tasks that did not succeed run
+      --cache-file FILE   store cached task results in this file, for later runs; default: in memory, for one run
+      --no-cache          ignore cached results, and run the tasks again
+  -c, --concurrency N     how many tasks run at once, per language; default: the number of processors
+  -o, --output FORMAT     what to print to stdout at the end: json (the result; default), text (the result, a string
+                          without its quotes), status (the Workflow's status as kubectl shows it, even after a failure),
+                          or failures (each failed item and task with its error, as JSON)
+  -q, --quiet             print no progress and no logs; the cause of a failure is still printed
+      --timeout DURATION  cancel the run after this duration: 90s, 10m, 1h30m
       --no-color          no colours (also: NO_COLOR=1)
 
-Progress, logs and errors go to stderr: a tree that is drawn over itself on a terminal, else a line for each change.
-Ctrl-C cancels: what runs is asked to stop, linkError and finally still run. Ctrl-C again, a second later, leaves at once.
+Progress, logs and errors go to stderr: a tree that updates in place on a terminal, else a line for each change.
+Ctrl-C cancels the run: running tasks are asked to stop, and the linkError and finally steps still run. Another Ctrl-C,
+at least a second later, exits immediately.
 
 Exit codes
-  0  succeeded                 124  --timeout passed
+  0  succeeded                 124  --timeout expired
   1  failed                    130  cancelled (Ctrl-C)
   2  not run: the command line, the file, the app or a module cannot be used
                                143  cancelled (SIGTERM)
@@ -67,19 +68,19 @@ Examples
 `,
   check: `arpeggio check FILE... [options]
 
-Says everything that is wrong with Workflows, templates, queues and pools, with line and column, and where a cluster would
-make something else of a file than it says. Draws the graph of each Workflow. FILE is YAML or JSON of up to
+Reports every error in Workflows, templates, queues and pools, with line and column, and warns about values that a cluster
+would store differently from how they are written. Draws the graph of each Workflow. FILE is YAML or JSON of up to
 8 MiB, - is stdin.
 
 Options
-  -A, --app MODULE    a Celery app, as after celery -A: check the names of tasks, their arguments and their queues
-  -t, --tasks PATH    the same for a Python file; of TypeScript modules, warn about names that they lack; may be repeated
+  -A, --app MODULE    a Celery app, as passed to celery -A: check the names of tasks, their arguments and their queues
+  -t, --tasks PATH    the same for a Python file; for TypeScript modules, warn about unknown task names; may be repeated
       --python PATH   the Python of the app, or its virtualenv; default: the active one
   -g, --graph STYLE   text (default), mermaid, or none
   -o, --output FORMAT text (default), or json: a list of findings instead of graphs
       --no-color      no colours (also: NO_COLOR=1)
 
-Findings go to stderr, one a line: FILE:LINE:COLUMN: error: FIELD: what is wrong and the way out. Graphs go to stdout.
+Findings go to stderr, one per line: FILE:LINE:COLUMN: error: FIELD: the problem and its fix. Graphs go to stdout.
 
 Exit codes
   0  nothing is wrong; there may be warnings
@@ -93,21 +94,21 @@ Examples
 `,
   'from-celery': `arpeggio from-celery FILE [options]
 
-Prints, as YAML, the Workflow that does what a canvas of Celery does; or the TaskQueues for the settings of an app. FILE
-is JSON, - is stdin. What it holds decides which of the two.
+Converts a Celery canvas to a Workflow, or the settings of a Celery app to TaskQueues, and prints them as YAML. FILE
+is JSON, - is stdin. Its content determines which conversion is used.
 
 Options
   -n, --name NAME     the name of the Workflow; default: the name of the file, canvas for stdin
       --beat          print a CronWorkflow for each entry of the app's beat_schedule
-      --broker NAME   redis or rabbitmq: the broker for which the canvas gives priorities; default: redis
+      --broker NAME   redis or rabbitmq: the broker that the canvas's priorities were written for; default: redis
       --no-color      no colours (also: NO_COLOR=1)
 
-The YAML goes to stdout. What has no counterpart is said on stderr: a warning where it is left out, an error where the rest
-would do something else.
+The YAML goes to stdout. Anything that cannot be converted is reported on stderr: as a warning if it is omitted, or as an
+error if omitting it would change the behaviour.
 
 Exit codes
   0  printed; there may be warnings
-  2  the canvas cannot be a Workflow, an entry of beat was left out, or the file cannot be read
+  2  the canvas cannot be converted, a beat entry was omitted, or the file cannot be read
 
 Examples
   python -c 'import flows, kombu.utils.json as j; print(j.dumps(flows.nightly))' | arpeggio from-celery - > nightly.yaml

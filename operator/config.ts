@@ -119,7 +119,7 @@ function parseIdentity(env: Environment): Pick<Config, 'identity' | 'identityPla
   const identityPlaces = parseList(env[name] ?? '', ',');
   for (const location of identityPlaces) {
     const problem = validateIdentityLocation(location);
-    if (problem !== undefined) throw new ConfigError(`${name} holds "${location}", which ${problem}`);
+    if (problem !== undefined) throw new ConfigError(`${name} contains "${location}", which ${problem}`);
   }
   return identityPlaces.length === 0 ? {} : { identity: identitySourceOf(env), identityPlaces };
 }
@@ -129,14 +129,14 @@ function parseTaskNames(env: Environment): number | undefined {
   const text = env[name];
   if (text === undefined) return undefined;
   if (/^\d+$/.test(text) && Number(text) <= attemptRetention.names) return Number(text);
-  throw new ConfigError(`${name} is "${text}"; it is a whole number, 0 to ${attemptRetention.names}`);
+  throw new ConfigError(`${name} is "${text}"; it must be a whole number from 0 to ${attemptRetention.names}`);
 }
 
 function parseCacheBounds(env: Environment): CacheLimits {
   const parseLimit = (name: string, fallback: number): number => {
     const text = env[name] ?? String(fallback);
     if (/^\d{1,15}$/.test(text)) return Number(text);
-    throw new ConfigError(`${name} is "${text}"; it is a whole number, 0 or more`);
+    throw new ConfigError(`${name} is "${text}"; it must be a whole number, 0 or more`);
   };
   return {
     maxEntries: parseLimit('ARPEGGIO_CACHE_MAX_ENTRIES', defaultCacheLimits.maxEntries),
@@ -149,7 +149,7 @@ function parseHistory(env: Environment): Config['history'] {
   const runs = 'ARPEGGIO_HISTORY_MAX_RUNS';
   const maxRuns = Number(env[runs] ?? 2_000);
   if (!Number.isInteger(maxRuns) || maxRuns < 0 || maxRuns > 50_000)
-    throw new ConfigError(`${runs} is "${String(env[runs])}"; it is a whole number, 0 to 50000`);
+    throw new ConfigError(`${runs} is "${String(env[runs])}"; it must be a whole number from 0 to 50000`);
   return { maxRuns, maxAgeMs: parseAge(env, 'ARPEGGIO_HISTORY_MAX_AGE') ?? 30 * 86_400_000 };
 }
 
@@ -158,7 +158,7 @@ function parseAge(env: Environment, name: string): number | undefined {
   if (text === undefined) return undefined;
   const ageMs = parseDurationMs(text) ?? 0;
   if (ageMs >= 60_000) return ageMs;
-  throw new ConfigError(`${name} is "${text}"; it is a duration such as 30d or 12h, and at least 1m`);
+  throw new ConfigError(`${name} is "${text}"; it must be a duration such as 30d or 12h, and at least 1m`);
 }
 
 /**
@@ -175,7 +175,7 @@ export function parseHistoryUrl(env: Environment): string | undefined {
 function parseImage(env: Environment, name: string): string {
   const value = env[name] ?? '';
   if (/^\S+$/.test(value)) return value;
-  throw new ConfigError(value === '' ? `${name} is not set; the Helm chart sets it` : `${name} holds a blank`);
+  throw new ConfigError(value === '' ? `${name} is not set; the Helm chart sets it` : `${name} must not contain white space`);
 }
 
 export function parseGroups(env: Environment): readonly (readonly string[])[] {
@@ -183,7 +183,7 @@ export function parseGroups(env: Environment): readonly (readonly string[])[] {
   return parseList(env[name] ?? '', ';').map((group) => {
     const namespaces = parseNames({ [name]: group }, name);
     if (namespaces.length > 1) return namespaces;
-    throw new ConfigError(`${name} holds the group "${group}"; a group names two namespaces or more, as in a,b;c,d`);
+    throw new ConfigError(`${name} contains the group "${group}"; each group must name two or more namespaces, as in a,b;c,d`);
   });
 }
 
@@ -198,7 +198,7 @@ function parsePayloadLimits(env: Environment): PayloadLimits {
   if (list >= result) return { resultBytes: result, listBytes: list };
   const minimum = `ARPEGGIO_MAX_RESULT_BYTES, ${result}`;
   throw new ConfigError(
-    `ARPEGGIO_MAX_LIST_BYTES is ${list}; a list holds at least one result: set it to ${minimum}, or more`,
+    `ARPEGGIO_MAX_LIST_BYTES is ${list}, but a list must be able to hold at least one result: set it to ` + `${minimum}, or more`,
   );
 }
 
@@ -208,7 +208,7 @@ function parsePayloadLimits(env: Environment): PayloadLimits {
  */
 function parseMemory(env: Environment, name: string): number {
   const text = env[name] ?? String(gib);
-  if (!/^\d+$/.test(text)) throw new ConfigError(`${name} is "${text}"; it is a whole number of bytes`);
+  if (!/^\d+$/.test(text)) throw new ConfigError(`${name} is "${text}"; it must be a whole number of bytes`);
   return Math.min(Math.max(Number(text), 128 * mib), 4 * gib);
 }
 
@@ -221,5 +221,5 @@ function parseBytes(
   const bytes = /^\d+$/.test(text) ? Number(text) : NaN;
   if (bytes >= kib && bytes <= mostMib * mib) return bytes;
   const range = `${kib} (1 KiB) to ${mostMib * mib} (${mostMib} MiB)`;
-  throw new ConfigError(`${name} is "${text}"; it is a whole number of bytes, ${range}`);
+  throw new ConfigError(`${name} is "${text}"; it must be a whole number of bytes, ${range}`);
 }

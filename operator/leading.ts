@@ -41,11 +41,11 @@ async function mayPartition(leaseLocation: LeaseLocation, log: Log, signal: Abor
   while (!signal.aborted) {
     try {
       const mayPatch = await mayPatchLease(leaseLocation);
-      const message = `the operator may not patch the Lease ${leaseLocation.name.name}, so one pod leads in all namespaces: to divide them, give it the role of this version's chart and restart it`;
+      const message = `the operator is not allowed to patch the Lease ${leaseLocation.name.name}, so one pod is the leader for ` + `all namespaces: to partition the namespaces among the pods, grant the RBAC role from this version's ` + 'Helm chart and restart the operator';
       if (!mayPatch) log.warn({}, message);
       return mayPatch;
     } catch (error) {
-      log.warn({ err: error }, 'cannot read or take the lease; trying again');
+      log.warn({ err: error }, 'cannot read or acquire the leader election Lease; trying again');
       await abortableSleep(processTimers, leaseTimes.retryIntervalMs, signal).catch(() => undefined);
     }
   }

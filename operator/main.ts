@@ -21,9 +21,9 @@ const operator = await startOperator({ kubeConfig, config, log, setups: controll
 log.info({ version: process.env['ARPEGGIO_VERSION'] ?? version, healthPort: operator.healthPort }, 'started');
 operator.ready.then(
   () => {
-    log.info({}, 'the cluster is known');
+    log.info({}, 'the watch caches are synced');
     scheduleStartupGc();
   },
-  (error: unknown) => log.error({ err: error }, 'the cluster could not be read'),
+  (error: unknown) => log.error({ err: error }, 'the watch caches could not be synced'),
 );
 stopOnSignal(log, () => operator.stop());

@@ -86,7 +86,7 @@ export class AsyncResult<Value = unknown> {
    */
   async get(options: GetOptions = {}): Promise<Value> {
     validateGetOptions(options);
-    if (this.#isIgnored) throw new ResultUnavailable(this.id, 'it was sent with ignoreResult');
+    if (this.#isIgnored) throw new ResultUnavailable(this.id, 'the task was sent with ignoreResult');
     const { state, valueText, failure, unavailable } = await this.#waitForOutcome(options);
     if (unavailable !== undefined) throw new ResultUnavailable(this.id, unavailable);
     if (state === 'SUCCESS' && valueText !== undefined) return decodeValue(valueText) as Value;
@@ -130,9 +130,9 @@ export class AsyncResult<Value = unknown> {
     let last: ResultSnapshot | undefined;
     let lastError: unknown;
     const onTimeout = (): void => {
-      const detail = lastError instanceof Error ? lastError.message : `it is ${last?.state ?? 'not known yet'}`;
+      const detail = lastError instanceof Error ? lastError.message : `its state is ${last?.state ?? 'not known yet'}`;
       timeoutController.abort(
-        new TimeoutError(`${this.id} has not ended within ${timeout} s: ${detail}`, { cause: lastError }),
+        new TimeoutError(`${this.id} did not finish within ${timeout} s: ${detail}`, { cause: lastError }),
       );
     };
     const timer = timeout * 1_000 > maxTimerMs ? undefined : setTimeout(onTimeout, timeout * 1_000);
@@ -160,5 +160,5 @@ function validateGetOptions(options: unknown): void {
   if (unknown !== undefined) throw unknownOption(unknown, getOptions);
   const { timeout = Infinity } = options as { readonly timeout?: unknown };
   if (typeof timeout !== 'number' || !(timeout > 0))
-    throw new TypeError(`the option timeout is ${formatValue(timeout)}; give seconds, more than 0`);
+    throw new TypeError(`the option timeout is ${formatValue(timeout)}; give a positive number of seconds`);
 }

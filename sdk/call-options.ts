@@ -107,10 +107,10 @@ const isText = (value: unknown): boolean => typeof value === 'string' && value !
 const isValidDate = (value: unknown): boolean =>
   value instanceof Date && value.getUTCFullYear() >= 1 && value.getUTCFullYear() <= 9999;
 
-const text = expecting('text that is not empty', isText);
+const text = expecting('a non-empty string', isText);
 const flag = expecting('true or false', (value) => typeof value === 'boolean');
-const limit = expecting('seconds, more than 0', isPositive);
-const duration = expecting("seconds, or text such as '1h'", (value) => isPositive(value) || isText(value));
+const limit = expecting('a positive number of seconds', isPositive);
+const duration = expecting("seconds, or a string such as '1h'", (value) => isPositive(value) || isText(value));
 
 const count = expecting('a whole number, at least 1', (value) => Number.isInteger(value) && isPositive(value));
 
@@ -144,7 +144,7 @@ const callChecks: Readonly<Record<keyof CallOptions, Check>> = {
 
 const runChecks: Readonly<Record<keyof RunOptions, Check>> = {
   deadline: duration,
-  ttlAfterFinished: expecting("seconds, or text such as '1h'", (value) => value === 0 || duration(value) === undefined),
+  ttlAfterFinished: expecting("seconds, or a string such as '1h'", (value) => value === 0 || duration(value) === undefined),
   maxParallel: count,
   defaultQueue: text,
   showResult: flag,
@@ -156,7 +156,7 @@ const finallyChecks: Readonly<Record<keyof FinallyOptions, Check>> = {
 };
 
 const groupChecks: Readonly<Record<keyof GroupOptions, Check>> = {
-  maxFailures: expecting("a whole number, or a share such as '2%'", isMaxFailures),
+  maxFailures: expecting("a whole number, or a percentage such as '2%'", isMaxFailures),
 };
 
 /** Validates the options of a group or chord. Throws `TypeError`. */
@@ -166,7 +166,7 @@ export function checkedGroup(options: unknown): GroupOptions {
 
 /** Validates the options of a map. Throws `TypeError`. */
 export function checkedMap(options: unknown): MapOptions {
-  const maxFailures = expecting("a whole number, a share such as '2%', or items: '100 items'", isMapFailures);
+  const maxFailures = expecting("a whole number, a percentage such as '2%', or a number of items such as '100 items'", isMapFailures);
   return checked(options, { maxFailures, maxParallel: count, batch: count });
 }
 
@@ -207,6 +207,6 @@ function checked(options: unknown, checks: Readonly<Record<string, Check>>): obj
 export function unknownOption(name: string, known: readonly string[]): TypeError {
   const suggestion = nearestWord(name, known);
   return new TypeError(
-    `there is no option ${name}; ${suggestion === undefined ? `there are ${known.join(', ')}` : `write ${suggestion}`}`,
+    `there is no option ${name}; ` + `${suggestion === undefined ? `the options are ${known.join(', ')}` : `write ${suggestion}`}`,
   );
 }

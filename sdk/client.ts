@@ -111,15 +111,15 @@ export class Client {
 async function openTransport(options: ClientOptions | undefined): Promise<Transport> {
   if (typeof options !== 'object')
     throw new TypeError(
-      'the client has no server; write new Client({ broker, results }) or new Client({ kubernetes: {} })',
+      'the client has no server configured; write new Client({ broker, results }) or new Client({ kubernetes: ' + '{} })',
     );
   if (options.kubernetes === undefined) return (await import('./broker/broker-transport.ts')).openBroker(options);
   const other = Object.keys(options).find((name) => name !== 'kubernetes');
-  if (other !== undefined) throw new TypeError(`the client has both kubernetes and ${other}; give one way to send`);
+  if (other !== undefined) throw new TypeError(`the client options have both kubernetes and ${other}; configure either the Kubernetes API or a broker`);
   return (await import('./kubernetes/kubernetes-transport.ts')).openKubernetes(options.kubernetes);
 }
 
 function assertNonEmptyString(value: unknown, what: string): void {
   if (typeof value !== 'string' || value === '')
-    throw new TypeError(`${what} is ${formatValue(value)}; give text that is not empty`);
+    throw new TypeError(`${what} is ${formatValue(value)}; give a non-empty string`);
 }

@@ -70,7 +70,7 @@ export function chord(header: unknown, body: unknown, options: unknown = {}): St
   const kwargs = encodeNamed(checkedGroup(options));
   if (!isIterable(header)) {
     if (kwargs.size > 0)
-      throw new TypeError('the header of the chord is no list; give maxFailures to that group or map');
+      throw new TypeError('the header of the chord is not a list; set maxFailures on that group or map instead');
     // The header may have its own callbacks, which Celery's format for a chord cannot express. So this becomes a chain.
     const steps = [contentsOf(header, 'the header of the chord'), last];
     return new Canvas(composedContents(nodeOf('celery.chain', { parts: { tasks: nodesOf(steps) } }), steps));

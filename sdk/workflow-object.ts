@@ -39,7 +39,7 @@ export function workflowOf(node: CanvasNode, options: WorkflowOptions, taskQueue
   const packed = packCanvas({ root, finally: last, sent: { id: object.metadata.name } })?.packed;
   if (packed === undefined || packed.length + Buffer.byteLength(stringifyJson(spec)) > limits.specBytes)
     throw new TypeError(
-      'the canvas is too large for an object of Kubernetes; pass addresses of large values, or send it by the broker',
+      'the canvas is too large for a Kubernetes object; store large values elsewhere and pass references to ' + 'them, or send the canvas through the broker',
     );
   return { ...object, spec: { ...spec, celeryCanvas: packed } };
 }
@@ -66,5 +66,5 @@ function translateToSpec(
     finally: last === undefined ? undefined : JsonPart.of(last),
   });
   if (result.ok) return result.value;
-  throw new TypeError(`the canvas cannot be a Workflow: ${result.error}`);
+  throw new TypeError(`the canvas cannot be converted to a Workflow: ${result.error}`);
 }

@@ -101,7 +101,7 @@ function queuesOf(text: string | undefined): readonly string[] {
     .map((queue) => queue.trim())
     .filter((queue) => queue !== '');
   if (queues.length === 0)
-    throw new ConfigError('ARPEGGIO_QUEUES is empty; give the queues to take from, with commas between');
+    throw new ConfigError('ARPEGGIO_QUEUES is empty; give a comma-separated list of the queues to consume from');
   return [...new Set(queues)];
 }
 
@@ -112,7 +112,7 @@ function connectionOf(env: Environment): Connection {
   const parsed = parseConnection(data);
   if (parsed.ok) return parsed.value;
   throw new ConfigError(
-    `the connection (${folder ?? 'ARPEGGIO_BROKER_URL, ARPEGGIO_RESULTS_URL'}): ${parsed.error.message}`,
+    `invalid connection settings (${folder ?? 'ARPEGGIO_BROKER_URL, ARPEGGIO_RESULTS_URL'}): ` + `${parsed.error.message}`,
   );
 }
 
@@ -141,7 +141,7 @@ function connectionVariables(env: Environment): Record<string, string | undefine
 function connectionFiles(folder: string): Record<string, string> {
   const files = readConnectionFiles(folder);
   if (Object.keys(files).length > 0) return files;
-  throw new ConfigError(`ARPEGGIO_CONNECTION_DIR: there is no connection in ${folder}`);
+  throw new ConfigError(`ARPEGGIO_CONNECTION_DIR: ${folder} contains no files of a connection Secret`);
 }
 
 function readValuesAccount(folder: string | undefined): ObjectStoreAccount | undefined {

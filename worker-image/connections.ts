@@ -107,7 +107,7 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
 function openValues(config: Config, redis: Redis, log: WorkerLog): ReturnType<typeof openValueStore> {
   const { connection, identity, valuesPath: mountPath, valuesAccount: accountNow } = config;
   const warn = (error: string): void =>
-    log.warn({ error }, 'large values that nobody needs could not be deleted; trying again');
+    log.warn({ error }, 'unused large values could not be deleted from the value store; trying again');
   return openValueStore({ connection, mountPath, accountNow, identity, redis, after: systemClock.after, warn });
 }
 

@@ -66,9 +66,9 @@ async function run(config: Config, log: Logger): Promise<number> {
   const reason = await Promise.race([stopSignal, internalError, threadsStuck.promise]);
   // The kubelet kills a process that does not exit, but only if it sent the signal itself.
   setTimeout(() => process.exit(1), config.drainMs + REQUEUE_GRACE_MS).unref();
-  log.info({ signal: reason, running: worker.busy, drainMs: config.drainMs }, 'the worker drains');
+  log.info({ signal: reason, running: worker.busy, drainMs: config.drainMs }, 'the worker is draining: it finishes its running tasks and then exits');
   connections.whenLockedOut((error) =>
-    exitWithError(log, { error }, 'Redis refuses this pod, so its tasks run again elsewhere'),
+    exitWithError(log, { error }, "Redis rejects this pod's credentials, so the worker exits and its tasks will run again on other workers"),
   );
   const isClean = await worker.drain(config.drainMs);
   await runners.threads.close();
@@ -76,12 +76,12 @@ async function run(config: Config, log: Logger): Promise<number> {
   if (!isClean)
     await connections.broker
       .retire(podUid, 'Stopped')
-      .catch((err: unknown) => log.warn({ err }, 'could not hand back what ran; it goes back once the pod is gone'));
+      .catch((err: unknown) => log.warn({ err }, 'could not requeue the unfinished tasks; they will be requeued once the pod is deleted'));
   await Promise.all([lease.end(), logCapture?.close()]);
   await Promise.all([connections.close(), tracing?.close()]);
   health?.close();
   useSynchronousLog();
-  log.info({ isClean }, 'the worker has ended');
+  log.info({ isClean }, 'the worker has stopped');
   return reason === 'SIGTERM' || reason === 'SIGINT' ? 0 : 1;
 }
 
@@ -110,7 +110,7 @@ function openWorker(
   const lease = new LeaseManager({ ...server, ...leaseData }, log, {
     mayBlock: () => runners.inline.isBusy,
     onLost: (tags) => void handleMissingTags(tags),
-    onEnd: (why) => exitWithError(log, { why }, 'the lease thread has ended, so the worker ends'),
+    onEnd: (why) => exitWithError(log, { why }, "the thread that renews the worker's lease has exited, so the worker exits"),
   });
   const localPorts = { lease, heart: lease, tally, log, onShutDown: requestShutdown, newId: randomUUID, tracing, logs };
   const worker = new TaskWorker(
@@ -164,7 +164,7 @@ function firstInternalError(log: Logger, isConnected: () => boolean): Promise<'O
   routeUncaughtErrors();
   return new Promise((resolve) => {
     process.on('uncaughtException', (error) => {
-      const message = 'an error of the worker itself that nobody caught; it finishes what runs, and ends';
+      const message = 'uncaught internal error in the worker; it finishes its running tasks and then exits';
       if (!isConnected()) exitWithError(log, { err: error }, message);
       log.fatal({ err: error }, message);
       resolve('OwnError');
@@ -174,7 +174,7 @@ function firstInternalError(log: Logger, isConnected: () => boolean): Promise<'O
 
 function exitBeforeConnected(log: Logger, signal: string): never {
   useSynchronousLog();
-  log.info({ signal }, 'the worker ends before it was connected');
+  log.info({ signal }, 'the worker received a stop signal before it was connected; exiting');
   process.exit(0);
 }
 

@@ -13,7 +13,7 @@ export function checkAlteredValues(manifest: Manifest): readonly Finding[] {
 
   function toFinding(path: string): Finding {
     const message =
-      'client-side kubectl apply leaves out null in an object: use kubectl create or kubectl apply --server-side, or leave it out';
+      'client-side kubectl apply drops fields whose value is null: use kubectl create or kubectl apply ' + '--server-side, or remove the field';
     return findingOf(manifest, path, { severity: 'warning', message });
   }
 }

@@ -63,6 +63,6 @@ function unknownTaskFinding(
   const makeFinding = (severity: Finding['severity'], advice: string): Finding =>
     finding({ severity, message: `the app has no such task; ${advice}` }, '.task');
   if (near !== undefined) return makeFinding('error', `did you mean ${near}?`);
-  if (isInOtherQueue) return makeFinding('warning', 'other workers must have it, in its own queue');
-  return makeFinding('error', `it has ${formatTaskNames(names)}, and include in its settings imports further modules`);
+  if (isInOtherQueue) return makeFinding('warning', 'this is fine only if the workers of another app consume its queue');
+  return makeFinding('error', `its tasks are: ${formatTaskNames(names)}; to load more, add their modules to the app's include setting`);
 }

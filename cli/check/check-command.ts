@@ -98,12 +98,12 @@ function summaryOf(
   ];
   const errors = findings.filter(({ severity }) => severity === 'error').length;
   const objects = [
-    pluralize(valid.length, 'sound Workflow'),
+    pluralize(valid.length, 'valid Workflow'),
     ...(templates.length === 0 ? [] : [pluralize(templates.length, 'WorkflowTemplate')]),
     ...(schedules.length === 0 ? [] : [pluralize(schedules.length, 'CronWorkflow')]),
     pluralize(queues.length, 'TaskQueue'),
     pluralize(pools.length, 'WorkerPool'),
-    ...(foreign.length === 0 ? [] : [`${pluralize(foreign.length, 'object')} of other kinds, not looked at`]),
+    ...(foreign.length === 0 ? [] : [`${pluralize(foreign.length, 'object')} of other kinds, not checked`]),
   ];
   const found = `${pluralize(errors, 'error')}, ${pluralize(findings.length - errors, 'warning')}`;
   return `${found} (${objects.join(', ')})`;

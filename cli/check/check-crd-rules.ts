@@ -49,7 +49,7 @@ function duplicateEntries(schema: OpenApiSchema, value: unknown, path: string): 
     const first = names.indexOf(name);
     return first === index
       ? []
-      : [{ path: `${path}[${index}]`, message: `stands here a second time, as in ${path}[${first}]; take one away` }];
+      : [{ path: `${path}[${index}]`, message: `is a duplicate of ${path}[${first}]; remove one of them` }];
   });
 }
 

@@ -52,7 +52,7 @@ export function checkMetadata(manifest: Manifest): readonly Finding[] {
   if (typeof namespace === 'string' ? !isNamespace(namespace) : isSet(namespace))
     reportError(
       'metadata.namespace',
-      'is no name of a namespace: small letters, digits and - only, 63 at most; quote a number',
+      'is not a valid namespace name: use at most 63 lowercase letters, digits and -, and put a number in quotes',
     );
   checkStringMap(fields['labels'], 'metadata.labels', reportError);
   checkStringMap(fields['annotations'], 'metadata.annotations', reportError);
@@ -70,16 +70,16 @@ function checkName(manifest: Manifest, reportError: ReportError): void {
     if (typeof generateName !== 'string') reportError('metadata.name', 'is missing; give the object a name');
     // The API server appends a random suffix to `generateName`.
     else if (!objectName().safeParse(`${generateName}x`).success)
-      reportError('metadata.generateName', 'begins no object name: small letters, digits, - and . only');
+      reportError('metadata.generateName', 'is not a valid prefix for an object name: use only lowercase letters, digits, - and .');
     return;
   }
   const parsed = objectName().safeParse(name);
   const labelled = labelledWithName.get(manifest.kind);
-  if (!parsed.success) reportError('metadata.name', parsed.error.issues[0]?.message ?? 'is no object name');
+  if (!parsed.success) reportError('metadata.name', parsed.error.issues[0]?.message ?? 'is not a valid object name');
   else if (labelled !== undefined && parsed.data.length > maxLabelLength)
     reportError(
       'metadata.name',
-      `may have ${maxLabelLength} characters at most, for it stands in a label of ${labelled}`,
+      `must have at most ${maxLabelLength} characters, because it is used as a label value on ${labelled}`,
     );
 }
 
@@ -98,17 +98,17 @@ function checkStringMap(texts: unknown, path: string, reportError: ReportError):
 }
 
 const invalidKeyMessage =
-  'is no key here: letters, digits, -, _ and ., 63 at most, and perhaps a domain and / before them';
+  'is not a valid key: use at most 63 letters, digits, -, _ and ., with an optional prefix such as example.com/';
 
 function annotationProblem(key: string, value: unknown): string | undefined {
   if (!isQualifiedName(key.toLowerCase())) return invalidKeyMessage;
-  return typeof value === 'string' ? undefined : 'must be text; put it in quotes';
+  return typeof value === 'string' ? undefined : 'must be a string; put it in quotes';
 }
 
 function labelProblem(key: string, value: unknown): string | undefined {
   if (!isQualifiedName(key)) return invalidKeyMessage;
   if (typeof value !== 'string' || isLabelValue(value)) return annotationProblem(key, value);
-  return 'is no value of a label: letters, digits, -, _ and . only, 63 at most; an annotation takes any text';
+  return 'is not a valid label value: use at most 63 letters, digits, -, _ and ., or use an annotation, which accepts ' + 'any string';
 }
 
 function isNamespace(text: string): boolean {

@@ -30,7 +30,7 @@ export function checkObject(manifest: Manifest): readonly Finding[] {
   };
   const fields = fieldsOf(manifest.value);
   if (manifest.apiVersion === '' && manifest.kind === '') {
-    const message = `does not say what it is; a Workflow begins with apiVersion: ${apiVersion} and kind: Workflow`;
+    const message = `the object has no apiVersion and no kind; a Workflow begins with apiVersion: ${apiVersion} and kind: ` + 'Workflow';
     return [findingAt(manifest.file, manifest.root.start, { severity: 'error', message })];
   }
   if (manifest.apiVersion !== apiVersion) reportError('apiVersion', `must be ${apiVersion}`);
@@ -39,7 +39,7 @@ export function checkObject(manifest: Manifest): readonly Finding[] {
   findings.push(...checkMetadata(manifest));
   // A TaskQueue needs no spec.
   if ((fields['spec'] ?? undefined) === undefined && kindOf(manifest) !== 'TaskQueue')
-    reportError('spec', 'is missing; it says what is wanted');
+    reportError('spec', 'is missing; this kind of object requires a spec');
   return findings;
 }
 

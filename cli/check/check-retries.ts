@@ -27,7 +27,7 @@ export function checkRetries(
     .map(({ path, task, name }) =>
       findingOf(manifest, path, {
         severity: 'warning',
-        message: `a Celery worker tells an exception by the name of its class alone: should ${task} run on one, name those derived from ${name}, too`,
+        message: `a Celery worker reports only the name of an exception's class, not its base classes: if ${task} runs ` + `on a Celery worker, also list the subclasses of ${name}`,
       }),
     );
 }

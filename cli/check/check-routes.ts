@@ -14,7 +14,7 @@ export function checkRoutes(queues: readonly Manifest[]): readonly Finding[] {
       const [manifest, queue] = [manifests[index], routed[index]];
       if (conflict === undefined || manifest === undefined || queue === undefined) return [];
       const { route, other, otherRoute } = conflict;
-      const message = `TaskQueue ${other.name} claims the same tasks by ${otherRoute}, equally: they would wait. Take ${route} from one of the two`;
+      const message = `the route ${otherRoute} of TaskQueue ${other.name} matches the same tasks equally well, so they would ` + `not be sent to either queue. Remove the route ${route} from one of the two TaskQueues`;
       return [findingOf(manifest, `spec.routes[${queue.routes.indexOf(route)}]`, { severity: 'error', message })];
     });
   });
@@ -30,7 +30,7 @@ export function checkDuplicateNames(manifests: readonly Manifest[]): readonly Fi
     const isDuplicate = isNamed && seen.has(key);
     seen.set(key, manifest);
     if (!isDuplicate) return [];
-    const message = `is a name that another ${manifest.kind} of this file has; give each its own`;
+    const message = `another ${manifest.kind} in this file has the same name; give each a unique name`;
     return [findingOf(manifest, 'metadata.name', { severity: 'error', message })];
   });
 }

@@ -8,7 +8,7 @@ import type { Manifest } from '../manifest/manifest.ts';
  */
 export function checkRun(manifest: Manifest, { cancel, retryFailed = 0 }: WorkflowSpec): readonly Finding[] {
   if (cancel !== true) return [];
-  const again = retryFailed > 0 ? ', and retryFailed begins no round while it is true' : '';
-  const message = `a run that begins so is cancelled before its first task${again}; set it to false`;
+  const again = retryFailed > 0 ? ', and retryFailed has no effect while cancel is true' : '';
+  const message = `a run that is created with cancel: true is cancelled before its first task${again}; set it to false`;
   return [findingOf(manifest, 'spec.cancel', { severity: 'warning', message })];
 }

@@ -47,7 +47,7 @@ function checkCronSteps(manifest: Manifest, { cron = [] }: CronWorkflowSpec): re
     return Object.values(cronFields).flatMap(({ name, least, most }, position) => {
       const step = Number(/\/(\d+)/.exec(texts[position] ?? '')?.[1] ?? 1);
       if (step <= most - least + 1) return [];
-      const message = `the step ${step} is longer than the range of the ${name}, so only the first value counts; write an interval in every`;
+      const message = `the cron step ${step} exceeds the range of the ${name} field, so only the first value matches; for a ` + 'fixed interval, use spec.every';
       return [findingOf(manifest, `spec.cron[${at}]`, { severity: 'warning', message })];
     });
   });
@@ -69,9 +69,9 @@ export function formatNextTimes({ manifest, spec, timetable }: CheckedSchedule, 
   const rule = [
     timingText(spec),
     ...(spec.cron === undefined ? [] : [spec.timeZone ?? 'UTC']),
-    ...(spec.jitter === undefined ? [] : [`each up to ${spec.jitter} later`]),
+    ...(spec.jitter === undefined ? [] : [`with up to ${spec.jitter} of jitter`]),
     ...(spec.suspend === true ? ['suspended'] : []),
   ];
-  const lines = times.length === 0 ? ['  never: the clocks skip each of its times'] : times;
+  const lines = times.length === 0 ? ['  never: all of its times are skipped by daylight saving time changes'] : times;
   return [`${titleOf(manifest)}: ${rule.join(', ')}`, ...lines, ''].join('\n');
 }

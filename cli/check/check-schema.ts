@@ -45,7 +45,7 @@ function errorsOfIssue(
   const known = Object.keys(shapeAt(schema as unknown as SchemaNode, issue.path) ?? {});
   return issue.keys.map((key) => {
     const near = nearestWord(key, known);
-    const advice = near === undefined ? `known here are ${known.join(', ')}` : `did you mean ${near}?`;
+    const advice = near === undefined ? `the valid fields are ${known.join(', ')}` : `did you mean ${near}?`;
     return { path: `${path}.${key}`, message: `unknown field; ${advice}` };
   });
 }
@@ -90,8 +90,8 @@ function wrongTypeOf({ message, expected }: z.core.$ZodIssueInvalidType): string
 
 /** The start of a message about a minimum or maximum, which says what is limited. */
 function limitSubjectOf(origin: string): string {
-  if (origin === 'string') return 'its characters must be';
-  return origin === 'array' || origin === 'record' ? 'its entries must be' : 'must be';
+  if (origin === 'string') return 'the number of characters must be';
+  return origin === 'array' || origin === 'record' ? 'the number of entries must be' : 'must be';
 }
 
 function pathText(path: readonly PropertyKey[]): string {

@@ -29,7 +29,7 @@ export function checkTasks(
     .filter(({ task }) => !known.has(task))
     .map(({ path, task }) => {
       const near = nearestTask(task, [...known]);
-      const advice = near === undefined ? `there are ${formatTaskNames(known)}` : `did you mean ${near}?`;
+      const advice = near === undefined ? `the known tasks are: ${formatTaskNames(known)}` : `did you mean ${near}?`;
       return findingOf(manifest, path, {
         severity,
         message: `${missing} this task; ${advice}`,
@@ -58,7 +58,7 @@ const maxNamesShown = 12;
 
 export function formatTaskNames(known: ReadonlySet<string>): string {
   const names = [...known].sort();
-  if (names.length === 0) return 'none at all';
+  if (names.length === 0) return 'none';
   const hidden = names.length - maxNamesShown;
   return names.slice(0, maxNamesShown).join(', ') + (hidden > 0 ? ` and ${hidden} more` : '');
 }

@@ -61,7 +61,7 @@ export function checkCall(
   if (problems.length > 0) return { findings: errorsAt(manifest, problems), isSound: false };
   const template = templateOf(manifest, templates);
   if (template === undefined) {
-    const message = 'is in none of these files, so the values are not checked; give its file too';
+    const message = 'this WorkflowTemplate is not in the checked files, so the parameter values are not checked; pass its file ' + 'too';
     return { findings: [findingOf(manifest, 'spec.template.name', { severity: 'warning', message })], isSound: true };
   }
   // The errors of a template are reported at the template itself.

@@ -34,7 +34,7 @@ export function checkUniqueTasks(queues: readonly Manifest[], tasks: KnownTasks)
       const near = nearestTask(task, [...names]);
       if (near !== undefined) return finding({ severity, message: `${missing}; did you mean ${near}?` });
       // The queue may belong to another app.
-      return finding({ severity: 'warning', message: `${missing}; there are ${formatTaskNames(names)}` });
+      return finding({ severity: 'warning', message: `${missing}; the known tasks are: ${formatTaskNames(names)}` });
     });
 }
 
@@ -50,7 +50,7 @@ export function checkUniqueRoutes(
       (each) => each.task === task && routedQueueOf(each.queue).queueName === sentTo,
     );
     if (sentTo === undefined || doubt !== undefined || hasRuleInTargetQueue) return [];
-    const message = `the app sends this task to its queue ${sentTo}, where its calls are not merged; list it under unique of the TaskQueue for ${sentTo}`;
+    const message = `the app sends this task to its queue ${sentTo}, where its calls are not deduplicated; list it under ` + `unique of the TaskQueue for ${sentTo}`;
     return [finding({ severity: 'warning', message })];
   });
 }

@@ -8,14 +8,14 @@ import type { ManifestStep } from './manifest-steps.ts';
 
 /** For each kind of prepended argument: its placeholder in the printed call, and the sentence that explains it. */
 const prependedDescriptions: Readonly<Record<PrependedArgument, readonly [shown: string, explained: string]>> = {
-  Nothing: ['', 'no result comes before args here'],
-  Result: ['<result>', 'the result of the step before comes first'],
-  Results: ['<results>', 'the results of the steps before come first, as one list'],
-  Item: ['<item>', 'the item of the map comes first'],
-  Batch: ['<items>', 'the items of the batch come first, as one list'],
-  Unpacked: ['<entry>', 'unpack puts the entries of an item first'],
-  Outcome: ['<outcome>', 'a task of finally gets {state, reason, failed} first'],
-  Failure: ['<task id>', 'an errback gets (request, exc, traceback) first, or only the id if it is bound or takes one'],
+  Nothing: ['', 'no result is passed before args here'],
+  Result: ['<result>', 'the result of the previous step is passed as the first argument'],
+  Results: ['<results>', 'the results of the previous steps are passed as the first argument, in one list'],
+  Item: ['<item>', 'the item of the map is passed as the first argument'],
+  Batch: ['<items>', 'the items of the batch are passed as the first argument, in one list'],
+  Unpacked: ['<entry>', 'unpack passes the entries of an item as the first arguments'],
+  Outcome: ['<outcome>', 'a finally task receives {state, reason, failed} as its first argument'],
+  Failure: ['<task id>', 'an errback receives (request, exc, traceback) as its first arguments, or only the task id if it is bound or ' + 'has one parameter'],
 };
 
 const maxArgumentsShown = 6;
@@ -57,7 +57,7 @@ function adviceFor({ step }: ManifestStep, { front }: CallShape, { fitsWith }: S
   const [, explained] = prependedDescriptions[front];
   const isOfMap = step.input.from === 'Item';
   if (step.immutable && fitsWith.includes(1) && (step.input.from !== 'Nothing' || step.role === 'Finally'))
-    return 'immutable: true leaves out what would come first, so remove it';
-  if (fitsWith.includes(0) && !isOfMap) return `${explained}: write immutable: true to leave that out`;
+    return 'immutable: true omits the first argument, which the task needs, so remove it';
+  if (fitsWith.includes(0) && !isOfMap) return `${explained}: set immutable: true to omit that`;
   return `${explained}: change args or kwargs, or the function`;
 }

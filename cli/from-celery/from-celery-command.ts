@@ -55,7 +55,7 @@ function parseSource({ name, text }: SourceFile): unknown {
     return parseLosslessJson(text);
   } catch {
     const advice = 'print it with json.dumps(canvas), or with --json for celery inspect conf';
-    throw new Unusable(text.trim() === '' ? `${name} is empty; ${advice}` : `${name} is no JSON; ${advice}`);
+    throw new Unusable(text.trim() === '' ? `${name} is empty; ${advice}` : `${name} is not valid JSON; ${advice}`);
   }
 }
 

@@ -24,8 +24,8 @@ const rareOptions = [
 
 /** The flags of kubectl that select the cluster, namespace and user. */
 export const clusterOptions: readonly Option[] = [
-  new Option('-n, --namespace <name>', 'the namespace; default: that of the context'),
-  new Option('--context <name>', 'the context of the kubeconfig'),
+  new Option('-n, --namespace <name>', "the namespace; default: the context's namespace"),
+  new Option('--context <name>', 'the kubeconfig context to use'),
   new Option('--kubeconfig <path>', 'the kubeconfig; default: KUBECONFIG or ~/.kube/config'),
   ...rareOptions,
 ];

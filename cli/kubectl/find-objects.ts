@@ -112,8 +112,8 @@ async function findNewerCanvasRun<T extends KubeObject>(
 /** Returns the only positional argument. Throws `Unusable` unless there is exactly one. */
 export function singleArgument({ words }: Invocation, what: string): string {
   const [word, ...others] = words;
-  if (word === undefined) throw new Unusable(`give ${what}, or ${latest} for the newest`);
-  if (others.length > 0) throw new Unusable(`give one ${what}; these are ${words.length}: ${words.join(', ')}`);
+  if (word === undefined) throw new Unusable(`specify ${what}, or ${latest} for the newest`);
+  if (others.length > 0) throw new Unusable(`expected one argument (${what}), but got ${words.length}: ${words.join(', ')}`);
   return word;
 }
 
@@ -160,7 +160,7 @@ function notFoundMessage(
   objects: readonly KubeObject[],
 ): string {
   const names = objects.map(({ metadata }) => metadata.name);
-  if (names.length === 0) return `there is no ${kind} in namespace ${namespace}; -n names another one`;
+  if (names.length === 0) return `there is no ${kind} in namespace ${namespace}; use -n to select another namespace`;
   const near = nearestWord(name, names);
   const listing = kind === 'Workflow' ? 'arpeggio get' : `get ${kind.toLowerCase()}s.arpeggio.dev`;
   const hint = near === undefined ? `kubectl ${listing} -n ${namespace} lists them` : `did you mean ${near}?`;

@@ -23,9 +23,9 @@ function formatKubeError(error: KubeError): string {
     case 'TimedOut':
       return `${detail}; does kubectl get namespaces work?`;
     case 'NotFound':
-      if (/^namespaces ".*" not found$/.test(detail)) return `${detail}; name another with -n`;
+      if (/^namespaces ".*" not found$/.test(detail)) return `${detail}; select another namespace with -n`;
       // Commands report a missing object by name before this point, so what is missing here is the resource type.
-      return `${detail}; is Arpeggio installed in this cluster? kubectl arpeggio doctor says it`;
+      return `${detail}; is Arpeggio installed in this cluster? Run kubectl arpeggio doctor to check`;
     default:
       return detail;
   }

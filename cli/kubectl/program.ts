@@ -21,10 +21,10 @@ import { subcommands } from './subcommands.ts';
 
 const examples = `
 Examples
-  kubectl arpeggio get                       what runs, and what each run waits for
-  kubectl arpeggio get nightly               one run as a tree; @latest is the newest
-  kubectl arpeggio why nightly               what it waits for, and the command that helps
-  kubectl arpeggio logs nightly --failed     the log and traceback of the task that failed
+  kubectl arpeggio get                       list runs, and what each is waiting for
+  kubectl arpeggio get nightly               show one run as a tree; @latest is the newest
+  kubectl arpeggio why nightly               explain what blocks a run, and suggest a fix
+  kubectl arpeggio logs nightly --failed     print the logs and tracebacks of failed tasks
   kubectl arpeggio submit nightly.yaml --watch
 `;
 
@@ -78,8 +78,8 @@ export function buildProgram(terminal: Pick<Terminal, 'out' | 'err'>, dispatch: 
   const program = new Command('kubectl arpeggio');
   for (const option of clusterOptions) program.addOption(option);
   program
-    .description('Runs of arpeggio.dev: what they do, why they wait, and what to do about it')
-    .option('-A, --all-namespaces', 'all namespaces, where a command lists, and for unschedule')
+    .description('Inspect and control Arpeggio runs, queues and worker pools, and find out why they are waiting')
+    .option('-A, --all-namespaces', 'use all namespaces (for commands that list objects, and for unschedule)')
     .option('--no-color', 'no colours (also: NO_COLOR=1)')
     .version(version(), '-v, --version')
     .configureHelp({ showGlobalOptions: true })
@@ -98,7 +98,7 @@ export function buildProgram(terminal: Pick<Terminal, 'out' | 'err'>, dispatch: 
   }
   program
     .command('completion')
-    .description('print the file with which kubectl completes the words of this plugin')
+    .description('print the script that enables shell completion for this kubectl plugin')
     .action(() => terminal.out(completionScript));
   return program;
 }

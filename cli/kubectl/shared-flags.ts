@@ -7,14 +7,14 @@ export const parameterFlag = [
 ] as const;
 export const installNamespaceFlag = [
   '--arpeggio-namespace <name>',
-  'where Arpeggio is installed; default: where its data API is, else arpeggio-system',
+  'the namespace in which Arpeggio is installed; default: that of its data API, else arpeggio-system',
 ] as const;
 export const noCacheFlag = [
   '--no-cache',
-  'run tasks with cache even if it has their results, and replace those',
+  'ignore cached results: run the tasks again and replace their cache entries',
 ] as const;
 export const followFlags = [
   ['-w, --watch', 'show the run until it ends; the exit code is its outcome'],
   ['--wait', 'wait until the run ends; the exit code is its outcome'],
-  ['--logs', 'print what its tasks write until the run ends; the exit code is its outcome'],
+  ['--logs', 'print the logs of its tasks until the run ends; the exit code is its outcome'],
 ] as const;

@@ -16,7 +16,7 @@ const runCommands: readonly Subcommand[] = [
   {
     usage: 'why [names...]',
     summary:
-      'say all that holds up a run, task/ID, queue/NAME, pool/NAME, schedule/NAME or template/NAME, and what helps',
+      'explain what blocks a run, task/ID, queue/NAME, pool/NAME, schedule/NAME or template/NAME, and how to ' + 'fix it',
     options: [outputFlag],
     names: 'workflow',
     load: async () => (await import('./runs/why-command.ts')).showWhy,
@@ -26,9 +26,9 @@ const runCommands: readonly Subcommand[] = [
     summary: 'check a file and run its Workflow, or run the WorkflowTemplate of that name',
     options: [
       ['-f, --filename <file>', 'the file, or - for stdin'],
-      ['--name <name>', 'the Workflow to run, where the file holds several; for a template, the name of the run'],
+      ['--name <name>', 'the Workflow to run, if the file has several; for a template, the name of the run'],
       parameterFlag,
-      ['--generate-name', 'put letters behind its name, so that the file can run again and again'],
+      ['--generate-name', 'append a random suffix to the name, so that the file can be submitted repeatedly'],
       noCacheFlag,
       ...followFlags,
       outputFlag,
@@ -55,11 +55,11 @@ const runCommands: readonly Subcommand[] = [
   },
   {
     usage: 'logs [name] [step]',
-    summary: 'print what the tasks of a run or step wrote, across pods, and the tracebacks of those that failed',
+    summary: 'print the logs of the tasks of a run or step, across pods, and the tracebacks of those that failed',
     options: [
-      ['--failed', 'only of tasks that failed'],
-      ['-f, --follow', 'go on until the run ends'],
-      ['--all', 'also lines that name no task, of all workers in that time'],
+      ['--failed', 'only the logs of tasks that failed'],
+      ['-f, --follow', 'stream the logs until the run ends'],
+      ['--all', 'also print lines without a task id, from all workers during the run'],
     ],
     names: 'workflow',
     load: async () => (await import('./logs/logs.ts')).showLogs,
@@ -75,7 +75,7 @@ const runCommands: readonly Subcommand[] = [
 
 const failures: Subcommand = {
   usage: 'failures [name]',
-  summary: 'list what failed in a run, item by item with its error, also where that was allowed',
+  summary: 'list the failed tasks and map items of a run with their errors, including allowed failures',
   options: [outputFlag],
   names: 'workflow',
   load: async () => (await import('./runs/show-failures.ts')).showFailures,
@@ -83,7 +83,7 @@ const failures: Subcommand = {
 
 const pull: Subcommand = {
   usage: 'pull [name]',
-  summary: 'write a run with its results into a file; arpeggio run --from goes on from there, under a debugger too',
+  summary: 'save a run and its results to a file, so that arpeggio run --from can continue or debug it locally',
   options: [['-f, --filename <file>', 'the file, or - for stdout; default: NAME.run.json']],
   names: 'workflow',
   load: async () => (await import('./runs/pull.ts')).pullRun,
@@ -92,10 +92,10 @@ const pull: Subcommand = {
 const controlCommands: readonly Subcommand[] = [
   {
     usage: 'retry [names...]',
-    summary: 'run again what failed, was lost or was cancelled; what succeeded stays',
+    summary: 'rerun the tasks that failed, were lost or were cancelled; successful tasks keep their results',
     options: [
-      ['--items', 'also the items of maps whose failure was allowed, and then the steps after them'],
-      ['--deadline <duration>', 'the new deadline, counted from the beginning; none removes it'],
+      ['--items', 'also rerun map items whose failure was allowed, and then the steps after them'],
+      ['--deadline <duration>', 'the new deadline, measured from the first start of the run; none removes it'],
       ...followFlags,
       outputFlag,
     ],
@@ -104,9 +104,9 @@ const controlCommands: readonly Subcommand[] = [
   },
   {
     usage: 'resubmit [name]',
-    summary: 'run all of it again, as a new Workflow',
+    summary: 'repeat a run from the start, as a new Workflow',
     options: [
-      ['--name <name>', 'the name of the new one; default: the old name with new letters'],
+      ['--name <name>', 'the name of the new Workflow; default: the old name with a random suffix'],
       parameterFlag,
       noCacheFlag,
       ...followFlags,
@@ -117,28 +117,28 @@ const controlCommands: readonly Subcommand[] = [
   },
   {
     usage: 'cancel [names...]',
-    summary: 'end runs: what waits is withdrawn, what runs is asked to stop',
+    summary: 'cancel runs: waiting tasks are removed from their queues, and running tasks are asked to stop',
     options: [...followFlags, outputFlag],
     names: 'workflow',
     load: async () => (await import('./runs/control-commands.ts')).cancelRuns,
   },
   {
     usage: 'suspend [names...]',
-    summary: 'send nothing more of a run; pause queue/NAME or pool/NAME',
+    summary: 'stop sending the tasks of a run, or pause queue/NAME or pool/NAME',
     options: [],
     names: 'workflow',
     load: async () => (await import('./runs/control-commands.ts')).suspendObjects,
   },
   {
     usage: 'resume [names...]',
-    summary: 'let a suspended run or a paused queue/NAME or pool/NAME go on',
+    summary: 'resume a suspended run, or a paused queue/NAME or pool/NAME',
     options: followFlags,
     names: 'workflow',
     load: async () => (await import('./runs/control-commands.ts')).resumeObjects,
   },
   {
     usage: 'promote [names...]',
-    summary: 'create the Workflow of a canvas that runs in Redis without one',
+    summary: 'create a Workflow object for a CanvasRun (a Celery canvas whose run exists only in Redis)',
     options: [],
     load: async () => (await import('./runs/control-commands.ts')).promoteRuns,
   },
@@ -147,17 +147,17 @@ const controlCommands: readonly Subcommand[] = [
 const tasks: Subcommand = {
   usage: 'tasks [view] [ids...]',
   summary:
-    'tasks of any client: tasks list, tasks waiting, tasks failures, tasks summary, tasks workers, tasks show ID, tasks drop [IDS]',
+    'inspect tasks from any client: tasks list, tasks waiting, tasks failures, tasks summary, tasks workers, ' + 'tasks show ID, tasks drop [IDS]',
   options: [
     ['--task <name>', 'only tasks of this name'],
-    ['--state <states>', 'only these, such as running, scheduled or failed,lost; default: all but scheduled'],
-    ['--queue <name>', 'only those of this queue'],
-    ['--pod <name>', 'only those of this pod'],
-    ['--pool <name>', 'only those of this pool'],
-    ['--search <text>', 'only those with this text in name, id or error'],
+    ['--state <states>', 'only these states, such as running, scheduled or failed,lost; default: all but scheduled'],
+    ['--queue <name>', 'only tasks of this queue'],
+    ['--pod <name>', 'only tasks of this pod'],
+    ['--pool <name>', 'only tasks of this pool'],
+    ['--search <text>', 'only tasks with this text in name, id or error'],
     ['--since <time>', 'from this time on, such as 10m, 48h or 2027-01-31T08:00:00Z; default for summary: 1h'],
     ['--until <time>', 'up to this time'],
-    ['--limit <number>', 'how many a list shows; default: 50'],
+    ['--limit <number>', 'the maximum number of rows to list; default: 50'],
     ['--dry-run', 'only count what tasks drop would drop'],
     outputFlag,
   ],
@@ -166,11 +166,11 @@ const tasks: Subcommand = {
 
 const cache: Subcommand = {
   usage: 'cache [action]',
-  summary: 'the results that tasks with cache have left: cache list, cache clear',
+  summary: 'list or delete cached task results: cache list, cache clear',
   options: [
-    ['--task <name>', 'only those of this task'],
-    ['--workflow <name>', 'only those that this Workflow made'],
-    ['--all', 'clear all of the namespace'],
+    ['--task <name>', 'only cached results of this task'],
+    ['--workflow <name>', 'only cached results that this Workflow produced'],
+    ['--all', 'clear all cached results in the namespace'],
     outputFlag,
   ],
   load: async () => (await import('./fleet/cache.ts')).handleCache,
@@ -178,7 +178,7 @@ const cache: Subcommand = {
 
 const init: Subcommand = {
   usage: 'init [image]',
-  summary: 'run an image once, ask its Celery app, and print TaskQueues and WorkerPools for it',
+  summary: 'inspect the Celery app of an image in a temporary pod, and print TaskQueues and WorkerPools for it',
   options: initFlags,
   load: async () => (await import('./init/init.ts')).initApp,
 };

@@ -44,7 +44,7 @@ async function readCacheFile(file: string): Promise<LocalCache> {
   const cache = emptyCache();
   try {
     const [first = headerLine, ...lines] = linesOf(await readFile(file));
-    if (first !== headerLine) throw new Error('it is no cache of arpeggio run');
+    if (first !== headerLine) throw new Error('it is not a cache file written by arpeggio run');
     for (const line of lines) {
       const [entry, values] = JSON.parse(line) as CacheFileLine;
       cache.entries.set(entry.key, entry);

@@ -61,7 +61,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Loca
       revoke: (ids) => broker.revoke(ids),
       ask: (ids) => broker.ask(ids),
       subscribeToShutdowns: () => () => undefined,
-      publish: () => Promise.reject(new Error('a queue of this process is reached by its own store')),
+      publish: () => Promise.reject(new Error('internal error: a local run must publish messages through its in-memory store, not through the broker')),
     },
     clock,
     log,

@@ -57,7 +57,7 @@ export class LocalRun {
       plan: planOf(canvas.value.sent === undefined ? canvas.value : copyCanvasWithoutClientIds(canvas.value, uid)),
       settings: runSettingsOf({ metadata: facts }, spec),
     });
-    if (driver === undefined) throw new Error('the run was lost before it began');
+    if (driver === undefined) throw new Error('the engine lost the run before it started');
     driver.release();
     return new LocalRun(options, driver);
   }

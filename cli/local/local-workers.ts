@@ -88,7 +88,7 @@ export class LocalWorkers {
     await Promise.race([ended, python?.fatalError ?? ended]);
     if (python === undefined) return undefined;
     const notice = setTimeout(
-      () => say('waiting for the tasks that tasks have sent; Ctrl-C stops them'),
+      () => say("waiting for tasks that were sent by the Workflow's tasks; Ctrl-C stops them"),
       noticeDelayMs,
     );
     let broken: string | undefined;

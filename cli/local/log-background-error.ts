@@ -10,6 +10,6 @@ export function logBackgroundError(log: WorkerLog, { request, exception, traceba
   const message = (JSON.parse(exception.messageText) as unknown[]).map(String).join(', ');
   const at = frame === undefined ? {} : { at: frame.trim().slice('at '.length) };
   const taskFields = request === undefined ? {} : { task: request.task, taskId: request.id };
-  const when = request === undefined ? 'a task module left' : 'left after its end';
-  log.error({ ...taskFields, ...at }, `${when}, and nobody caught: ${exception.type}: ${message}`);
+  const when = request === undefined ? 'uncaught error in a task module' : 'uncaught error after the task had ended';
+  log.error({ ...taskFields, ...at }, `${when}: ${exception.type}: ${message}`);
 }

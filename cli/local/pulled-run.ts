@@ -39,7 +39,7 @@ export interface ParsedPulledRun {
 export function parsePulledRun({ name, text }: SourceFile): ParsedPulledRun {
   const { workflow, results } = fieldsOf(jsonIn(text, parseJson));
   if (typeof workflow !== 'object' || workflow === null || !Array.isArray(results))
-    throw new Unusable(`${name} is no pulled run: kubectl arpeggio pull NAME writes one, and --from takes it`);
+    throw new Unusable(`${name} is not a saved run: --from expects a file written by kubectl arpeggio pull NAME`);
   const replayable = (results as readonly PulledResult[])
     .filter(({ path }) => !runsEveryRound(path))
     .map(({ step, member, result }) => [stepMemberKey({ step, member }), stringifyJson(result)] as const);

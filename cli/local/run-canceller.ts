@@ -51,7 +51,7 @@ export class RunCanceller {
   }
 
   #onTimeout(timeoutMs: number): void {
-    if (this.#exitCode === undefined) this.#cancel(`--timeout ${formatDuration(timeoutMs)} passed`, exitCodes.TimedOut);
+    if (this.#exitCode === undefined) this.#cancel(`--timeout ${formatDuration(timeoutMs)} expired`, exitCodes.TimedOut);
   }
 
   #onSignal(what: string, code: ExitCode): void {
@@ -60,7 +60,7 @@ export class RunCanceller {
       this.#cancel(what, code);
     } else if (performance.now() - this.#firstSignalAtMs > duplicateSignalMs) {
       this.#options.display.end();
-      this.#options.terminal.err('left at once; what ran was cut off\n');
+      this.#options.terminal.err('exiting immediately; running tasks were interrupted\n');
       process.exit(this.#exitCode);
     }
   }
@@ -69,9 +69,9 @@ export class RunCanceller {
     this.#exitCode = code;
     const { run, display, onCancel } = this.#options;
     const what = run.hasEnded
-      ? 'stopping the tasks that tasks have sent'
-      : 'cancelling; linkError and finally still run';
-    display.say(`${why}: ${what}. Ctrl-C again leaves at once`);
+      ? "stopping the tasks that were sent by the Workflow's tasks"
+      : 'cancelling the run; its linkError and finally steps still run';
+    display.say(`${why}: ${what}. Press Ctrl-C again to exit immediately`);
     if (!run.hasEnded) run.configure({ cancel: true });
     onCancel?.();
   }

@@ -43,7 +43,7 @@ import { logBackgroundError } from './log-background-error.ts';
 import { withCacheFile, type LocalCache } from './local-cache.ts';
 
 const realServicesWarning =
-  "arpeggio: the app's broker and result store are left alone. Its database and all other services are the real ones.";
+  "arpeggio: this run does not use the app's broker or result backend, but its tasks do use the real database " + "and all other services.";
 
 /** A validated Workflow from a file, with the TaskQueues of that file. */
 interface PreparedRun {
@@ -151,7 +151,7 @@ async function yieldTerminal(
   await display?.pause();
   if (task !== undefined) {
     const path = stage.run?.locateTask(task.stepId ?? task.id).path ?? '';
-    const message = 'has stopped in the debugger; c goes on';
+    const message = 'has stopped in the debugger; enter c to continue';
     terminal.err(`${formatLogLine({ level: 'warn', message, task: task.task, path, fields: {} }, terminal)}\n`);
   }
   return () => {
@@ -177,7 +177,7 @@ async function prepare(command: RunCommand, terminal: Terminal): Promise<Prepare
 function tasksOf(command: RunCommand): TaskSources {
   if (command.tasks.length === 0 && command.app === undefined)
     throw new Unusable(
-      'arpeggio run needs --tasks MODULE: where the functions are that the tasks name; or --app MODULE for a Celery app',
+      'arpeggio run needs --tasks MODULE (the module that defines the task functions), or --app MODULE for a ' + 'Celery app',
     );
   const split = splitTaskSources(command);
   if (split.python === undefined && command.stopsAtExceptions === true)
@@ -196,7 +196,7 @@ function workflowToRun(checked: CheckResult, command: RunCommand, terminal: Term
   const workflow = chooseWorkflow(checked, { ...command, option: '--name ', firing });
   const { name } = workflow.manifest;
   if (workflow.spec.suspend === true)
-    throw new Unusable(`Workflow ${name} has suspend: true, and nobody here would resume it; take that away`);
+    throw new Unusable(`Workflow ${name} has suspend: true, but a local run cannot be resumed; remove that field`);
   if (workflow.firing !== undefined && !command.isQuiet)
     terminal.err(`${describeScheduledTime(name, workflow.firing)}\n`);
   return workflow;

@@ -30,7 +30,7 @@ export interface RunReportOptions {
  * Advice for a result that is too large. The engine's own message assumes a cluster, and a beginner's file has no
  * TaskQueue.
  */
-const largeValuesAdvice = `Here largeValues needs no store. Add this to the file, with the name of the step's queue if it has one:
+const largeValuesAdvice = `In a local run, largeValues needs no object store. Add this to the file, with the name of the step's queue if it has one:
 ---
 { apiVersion: arpeggio.dev/v1alpha1, kind: TaskQueue, metadata: { name: ${fallbackQueue} }, spec: { largeValues: { above: 256Ki } } }`;
 
@@ -100,7 +100,7 @@ async function printSummary(run: LocalRun, status: WorkflowStatus, context: Summ
 
 /** Points to `-o failures` if the status lists only the first failures. */
 function moreFailuresText({ failed = 0, failures = [] }: WorkflowStatus): string {
-  return failed > failures.length ? `${failed} tasks failed in all; -o failures lists each with its items\n` : '';
+  return failed > failures.length ? `${failed} tasks failed in total; -o failures lists each with its items\n` : '';
 }
 
 function formatOutcome({ state = '', duration = '', conditions }: WorkflowStatus, terminal: Terminal): string {

@@ -32,7 +32,7 @@ export function resolveScheduledTime(
   const ms =
     at === undefined ? timeBefore(timetable, Math.floor(nowMs / 1_000) * 1_000 + 1_000) : parseTime(at, timetable);
   if (typeof ms === 'string') throw new Unusable(plainLine(`${option} is ${at ?? ''}${ms}`));
-  if (ms === undefined) throw new Unusable(`the schedule has had no time yet; give one with ${option}`);
+  if (ms === undefined) throw new Unusable(`the schedule has no run time in the past; specify a time with ${option}`);
   const { zone } = timetable;
   return {
     time: zonedText(ms, zone),
@@ -60,9 +60,9 @@ function firstTimeOn(midnightMs: number, { after, zone }: Timetable): number | s
       .filter((ms) => ms + zone.offsetMsAt(ms) >= midnightMs),
   );
   const ms = after(startMs - 1);
-  if (ms === undefined) return ', and the schedule has no time on that day or later; give the time of day too';
+  if (ms === undefined) return ', but the schedule has no run on that day or later; give the time of day too';
   if (ms + zone.offsetMsAt(ms) < midnightMs + dayMs) return ms;
-  return `, and the schedule has no time on that day; its next one is ${zonedText(ms, zone)}`;
+  return `, but the schedule has no run on that day; its next run is at ${zonedText(ms, zone)}`;
 }
 
 /** Interprets a time without an offset as wall-clock time in the zone of the schedule. */
@@ -71,9 +71,9 @@ function inZone(wallClockMs: number, { zone }: Timetable): number | string {
     .map((offsetMs) => wallClockMs - offsetMs)
     .filter((ms) => ms + zone.offsetMsAt(ms) === wallClockMs);
   const [first, second] = moments;
-  if (first === undefined) return ", which the clocks of the schedule's zone skip; give only the day, or another time";
+  if (first === undefined) return ", which does not exist in the schedule's time zone (daylight saving time skips it); give only the day, or " + "another time";
   if (second === undefined) return first;
-  return `, which the clocks of the schedule's zone show twice; give ${zonedText(first, zone)} or ${zonedText(second, zone)}`;
+  return `, which occurs twice in the schedule's time zone; give ${zonedText(first, zone)} or ${zonedText(second, zone)}`;
 }
 
 function offsetsAround(ms: number, zone: Timetable['zone']): readonly number[] {
@@ -82,6 +82,6 @@ function offsetsAround(ms: number, zone: Timetable['zone']): readonly number[] {
 
 /** Returns the message that tells the user which scheduled time the run is for. */
 export function describeScheduledTime(name: string, { time, previousTime, isOnSchedule }: ScheduledRunTimes): string {
-  const unusual = isOnSchedule ? '' : ', which is not one of its times';
-  return `${name}: runs for ${time}${unusual}; previousTime is ${previousTime}`;
+  const unusual = isOnSchedule ? '' : ', which is not on its schedule';
+  return `${name}: running for the scheduled time ${time}${unusual}; previousTime is ${previousTime}`;
 }

@@ -47,7 +47,7 @@ export function applyParameters(
 
 /** Throws `Unusable` if the user gave parameter values for an object that uses no template. */
 export function assertNoParameters(given: ParameterValues, what: string): void {
-  if (Object.keys(given).length > 0) throw new Unusable(`${what} names no template, so it takes no parameters`);
+  if (Object.keys(given).length > 0) throw new Unusable(`${what} does not use a template, so it accepts no parameters`);
 }
 
 function isAssignmentList(given: ParameterValues): given is readonly string[] {

@@ -30,7 +30,7 @@ export function splitDocuments(text: string): Documents {
   if (rest === '') return { json, yaml: [], problems: [] };
   if (json.length === 1)
     return { json, ...yamlIn(text, end + (/^[^\S\n]*\n?/.exec(text.slice(end))?.[0].length ?? 0)) };
-  const message = 'is no JSON, which kubectl expects after two objects of JSON without --- between them';
+  const message = 'this is not JSON; after two JSON objects without --- between them, kubectl expects the rest of the file to ' + 'be JSON';
   return { json, yaml: [], problems: [{ offset: text.length - rest.length, message }] };
 }
 
@@ -45,7 +45,7 @@ function yamlIn(text: string, from: number): Omit<Documents, 'json'> {
     start = end + 1;
     if (/^\s*(#|$)/.test(trailing)) continue;
     const message =
-      'cannot stand behind ---, where kubectl takes a comment and nothing else; put it into the next line';
+      'kubectl allows only a comment after --- on the same line; move this content to the next line';
     problems.push({ offset: end - trailing.trimStart().length, message });
   }
   yaml.push({ text: text.slice(start), base: start });

@@ -41,7 +41,7 @@ export function findingOf(
   const found = findNode(root, parseFieldPath(path));
   const value = found.isWhole && !message.startsWith('unknown field') ? shownValue(found.node) : undefined;
   const omitsValue = value === undefined || message.includes(`is ${value}`);
-  const text = omitsValue ? message : `${message}; it is ${value}`;
+  const text = omitsValue ? message : `${message} (got ${value})`;
   return { severity, file: file.name, ...positionIn(file, found.start), path, message: text };
 }
 

@@ -22,7 +22,7 @@ export function objectsIn(
   if (items === undefined) return [{ node: root, from: 0, to: Infinity }];
   if (items.kind !== 'Sequence') {
     if (items.kind !== 'Scalar' || items.value !== null)
-      reportError(items.start, 'items is no list; kubectl takes whatever has items for a list of objects');
+      reportError(items.start, 'items must be a list, because kubectl treats any object with an items field as a list of objects');
     return [];
   }
   return items.items.flatMap((item, index) => {
@@ -36,10 +36,10 @@ export function objectsIn(
 
 function listItemError(list: MappingNode, item: MappingNode): string | undefined {
   if (item.entries.get('items')?.node.kind === 'Sequence')
-    return 'is a list within a list, which kubectl refuses; move its items into the outer one';
+    return 'this List is nested in another List, which kubectl rejects; move its items into the outer one';
   const expectedKind = resourceKinds.find((kind) => `${kind}List` === textOf(list, 'kind'));
   if (expectedKind === undefined || expectedKind === textOf(item, 'kind')) return undefined;
-  return `is no ${expectedKind}, and kubectl checks each item of a ${expectedKind}List as one; give the list apiVersion: v1 and kind: List`;
+  return `this item is not a ${expectedKind}, but kubectl validates each item of a ${expectedKind}List as one; give ` + 'the list apiVersion: v1 and kind: List';
 }
 
 /** An item that has neither `kind` nor `apiVersion` inherits them from its list. */

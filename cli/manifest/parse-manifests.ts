@@ -42,10 +42,10 @@ export function parseManifests(file: SourceFile): ParsedFile {
     else reportError(parsed.error.offset, parsed.error.message);
   }
   if (manifests.length === 0 && findings.length === 0)
-    reportError(0, 'holds no object; a Workflow begins with apiVersion: arpeggio.dev/v1alpha1 and kind: Workflow');
+    reportError(0, 'the file contains no object; a Workflow begins with apiVersion: arpeggio.dev/v1alpha1 and kind: Workflow');
   return { manifests, findings };
 }
 
 function notAnObject(kind: 'Scalar' | 'Sequence'): string {
-  return `is ${kind === 'Scalar' ? 'text' : 'a list'} and no Kubernetes object; put --- between objects`;
+  return `this document is ${kind === 'Scalar' ? 'text' : 'a list'}, not a Kubernetes object; put --- between objects`;
 }

@@ -43,7 +43,7 @@ export function newAliasBudget(): AliasBudget {
 export function parseYaml(text: string, base: number, budget = newAliasBudget()): Result<ParsedYaml, OffsetMessage> {
   const control = controlCharacter.exec(text);
   if (control !== null) return fail({ offset: base + control.index, message: controlMessage(control[0]) });
-  let errorPrefix = 'is not YAML: ';
+  let errorPrefix = 'invalid YAML: ';
   try {
     const syntax = parseDocument(text);
     errorPrefix = '';
@@ -59,9 +59,9 @@ export function parseYaml(text: string, base: number, budget = newAliasBudget())
 const controlCharacter = /[\0-\x08\v\f\x0E-\x1F\x7F-\x84\x86-\x9F\uFFFE\uFFFF]/;
 
 function controlMessage(character: string): string {
-  if (character === '\0') return 'is no text, or UTF-16 without a byte-order mark; save it as UTF-8';
+  if (character === '\0') return 'the file is binary, or UTF-16 without a byte-order mark; save it as UTF-8';
   const code = character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
-  return `holds the control character U+${code}, which kubectl refuses; take it away`;
+  return `the file contains the control character U+${code}, which kubectl rejects; remove it`;
 }
 
 type Entries = MappingNode['entries'];
@@ -105,10 +105,10 @@ class Composer {
 
   #aliased({ name, start, target }: SyntaxAlias): YamlNode {
     const node = this.#anchored.get(target);
-    if (node === undefined) throw new Refused(start, `*${name} stands within &${name}, which would never end`);
+    if (node === undefined) throw new Refused(start, `the alias *${name} is inside its own anchor &${name}, so it would expand forever`);
     this.#budget.left -= node.size;
     if (this.#budget.left < 0)
-      throw new Refused(start, 'aliases within aliases, or of long values, make too much of this file; use fewer');
+      throw new Refused(start, 'the file is too large after its YAML aliases are expanded; use fewer nested aliases, or fewer aliases ' + 'of long values');
     return node;
   }
 
@@ -137,7 +137,7 @@ class Composer {
       if (written.has(name))
         throw new Refused(
           key.start,
-          `stands a second time; kubectl would keep the last ${name} only, so take one away`,
+          `duplicate key ${name}: kubectl would keep only the last value, so remove one of them`,
         );
       written.add(name);
       entries.set(name, { keyStart: this.#base + key.start, node: this.node(value) });
@@ -157,7 +157,7 @@ class Composer {
     const node = this.node(value);
     return (node.kind === 'Sequence' ? node.items.toReversed() : [node]).map((source) => {
       if (source.kind === 'Mapping') return source;
-      throw new Refused(value.start, '<< takes an object or a list of objects');
+      throw new Refused(value.start, 'the merge key << requires an object or a list of objects');
     });
   }
 
@@ -167,7 +167,7 @@ class Composer {
       if (explicit !== undefined && canonicalJson(valueOf(explicit.node)) !== canonicalJson(valueOf(entry.node)))
         this.changes.push({
           offset: explicit.keyStart,
-          message: `kubectl replaces this ${name} by that of <<, which stands below; put << first to keep it`,
+          message: `kubectl overwrites this ${name} with the value from the merge key << below it; put << first to keep ` + 'this value',
         });
       entries.set(name, entry);
     }
@@ -180,7 +180,7 @@ function isMerge(key: SyntaxNode): boolean {
 
 function sizeOf(nodes: readonly YamlNode[], { start }: SyntaxNode): number {
   const size = nodes.reduce((sum, node) => sum + node.size, 1);
-  if (size > maxNodes) throw new Refused(start, 'is far larger than a cluster takes; let a task load large data');
+  if (size > maxNodes) throw new Refused(start, 'this value is far larger than a cluster accepts; let a task load large data');
   return size;
 }
 

@@ -33,14 +33,14 @@ export function readPlain(text: string): Result<Scalar, string> {
   if (nulls.has(text)) return ok({ value: null });
   const word = booleanLiterals.get(text);
   if (word !== undefined) return ok(readBoolean(text, word));
-  if (infinite.test(text)) return fail(`${text} is no number of JSON; quote it to pass the text`);
+  if (infinite.test(text)) return fail(`${text} is not a valid JSON number; quote it to pass it as a string`);
   if (!/^[-+.0-9]/.test(text)) return ok({ value: text });
   return ok(readNumber(text) ?? { value: text });
 }
 
 function readBoolean(text: string, value: boolean): Scalar {
   if (/^(true|false)$/i.test(text)) return { value };
-  return { value, change: `kubectl reads ${text} as ${value}; quote it to pass the text` };
+  return { value, change: `kubectl reads ${text} as ${value}; quote it to pass it as a string` };
 }
 
 /** Returns undefined for text that only starts like a number, such as a date, a version or a time of day. */
@@ -57,7 +57,7 @@ function readInteger(text: string, sign: bigint, digits: string): Scalar {
   const value = sign * BigInt(isOctal ? `0o${digits.slice(1)}` : digits);
   if (value > int64Max || value < int64Min) {
     const served = normalised(Number(value));
-    const change = `the API server keeps integers of 64 bits and would serve ${text} as ${textOf(served)}; pass it as text, in quotes`;
+    const change = `the API server supports only 64-bit integers and would change ${text} to ${textOf(served)}; quote it to ` + 'pass it as a string';
     return { value: served, change };
   }
   return withChangeWarning(text, parseJson(String(value)));
@@ -73,7 +73,7 @@ function withChangeWarning(text: string, value: unknown): Scalar {
   if (served === text) return { value };
   return {
     value,
-    change: `the API server would serve ${text} as ${served}; pass it as text, in quotes, if that matters`,
+    change: `the API server would change ${text} to ${served}; if that matters, quote it to pass it as a string`,
   };
 }
 
@@ -89,7 +89,7 @@ export function readTagged(tag: string, text: string): Result<Scalar, string> {
     case '!!binary':
       return isBase64.test(text)
         ? ok({ value: Buffer.from(text, 'base64').toString('utf8') })
-        : fail('is no base64, as !!binary says');
+        : fail('the value is tagged !!binary, but is not valid base64');
     case '!!int':
     case '!!float':
     case '!!bool':
@@ -106,7 +106,7 @@ export function readTagged(tag: string, text: string): Result<Scalar, string> {
 
 /** The warning for a custom tag. Users most often write one by accident, as in `when: !result.ok`. */
 function customTagWarning(tag: string): string {
-  return `YAML takes ${tag} for a tag, and kubectl leaves it out; put the whole text in quotes`;
+  return `YAML reads ${tag} as a tag, and kubectl drops it; put the whole value in quotes`;
 }
 
 function isOfTag(tag: string, text: string, value: unknown): boolean {
@@ -122,7 +122,7 @@ function isOfTag(tag: string, text: string, value: unknown): boolean {
  */
 export function oddCharacterWarning(text: string): string | undefined {
   if (text.includes('\uFFFD'))
-    return 'holds � in place of what is no UTF-8, and kubectl would pass �; save the file as UTF-8';
-  if (text.includes('\uFEFF')) return 'holds a byte-order mark (U+FEFF), which nobody sees; type the text anew';
+    return 'the value contains bytes that are not valid UTF-8, which kubectl would replace with �; save the file as ' + 'UTF-8';
+  if (text.includes('\uFEFF')) return 'the value contains an invisible byte-order mark (U+FEFF); retype the value';
   return undefined;
 }

@@ -131,9 +131,9 @@ function workflowOf(request: StartRunRequest, nowMs: number): TestedWorkflow {
   const tested = readWorkflow(source, {
     name,
     parameters: fieldsOf(parseJson(request.parameters)),
-    firing: { at, nowMs, option: 'the option at' },
+    firing: { at, nowMs, option: 'the option "at"' },
     known: new Set([...tasksOfApp, ...standIns]),
-    missing: 'neither the app nor the option tasks has',
+    missing: 'neither the app nor the option "tasks" has',
   });
   const validTasks = new Set([...tasksOfApp, ...tasksIn(tested.workflow.spec)]);
   for (const task of standIns) assertKnownTask('tasks', task, validTasks);
@@ -149,6 +149,6 @@ function tasksIn(spec: WorkflowSpec): readonly string[] {
 function assertKnownTask(option: string, task: string, known: ReadonlySet<string>): void {
   if (known.has(task)) return;
   const near = nearestTask(task, [...known]);
-  const advice = near === undefined ? `there are ${formatTaskNames(known)}` : `did you mean ${near}?`;
-  throw new Error(`the option ${option} names ${task}, which is no task of the app or the Workflow; ${advice}`);
+  const advice = near === undefined ? `the known tasks are: ${formatTaskNames(known)}` : `did you mean ${near}?`;
+  throw new Error(`the option "${option}" names ${task}, which is not a task of the app or the Workflow; ${advice}`);
 }

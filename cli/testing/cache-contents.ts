@@ -14,6 +14,6 @@ export const cacheContents = new WeakMap<TestCache, LocalCache>();
  */
 export function contentsOf(cache: TestCache | undefined): LocalCache {
   const local = cache === undefined ? emptyCache() : cacheContents.get(cache);
-  if (local === undefined) throw new TypeError('the option cache is no cache; give what newCache() returns');
+  if (local === undefined) throw new TypeError('the option "cache" must be an object returned by newCache()');
   return local;
 }

@@ -73,7 +73,7 @@ export class EngineRun implements TestedRun {
     const rows = this.#run.elementRows();
     const row = rows.get(path);
     if (row !== undefined) return row.state;
-    throw new RangeError(`no element stands at ${path}; there are ${[...rows.keys()].join(', ')}`);
+    throw new RangeError(`the workflow has no element at path ${path}; the paths are ${[...rows.keys()].join(', ')}`);
   }
 
   callsOf(task: string): readonly TestedCall[] {
@@ -86,7 +86,7 @@ export class EngineRun implements TestedRun {
     while (!this.#run.hasEnded) {
       const nextMs = this.#clock.nextMs();
       if (nextMs === undefined || nextMs > endMs)
-        throw new Error(`the workflow does not end: it is ${this.state}, ${this.message}`);
+        throw new Error(`the workflow cannot finish: its state is ${this.state}, ${this.message}`);
       this.#clock.moveTo(nextMs);
       await this.settle();
     }

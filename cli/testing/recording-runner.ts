@@ -96,7 +96,7 @@ export class RecordingRunner implements CallRunner {
 /** Logs an error that a task left uncaught after it ended. No run can report it, and the test may be over. */
 function logBackgroundError({ request, exception, traceback }: BackgroundError): void {
   const source = request === undefined ? 'a task module' : `task ${request.task} (${request.id})`;
-  console.error(`${source} left an error after its end that nobody caught: ${traceback ?? exception.messageText}`);
+  console.error(`${source} threw an uncaught error after it had ended: ${traceback ?? exception.messageText}`);
 }
 
 function newCallRecord({ request, argsText, kwargsText }: TaskCall, nowMs: number): MutableCall {

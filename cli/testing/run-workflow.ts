@@ -36,8 +36,8 @@ export async function startWorkflow(workflow: GivenWorkflow, options: TestOption
   const infos = new Map([...registry].map(([task, { info }]) => [task, { ...info, inline: true }]));
   const clock = new VirtualClock(startMsOf(startAt));
   const { nowMs } = clock;
-  const firing = { at: options.at, nowMs: nowMs(), option: 'the option at' };
-  const tasks = { known: new Set(infos.keys()), missing: 'the option tasks has not' };
+  const firing = { at: options.at, nowMs: nowMs(), option: 'the option "at"' };
+  const tasks = { known: new Set(infos.keys()), missing: 'the option "tasks" does not have' };
   const tested = readWorkflow(workflow, { ...tasks, name, parameters: options.parameters, firing });
   const { spec } = tested.workflow;
   const runner = new RecordingRunner(registry, clock);
@@ -76,7 +76,7 @@ function tasksOf(options: { readonly tasks?: object | null } | undefined): objec
   const tasks = options?.tasks;
   if (typeof tasks === 'object' && tasks !== null) return tasks;
   throw new TypeError(
-    `the option tasks is ${String(tasks)}; give the tasks by their names: runWorkflow(workflow, { tasks: { add: (a, b) => a + b } })`,
+    `the option "tasks" is ${String(tasks)}; pass an object that maps task names to functions: ` + 'runWorkflow(workflow, { tasks: { add: (a, b) => a + b } })',
   );
 }
 

@@ -26,7 +26,7 @@ export function withinCall<T>(call: TestCall, work: () => T): T {
 export async function sleep(duration: string | number): Promise<void> {
   const call = calls.getStore();
   if (call === undefined)
-    throw new Error('sleep() passes virtual time: it can only be called in a task of a tested workflow');
+    throw new Error('sleep() waits on the virtual clock, so it can only be called in a task of a workflow under test');
   const { promise, resolve, reject } = Promise.withResolvers<undefined>();
   const stop = call.clock.after(msOf(duration), () => resolve(undefined));
   const abort = (): void => reject(call.signal.reason as Error);
@@ -46,5 +46,5 @@ export async function sleep(duration: string | number): Promise<void> {
 export function msOf(duration: string | number): number {
   const ms = typeof duration === 'number' ? duration : parseDurationMs(duration);
   if (ms !== undefined && ms >= 0) return ms;
-  throw new RangeError(`${duration} is no duration; give 90s, 10m, 1h30m, or a number of milliseconds`);
+  throw new RangeError(`${duration} is not a valid duration; give 90s, 10m, 1h30m, or a number of milliseconds`);
 }

@@ -100,7 +100,7 @@ export class JsonPart {
  * Throws SyntaxError for invalid input, and RangeError if it has too many values to parse safely.
  */
 export function parseLosslessJson(text: string): unknown {
-  if (!isParseable(text)) throw new RangeError('the text has too many values');
+  if (!isParseable(text)) throw new RangeError('the JSON has too many values to parse');
   try {
     return parseJson(text);
   } catch {
@@ -119,7 +119,7 @@ function indexLongValues(text: string): ReadonlyMap<number, number> {
       const start = open.pop() ?? at;
       if (at - start >= minIndexedLength) ends.set(start, at + 1);
     }
-    if (open.length > maxDepth) throw new RangeError(`the text is more than ${maxDepth} levels deep`);
+    if (open.length > maxDepth) throw new RangeError(`the JSON is nested more than ${maxDepth} levels deep`);
   }
   return ends;
 }

@@ -26,9 +26,9 @@ export const defaultPayloadLimits: PayloadLimits = { resultBytes: limits.resultB
 
 /** The chart's names for these limits. Errors name them to tell the administrator how to raise a limit. */
 const settings = {
-  resultBytes: 'payloads.maxResultBytes of the chart',
-  listBytes: 'payloads.maxListBytes of the chart, up to a sixteenth of its resources.limits.memory',
-  messageBytes: 'resources.limits.memory of the chart, of which one message may carry a sixteenth',
+  resultBytes: 'payloads.maxResultBytes in the Helm chart',
+  listBytes: 'payloads.maxListBytes in the Helm chart, up to a sixteenth of its resources.limits.memory',
+  messageBytes: 'resources.limits.memory in the Helm chart (a message may use a sixteenth of it)',
 } as const;
 
 /** The advice that ends an error message about a value that is too large. */
@@ -37,7 +37,7 @@ export function raiseLimitHint(limit: keyof typeof settings): string {
 }
 
 /** Advice for a list that is too large when no value store is configured. */
-export const valueStoreHint = 'name a value store as values in the connection Secret';
+export const valueStoreHint = 'configure a value store (object store or volume) in the key values of the connection Secret';
 
 export function listTooLargeHint(hasValueStore: boolean): string {
   return `${hasValueStore ? '' : `${valueStoreHint}, or `}return references instead of values; ${raiseLimitHint('listBytes')}`;

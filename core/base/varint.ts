@@ -41,7 +41,7 @@ export class VarintReader {
   /** The next `count` bytes, not decoded. */
   takeBytes(count: number): Uint8Array {
     const bytes = this.#bytes.subarray(this.#at, this.#at + count);
-    if (bytes.length < count) throw new UnpackError('ends too early');
+    if (bytes.length < count) throw new UnpackError('unexpected end of data');
     this.#at += count;
     return bytes;
   }
@@ -51,10 +51,10 @@ export class VarintReader {
     let value = 0;
     for (let scale = 1; ; scale *= 0x80) {
       const byte = this.#bytes[this.#at];
-      if (byte === undefined) throw new UnpackError('ends too early');
+      if (byte === undefined) throw new UnpackError('unexpected end of data');
       this.#at += 1;
       value += (byte % 0x80) * scale;
-      if (value > max) throw new UnpackError(`${value} is more than ${max}`);
+      if (value > max) throw new UnpackError(`the decoded value ${value} exceeds the maximum of ${max}`);
       if (byte < 0x80) return value;
     }
   }

@@ -29,18 +29,18 @@ export function toCacheEntryObject(entry: CacheEntryMetadata, namespace: string)
 
 export const cacheEntryColumns: readonly Column<CacheEntryObject>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
-  { name: 'Version', description: 'Its cache.version.', cell: ({ version }) => version },
-  { name: 'Workflow', description: 'Where it ran.', cell: ({ workflow }) => workflow },
+  { name: 'Version', description: 'The cache.version of the task.', cell: ({ version }) => version },
+  { name: 'Workflow', description: 'The Workflow in which the task ran.', cell: ({ workflow }) => workflow },
   {
     name: 'Bytes',
     type: 'integer',
-    description: 'Its size, with its large value.',
+    description: 'The size of the entry, including its large value.',
     cell: ({ bytes, largeBytes = 0 }) => bytes + largeBytes,
   },
-  { name: 'Expires', description: 'When it goes at the latest.', cell: ({ expiresAt }) => expiresAt },
+  { name: 'Expires', description: 'The latest time at which the entry expires.', cell: ({ expiresAt }) => expiresAt },
   {
     name: 'Age',
-    description: 'How long ago it was stored.',
+    description: 'How long ago the entry was stored.',
     cell: ({ metadata }, nowMs) => ageText(metadata.creationTimestamp ?? undefined, nowMs),
   },
 ];

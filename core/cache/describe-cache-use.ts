@@ -12,7 +12,7 @@ export type CacheFields = Pick<
 export function describeCacheUse(row: CacheFields): string | undefined {
   const parts = [
     ...(row.cached === undefined ? [] : [describeHits(row)]),
-    ...(row.waitsFor === undefined ? [] : [`waits for the same call in ${row.waitsFor}`]),
+    ...(row.waitsFor === undefined ? [] : [`waiting for an identical call in ${row.waitsFor}`]),
   ];
   return parts.length === 0 ? undefined : parts.join(', ');
 }
@@ -35,6 +35,6 @@ function describeHits({
 /** Says how many hits came from another image. Includes a leading separator, to follow the number of hits. */
 export function describeOtherImageHits(count: number | undefined, image: string | undefined): string {
   if (count === undefined) return '';
-  if (image === unknownImage) return `, ${count} made by ${image}`;
-  return `, ${count} made by another image${image === undefined ? '' : ` (${plainLine(image)})`}`;
+  if (image === unknownImage) return `, ${count} produced by ${image}`;
+  return `, ${count} produced by another image${image === undefined ? '' : ` (${plainLine(image)})`}`;
 }

@@ -88,7 +88,7 @@ function conditionOf(draft: Draft, text: string, path: string): StepCondition {
 function referredStep(draft: Draft, name: string, path: string): number {
   const step = draft.names.get(name);
   if (step === undefined)
-    throw new RangeError(`${path}: refers to a step ${name}, and none of that name stands before`);
+    throw new RangeError(`${path}: refers to the step ${name}, but no earlier step has that name`);
   return step;
 }
 

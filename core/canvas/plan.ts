@@ -141,7 +141,7 @@ export interface Plan {
 /** Throws RangeError if the plan has no step at `index`. */
 export function stepAt(plan: Plan, index: number): PlanStep {
   const step = plan.steps[index];
-  if (step === undefined) throw new RangeError(`the plan has ${plan.steps.length} steps and none of index ${index}`);
+  if (step === undefined) throw new RangeError(`step index ${index} is out of range: the plan has ${plan.steps.length} steps`);
   return step;
 }
 

@@ -80,7 +80,7 @@ export function decodeControlRequest(raw: string): Result<ControlRequest, Decode
   const destination = first === undefined ? undefined : [first, ...others];
   const pattern = nonEmptyStringOf(body['pattern']);
   if (pattern !== undefined && body['matcher'] === 'pcre') {
-    return malformed('MalformedBody', 'workers can be meant by nodename and by glob only');
+    return malformed('MalformedBody', 'workers can be selected only by nodename or glob, not by a regular expression');
   }
   const args = objectOf(body['arguments']) ?? {};
   return ok({ method, arguments: args, destination, pattern, reply: replyOf(body), ...clockOf(message) });

@@ -13,7 +13,7 @@ import { realTaskNameOf } from './large-value.ts';
 import type { TaskMessage, TimeLimit } from './task-message.ts';
 
 const compressionAdvice =
-  'and the body cannot be read so: let the client compress with gzip, bzip2, lzma, brotli or zstd (task_compression), or not at all';
+  'and the body cannot be decompressed: set task_compression in the client to gzip, bzip2, lzma, brotli or ' + 'zstd, or disable compression';
 
 type Body = Pick<TaskMessage, 'argsText' | 'kwargsText' | 'embed'>;
 
@@ -27,14 +27,14 @@ export function decodeTaskMessage(raw: string, inflate?: Inflate): Result<TaskMe
   const contentType = message['content-type'];
   if (contentType !== 'application/json') {
     const problem = `content-type is ${describe(contentType)}, want application/json`;
-    return malformed('UnsupportedContentType', `${problem}: let the client write JSON (task_serializer)`);
+    return malformed('UnsupportedContentType', `${problem}: set task_serializer to json in the client`);
   }
   const headers = objectOf(message['headers']);
   const properties = objectOf(message['properties']) ?? {};
   if (headers === undefined) return malformed('MissingHeader', 'headers is not an object');
   const missing = ['task', 'id'].find((name) => typeof headers[name] !== 'string' || headers[name] === '');
   if (missing !== undefined) {
-    const advice = 'where a Celery client sent it with task_protocol=1, set 2 there';
+    const advice = 'if the Celery client uses task_protocol=1, change it to 2';
     return malformed('MissingHeader', `headers.${missing} is not a string: ${advice}`);
   }
   const body = decodeBody(message['body'], { headers, properties, inflate });
@@ -57,7 +57,7 @@ function decodeBody(body: unknown, { headers, properties, inflate }: BodyEnvelop
       : splitBody(text);
   }
   const text = properties['body_encoding'] === 'base64' ? decodeBase64(body) : body;
-  if (text === undefined) return malformed('MalformedBody', 'body is not base64 of UTF-8');
+  if (text === undefined) return malformed('MalformedBody', 'body is not base64-encoded UTF-8');
   const common = splitCommonBody(text);
   return common === undefined ? splitBody(text) : ok(common);
 }

@@ -32,7 +32,7 @@ export const mergedHeader = 'arpeggio_merged';
  * The advice in the error of a duplicate under `keep: Last` whose primary has an outcome that cannot be shared. Under
  * `First`, the next call runs instead.
  */
-export const unsharedAdvice = 'With keep: Last no older call runs after it, so read the result of that task';
+export const unsharedAdvice = 'With keep: Last, older duplicates never run, so read the result of that task instead';
 
 /** Maximum size of a result that is shared with duplicates, because each of their messages carries a copy. */
 export const MAX_MERGED_RESULT_BYTES: number = 8 * 1024 * 1024;

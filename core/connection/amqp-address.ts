@@ -48,10 +48,10 @@ export function parseAmqpAddress(text: string): Result<AmqpAddress, string> {
     );
   }
   if (/[;,]/.test(trimmed.replace(/^[a-z]+:\/\/([^/]*@)?/i, '').replace(/\/.*$/s, ''))) {
-    return fail('names several servers; give the one address, such as a Service, behind which all of them are');
+    return fail('lists several servers; use a single address for all of them, such as a Service');
   }
   if (!URL.canParse(trimmed))
-    return fail(`is not a URL; write ${example}, and special characters of a password as %xx`);
+    return fail(`is not a URL; write ${example}, and percent-encode special characters in the password`);
   return readUrl(new URL(trimmed), scheme === 'amqps');
 }
 
@@ -60,10 +60,10 @@ function readUrl(url: URL, tls: boolean): Result<AmqpAddress, string> {
   const heartbeat = readHeartbeat(url);
   if (!heartbeat.ok) return heartbeat;
   const vhost = readVhost(url.pathname);
-  if (vhost === undefined) return fail('has a virtual host that is too long or has a % that begins no %xx');
+  if (vhost === undefined) return fail('has a virtual host that is too long or has invalid percent-encoding');
   const account = readAccount(url);
   if (account === undefined) {
-    return fail('has a user name or password with a % that begins no %xx; write a percent sign as %25');
+    return fail('has invalid percent-encoding in the user name or password; write a percent sign as %25');
   }
   const port = url.port === '' ? (tls ? 5671 : 5672) : Number(url.port);
   if (port === 0) return fail(`names port 0; write ${example}`);
@@ -76,7 +76,7 @@ function readHeartbeat(url: URL): Result<Pick<AmqpAddress, 'heartbeat'>, string>
   const other = [...url.searchParams.keys()].find((key) => key !== 'heartbeat' && !isTlsOption(key));
   if (other !== undefined || url.hash !== '') {
     return fail(
-      'has options behind ? or #, of which only heartbeat=SECONDS is taken; TLS is chosen by amqps:// and trusted through the key ca.crt',
+      'has unsupported options after ? or #; only heartbeat=SECONDS is supported. For TLS, use amqps:// and ' + 'put the CA certificate in the key ca.crt',
     );
   }
   const refusal = validateTlsOptions(url, 'amqps');
@@ -84,7 +84,7 @@ function readHeartbeat(url: URL): Result<Pick<AmqpAddress, 'heartbeat'>, string>
   const text = url.searchParams.get('heartbeat');
   if (text === null) return ok({});
   const seconds = /^[0-9]{1,3}$/.test(text) ? Number(text) : 0;
-  if (seconds < 2 || seconds > 600) return fail('has a heartbeat that is no number of seconds from 2 to 600');
+  if (seconds < 2 || seconds > 600) return fail('has an invalid heartbeat; use a number of seconds from 2 to 600');
   return ok({ heartbeat: seconds });
 }
 

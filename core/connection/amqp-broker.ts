@@ -40,7 +40,7 @@ export function parseAmqpBroker(
       : parseAllowed('operatorBroker', parseAmqpAddress(operatorBroker), allowedHosts);
   if (!operatorAddress.ok) return operatorAddress;
   if (operatorAddress.value.vhost !== amqp.value.vhost)
-    return fail(['operatorBroker', 'names another virtual host than broker; the operator would miss the queues']);
+    return fail(['operatorBroker', 'has a different virtual host than the key broker, so the operator would not find the queues']);
   const both = { amqp: amqp.value, operatorAmqp: operatorAddress.value };
   if (data['management'] === undefined) return ok(both);
   const management = parseAllowed('management', parseManagementAddress(data['management']), allowedHosts);
@@ -50,15 +50,15 @@ export function parseAmqpBroker(
 function findMisplaced(data: Data, isAmqp: boolean): Refusal | undefined {
   const store = ['results', 'operatorResults'].find((key) => isAmqpUrl(data[key] ?? ''));
   if (store !== undefined)
-    return [store, 'names a RabbitMQ, which keeps no results; give the URL of a Redis: redis://host:6379/0'];
+    return [store, 'is a RabbitMQ URL, but RabbitMQ cannot store results; use a Redis URL: redis://host:6379/0'];
   if (!isAmqp) {
     if (data['management'] !== undefined)
-      return ['management', 'is about a RabbitMQ, and broker names none; remove this key'];
+      return ['management', 'applies only to RabbitMQ, but the key broker is not a RabbitMQ URL; remove this key'];
     if (!isAmqpUrl(data['operatorBroker'] ?? '')) return undefined;
-    return ['operatorBroker', 'names a RabbitMQ and broker does not; both must lead to the same server'];
+    return ['operatorBroker', 'is a RabbitMQ URL, but the key broker is not; both must point to the same server'];
   }
   const list = redisOnlyKeys.find((key) => (data[key] ?? '') !== '');
-  return list === undefined ? undefined : [list, 'is about lists in Redis; with a RabbitMQ as broker, remove this key'];
+  return list === undefined ? undefined : [list, 'applies only to a Redis broker, but the broker is RabbitMQ; remove this key'];
 }
 
 function parseAllowed<T extends { readonly host: string; readonly port: number }>(

@@ -19,17 +19,17 @@ export const connectionKeys = {
   broker: 'URL of the broker that holds the queues: redis://, rediss://, sentinel://, amqp:// or amqps://.',
   results: 'URL of the Redis that holds results and running workflows; may be the same as a Redis in broker.',
   operatorBroker:
-    'Optional URL of the broker for the operator alone, with a stronger account than that of the workers.',
-  operatorResults: 'Optional URL of the result store for the operator alone.',
+    "Optional URL of the broker that only the operator uses, with more privileges than the workers' account.",
+  operatorResults: 'Optional URL of the result store that only the operator uses.',
   management:
-    'Optional URL of the management API of a RabbitMQ, for the operator alone: http:// or https://. Without an account in it, that of the broker is used.',
+    "Optional URL of RabbitMQ's management API, which only the operator uses: http:// or https://. If the URL " + "has no credentials, the broker's are used.",
   keyPrefix: "Optional prefix of every key in the broker: Celery's broker_transport_options global_keyprefix.",
   resultKeyPrefix:
     "Optional prefix of every key in the result store: Celery's result_backend_transport_options global_keyprefix.",
   prioritySeparator:
-    "Optional: Celery's broker_transport_options sep, where its applications set it; stands between a queue's name and a priority.",
+    "Optional: Celery's broker_transport_options sep, if your apps set it. It separates a queue's name from a " + "priority.",
   prioritySteps:
-    "Optional: Celery's broker_transport_options priority_steps, where its applications set it; such as 0,1,2,3,4,5,6,7,8,9.",
+    "Optional: Celery's broker_transport_options priority_steps, if your apps set it, such as " + "0,1,2,3,4,5,6,7,8,9.",
   ...sentinelKeys,
   ...valueKeys,
   'ca.crt':
@@ -92,7 +92,7 @@ export function parseConnection(
 ): Result<Connection, ConnectionError> {
   const unknown = Object.keys(data).find((key) => !Object.hasOwn(connectionKeys, key));
   if (unknown !== undefined) {
-    return refuse(unknown, `is not a key of a connection; known are ${Object.keys(connectionKeys).join(', ')}`);
+    return refuse(unknown, `is not a valid key of a connection Secret; the valid keys are ${Object.keys(connectionKeys).join(', ')}`);
   }
   const amqp = parseAmqpBroker(data, rules.allowedHosts);
   if (!amqp.ok) return refuse(...amqp.error);
@@ -132,7 +132,7 @@ function parseAmqpConnection(
   if (!addresses.ok) return addresses;
   const { results, operatorResults = results } = addresses.value;
   if (results === undefined || operatorResults === undefined)
-    return refuse('results', 'is missing; RabbitMQ keeps no results, so give the URL of a Redis: redis://host:6379/0');
+    return refuse('results', 'is missing; RabbitMQ cannot store results, so give a Redis URL: redis://host:6379/0');
   const parsed = parseOptionalKeys(data, {
     broker: results,
     results,
@@ -175,7 +175,7 @@ function parseOptionalKeys(
     if (!/^[^\s*?[\]\\^\p{Cc}]{0,128}$/u.test(prefix)) {
       return refuse(
         key,
-        'has a blank, a line feed, one of * ? [ ] ^ \\, or more than 128 characters; use letters, digits and : _ . -',
+        'contains whitespace, a line feed, one of * ? [ ] ^ \\, or more than 128 characters; use letters, ' + 'digits and : _ . -',
       );
     }
   }
@@ -185,7 +185,7 @@ function parseOptionalKeys(
   const rest = { ...addresses, keyPrefix, resultKeyPrefix, ...listSettings };
   if (ca === undefined) return ok(rest);
   if (!ca.includes('-----BEGIN CERTIFICATE-----'))
-    return refuse('ca.crt', 'is no certificate in PEM; it begins with -----BEGIN CERTIFICATE-----');
+    return refuse('ca.crt', 'is not a PEM certificate; it must begin with -----BEGIN CERTIFICATE-----');
   return ok({ ...rest, ca });
 }
 

@@ -25,13 +25,13 @@ const example = 'http://user:password@host:15672';
 export function parseManagementAddress(text: string): Result<ManagementAddress, string> {
   const trimmed = text.trim();
   if (!/^https?:\/\//i.test(trimmed) || !URL.canParse(trimmed))
-    return fail(`is no URL of a management API; write ${example}, and special characters of a password as %xx`);
+    return fail(`is not a valid management API URL; write ${example}, and percent-encode special characters in the password`);
   const url = new URL(trimmed);
   if (url.search !== '' || url.hash !== '')
-    return fail(`has options behind ? or #, which are not taken; write ${example}`);
+    return fail(`has options after ? or #, which are not supported; write ${example}`);
   const account = readAccount(url);
   if (account === undefined)
-    return fail('has a user name or password with a % that begins no %xx; write a percent sign as %25');
+    return fail('has invalid percent-encoding in the user name or password; write a percent sign as %25');
   const tls = url.protocol === 'https:';
   const port = url.port === '' ? (tls ? 443 : 80) : Number(url.port);
   if (port === 0) return fail(`names port 0; write ${example}`);

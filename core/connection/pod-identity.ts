@@ -45,19 +45,19 @@ export function identitySourceOf(env: Variables): IdentitySource | undefined {
 export const renewKeysBeforeMs = 5 * 60_000;
 
 export const noIdentityMessage =
-  'the key values has identity=pod, and this pod has no identity: give its service account a role, by IRSA or EKS Pod Identity, and restart it';
+  'the key values of the connection Secret has identity=pod, but this pod has no AWS identity: give its ' + 'service account an IAM role, with IRSA or EKS Pod Identity, and restart the pod';
 
-const tryLater = 'it is overloaded or broken; this usually passes';
+const tryLater = 'the service is overloaded or failing; this is usually temporary';
 
 /** Advice for each error code of the credential issuer. `other` covers all remaining errors. */
 export const issuerErrorAdvice = {
   InvalidIdentityToken: "add the cluster's OIDC provider to IAM, with the audience of the pod's token",
-  ExpiredTokenException: "the pod's token has expired: see to the clock and the kubelet of its node",
+  ExpiredTokenException: "the pod's token has expired: check the clock and the kubelet of its node",
   RegionDisabledException: 'activate STS for this region in the settings of the AWS account',
-  IDPCommunicationError: "it does not reach the cluster's OIDC provider; this usually passes",
+  IDPCommunicationError: "STS cannot reach the cluster's OIDC provider; this is usually temporary",
   Throttling: tryLater,
   busy: tryLater,
-  other: "let the role trust the pod's service account",
+  other: "allow the pod's service account in the trust policy of the IAM role",
 } as const;
 
 export function adviceForIssuerError(status: number, code = ''): string {

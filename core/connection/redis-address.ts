@@ -22,17 +22,17 @@ export interface RedisAddress extends RedisEndpoint {
 }
 
 const example = 'redis://host:6379/0';
-const asCelery = 'as Celery does, write sentinel://host:26379/0, several joined by ;';
+const asCelery = 'write sentinel://host:26379/0 as in Celery, and separate several URLs with ;';
 
 /** URL schemes that people are likely to copy from other clients, with advice on what to do instead. */
 const refusedSchemes: Readonly<Record<string, string>> = {
-  amqp: 'names a RabbitMQ where a Redis is needed; write redis:// or rediss://',
-  amqps: 'names a RabbitMQ where a Redis is needed; write redis:// or rediss://',
+  amqp: 'is a RabbitMQ URL, but must be a Redis URL; write redis:// or rediss://',
+  amqps: 'is a RabbitMQ URL, but must be a Redis URL; write redis:// or rediss://',
   'redis+sentinel': `has the scheme redis+sentinel; ${asCelery}`,
   'redis-sentinel': `has the scheme redis-sentinel; ${asCelery}`,
-  'redis+cluster': "Redis Cluster cannot be used, for Celery's keys cannot be kept on one node; use a single Redis",
-  'redis+socket': 'a socket file is not reachable from pods; use redis:// or rediss://',
-  unix: 'a socket file is not reachable from pods; use redis:// or rediss://',
+  'redis+cluster': "is a Redis Cluster URL; Redis Cluster is not supported, because Celery's keys cannot be placed on one node; " + "use a single Redis",
+  'redis+socket': 'is a Unix socket, which pods cannot reach; use redis:// or rediss://',
+  unix: 'is a Unix socket, which pods cannot reach; use redis:// or rediss://',
 };
 
 /**

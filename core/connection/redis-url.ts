@@ -25,17 +25,17 @@ const maxDb = 1023;
  */
 export function readRedisUrl(text: string, { example, defaultPort }: UrlForm): Result<RedisEndpoint, string> {
   if (!URL.canParse(text)) {
-    return fail(`is not a URL; write ${example}, and special characters of a password as %xx`);
+    return fail(`is not a URL; write ${example}, and percent-encode special characters in the password`);
   }
   const url = new URL(text);
   const refusal = validateOptions(url);
   if (refusal !== undefined) return fail(refusal);
   if (url.hostname === '') return fail(`names no host; write ${example}`);
   const db = parseDb(url.pathname);
-  if (db === undefined) return fail(`has a path that is no database number from 0 to ${maxDb}; write ${example}`);
+  if (db === undefined) return fail(`has a path that is not a database number from 0 to ${maxDb}; write ${example}`);
   const account = readAccount(url);
   if (account === undefined) {
-    return fail('has a user name or password with a % that begins no %xx; write a percent sign as %25');
+    return fail('has invalid percent-encoding in the user name or password; write a percent sign as %25');
   }
   const port = url.port === '' ? defaultPort : Number(url.port);
   if (port === 0) return fail(`names port 0; write ${example}`);
@@ -45,9 +45,9 @@ export function readRedisUrl(text: string, { example, defaultPort }: UrlForm): R
 function validateOptions(url: URL): string | undefined {
   if (url.search === '' && url.hash === '') return undefined;
   if (url.protocol === 'sentinel:')
-    return 'has options behind ? or #, which are not taken; TLS is chosen by the key sentinelTls';
+    return 'has options after ? or #, which are not supported; for TLS, set the key sentinelTls';
   if (url.hash === '' && [...url.searchParams.keys()].every(isTlsOption)) return validateTlsOptions(url, 'rediss');
-  return 'has options behind ? or #, of which only ssl_cert_reqs=required is taken; TLS is chosen by rediss:// and trusted through the key ca.crt';
+  return 'has unsupported options after ? or #; only ssl_cert_reqs=required is supported. For TLS, use rediss:// and ' + 'put the CA certificate in the key ca.crt';
 }
 
 /** The username and password of a URL. Undefined if their percent-encoding is invalid. */

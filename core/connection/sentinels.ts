@@ -47,7 +47,7 @@ export function readSentinelUrls(text: string, settings: SentinelSettings): Resu
     if (!endpoint.ok) return endpoint;
     const [first] = endpoints;
     if (first !== undefined && !isConsistentWithFirst(part, endpoint.value, first)) {
-      return fail(`has URLs with different accounts or databases; they are those of the master, so repeat the first`);
+      return fail('has URLs with different credentials or databases; these apply to the master, so use the same ones as in ' + 'the first URL');
     }
     endpoints.push(endpoint.value);
   }
@@ -55,7 +55,7 @@ export function readSentinelUrls(text: string, settings: SentinelSettings): Resu
   if (first === undefined) return fail(`names no host; write ${example}`);
   const { master, tls, username, password } = settings;
   if (master === undefined) {
-    return fail('names Sentinels, and they watch servers by name; add the key masterName, such as mymaster');
+    return fail('has sentinel:// URLs, which require a master name; add the key masterName, such as mymaster');
   }
   const account = { ...(username === undefined ? {} : { username }), ...(password === undefined ? {} : { password }) };
   const hosts = endpoints.map(({ host, port }) => ({ host, port }));

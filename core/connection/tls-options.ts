@@ -21,12 +21,12 @@ export function isTlsOption(name: string): boolean {
 export function validateTlsOptions(url: URL, tlsScheme: string): string | undefined {
   const options = [...url.searchParams].filter(([name]) => isTlsOption(name));
   if (options.length === 0) return undefined;
-  if (url.protocol !== `${tlsScheme}:`) return `has options for TLS, and its scheme has no TLS; write ${tlsScheme}://`;
+  if (url.protocol !== `${tlsScheme}:`) return `has TLS options, but its scheme does not use TLS; write ${tlsScheme}://`;
   const [name] = options.find(([each, value]) => redundantOptions[each]?.test(value) !== true) ?? [];
   if (name === undefined) return undefined;
-  const trust = 'put the certificate of its authority into the key ca.crt';
+  const trust = "put the server's CA certificate in the key ca.crt";
   if (name in redundantOptions)
-    return `has ${name} with a value that does not check the server; remove it, and ${trust}`;
+    return `has ${name} with a value that disables verification of the server; remove it, and ${trust}`;
   if (name === 'ssl_ca_certs') return `has ssl_ca_certs, a file that the operator cannot read; remove it, and ${trust}`;
-  return 'has an ssl_ option that is not taken; only ssl_cert_reqs=required and ssl_check_hostname=true are';
+  return 'has an unsupported ssl_ option; only ssl_cert_reqs=required and ssl_check_hostname=true are supported';
 }

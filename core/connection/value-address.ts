@@ -33,9 +33,9 @@ export interface ObjectStoreAddress extends ObjectStoreAccount {
 /** The keys of a connection Secret about large values, with their descriptions for users. */
 export const valueKeys = {
   values:
-    'Optional URL of the place for large values: an object store as s3://bucket/prefix, with ?endpoint=https://host:9000 for a store other than AWS, &region=, and &identity=pod to use the IAM role of each pod instead of keys; or a PersistentVolumeClaim as volume://claim/folder.',
-  valuesAccessKey: 'The access key of the account for values in an object store.',
-  valuesSecretKey: 'The secret key of the account for values in an object store.',
+    'Optional URL of the store for large values: an object store as s3://bucket/prefix, with ' + '?endpoint=https://host:9000 for a store other than AWS, &region=, and &identity=pod to use the IAM role ' + 'of each pod instead of keys; or a PersistentVolumeClaim as volume://claim/folder.',
+  valuesAccessKey: 'The access key for the object store in values.',
+  valuesSecretKey: 'The secret key for the object store in values.',
 } as const;
 
 type Refusal = readonly [key: keyof typeof valueKeys, message: string];
@@ -52,11 +52,11 @@ export function parseValueAddress(
   const { values } = data;
   const account = (['valuesAccessKey', 'valuesSecretKey'] as const).find((key) => data[key] !== undefined);
   if (values === undefined)
-    return account === undefined ? ok(undefined) : fail([account, `needs the key values; give ${example}`]);
+    return account === undefined ? ok(undefined) : fail([account, `requires the key values, which is missing; set it to a URL such as ${example}`]);
   const volume = parseValueVolume(values.trim());
   if (volume === undefined) return parseObjectStore(values.trim(), data, allowedHosts);
   if (!volume.ok) return fail(['values', volume.error]);
-  return account === undefined ? volume : fail([account, 'has no use beside a volume in values; remove it']);
+  return account === undefined ? volume : fail([account, 'is not used when the key values is a volume; remove it']);
 }
 
 function parseObjectStore(
@@ -79,13 +79,13 @@ function validateAccount(
 ): Refusal | undefined {
   if (isByIdentity === true) {
     const key = accessKey === '' ? 'valuesSecretKey' : 'valuesAccessKey';
-    return accessKey + secretKey === '' ? undefined : [key, 'has no use beside identity=pod in values; remove it'];
+    return accessKey + secretKey === '' ? undefined : [key, 'is not used when the key values has identity=pod; remove it'];
   }
-  const orIdentity = 'or add identity=pod to the options of values';
+  const orIdentity = 'or add identity=pod to the URL in the key values';
   if (accessKey === '')
-    return ['valuesAccessKey', `is missing; give the access key of the account for values, ${orIdentity}`];
+    return ['valuesAccessKey', `is missing; give the access key for the object store, ${orIdentity}`];
   return secretKey === ''
-    ? ['valuesSecretKey', 'is missing; give the secret key of the account for values']
+    ? ['valuesSecretKey', 'is missing; give the secret key for the object store']
     : undefined;
 }
 
@@ -94,10 +94,10 @@ export type ObjectStoreLocation = Omit<ObjectStoreAddress, 'accessKey' | 'secret
 /** Parses the URL of an object store. The error is a clause without a subject. */
 export function parseObjectStoreLocation(text: string): Result<ObjectStoreLocation, string> {
   if (!URL.canParse(text) || !/^s3:\/\//i.test(text))
-    return fail(`is no URL of an object store or a volume; write ${example}, or volume://CLAIM`);
+    return fail(`is not the URL of an object store or a volume; write ${example}, or volume://CLAIM`);
   const url = new URL(text);
   if (url.username + url.password + url.port + url.hash !== '')
-    return fail(`holds more than a bucket, a prefix and options; the account has keys of its own: ${example}`);
+    return fail('may contain only a bucket, a prefix and options; credentials belong in valuesAccessKey and ' + `valuesSecretKey; write ${example}`);
   if ([...url.searchParams.keys()].some((name) => !['endpoint', 'region', 'identity'].includes(name)))
     return fail(`has an option other than endpoint, region and identity; write ${example}`);
   const objects = parseObjects(url);
@@ -108,18 +108,18 @@ type Objects = Pick<ObjectStoreAddress, 'url' | 'bucket' | 'prefix'>;
 
 function parseObjects({ hostname: bucket, pathname }: URL): Result<Objects, string> {
   if (!/^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/.test(bucket))
-    return fail('names no bucket of S3: 3 to 63 letters or digits');
+    return fail('has an invalid S3 bucket name: use 3 to 63 letters or digits');
   const prefix = pathname.replace(/^\/+|\/+$/g, '');
   if (!/^[A-Za-z0-9_./-]{0,256}$/.test(prefix) || prefix.split('/').some((part) => /^\.\.?$/.test(part)))
-    return fail('has a prefix with other characters than letters, digits and . _ - /');
+    return fail('has a prefix with characters other than letters, digits and . _ - /');
   return ok({ url: `s3://${bucket}${prefix === '' ? '' : `/${prefix}`}`, bucket, prefix });
 }
 
 function parseServer(options: URLSearchParams, objects: Objects): Result<ObjectStoreLocation, string> {
   const region = options.get('region') ?? defaultRegion;
-  if (!/^[a-z0-9-]{1,64}$/.test(region)) return fail('has a region with other characters than letters, digits and -');
+  if (!/^[a-z0-9-]{1,64}$/.test(region)) return fail('has a region with characters other than letters, digits and -');
   const server = serverOf(options.get('endpoint') ?? awsUrlOf('s3', region));
-  if (server === undefined) return fail(`has an endpoint that is no URL of a server; write ${example}`);
+  if (server === undefined) return fail(`has an endpoint that is not a valid server URL; write ${example}`);
   const identity = options.get('identity');
   if (identity !== null && identity !== 'pod')
     return fail('has an identity other than pod; write identity=pod, or remove it');

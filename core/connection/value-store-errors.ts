@@ -1,28 +1,28 @@
 // Classifies the errors of an S3-compatible value store as permanent or transient, and has the advice that users see
 // for each. The Python launcher gets the same tables through generated code.
 
-const full = 'it is full: enlarge it, or delete Workflows that have ended';
-const otherRegion = "name the bucket's region in the key values, with ?region=";
-const closed = 'AWS has closed the account or the bucket; ask its support';
+const full = 'the store is full: increase its capacity, or delete finished Workflows';
+const otherRegion = "add the bucket's region as ?region= to the key values of the connection Secret";
+const closed = 'AWS has disabled the account or the bucket; contact AWS support';
 
 /** Advice for each error code of an object store, up to the code's first dot. */
 export const storeErrorAdvice: Readonly<Record<string, string>> = {
-  NoSuchBucket: 'make the bucket, or name another one in the key values',
+  NoSuchBucket: 'create the bucket, or set another one in the key values of the connection Secret',
   AccessDenied:
-    "let the account get, put, list and delete the objects below the prefix of the key values, and use the bucket's KMS key if it has one",
-  InvalidAccessKeyId: 'see to the key valuesAccessKey, and to the region or endpoint in the key values',
-  SignatureDoesNotMatch: 'see to the key valuesSecretKey',
+    "allow the account to get, put, list and delete objects under the prefix in the key values of the " + "connection Secret, and to use the bucket's KMS key if it has one",
+  InvalidAccessKeyId: 'check the key valuesAccessKey of the connection Secret, and the region or endpoint in its key values',
+  SignatureDoesNotMatch: 'check the key valuesSecretKey of the connection Secret',
   RequestTimeTooSkewed: 'the clocks of this machine and of the store differ by more than 15 minutes',
   AuthorizationHeaderMalformed: otherRegion,
   PermanentRedirect: otherRegion,
   IllegalLocationConstraintException: otherRegion,
-  TemporaryRedirect: `a new bucket needs time; if this lasts, ${otherRegion}`,
-  ExpiredToken: "the keys of the pod's identity have expired: see to the clock of its node",
-  InvalidToken: "the pod's identity is not valid in this region: see to ?region= in the key values",
-  InvalidObjectState: 'the value was archived: let no lifecycle rule archive the objects below the prefix',
+  TemporaryRedirect: `a new bucket takes time to become available; if this persists, ${otherRegion}`,
+  ExpiredToken: "the pod's temporary credentials have expired: check the clock of its node",
+  InvalidToken: "the pod's credentials are not valid in this region: check ?region= in the key values of the connection Secret",
+  InvalidObjectState: 'the value was archived: exclude the objects under the prefix from lifecycle rules that archive them',
   AllAccessDisabled: closed,
   AccountProblem: closed,
-  KMS: "enable the bucket's KMS key, and let the account use it",
+  KMS: "enable the bucket's KMS key, and allow the account to use it",
   XMinioStorageFull: full,
   XMinioAdminBucketQuotaExceeded: full,
   QuotaExceeded: full,
@@ -34,8 +34,8 @@ export const missingValueMessage =
 
 /** Advice for all other codes: for failures of the store itself, and for requests that it rejects. */
 export const fallbackStoreAdvice = {
-  ofStore: 'it is overloaded or broken, or the network to it is slow',
-  ofRequest: 'see to the key values of the connection, and to the rights of its account',
+  ofStore: 'the store is overloaded or failing, or the network to it is slow',
+  ofRequest: 'check the key values of the connection Secret, and the permissions of its account',
 } as const;
 
 /** Codes that come with a 3xx or 4xx status although a retry may succeed. */
@@ -67,6 +67,6 @@ export function classifyStoreError(
  */
 export const missingResultsMessage = 'results of its list are not in the Redis of the run';
 
-export const unavailableArgumentMessage = 'an argument cannot be had';
+export const unavailableArgumentMessage = 'an argument could not be loaded';
 export const binaryNeedsStoreMessage =
-  'its step has binary, and the connection of this worker has no value store; add the key values to the Secret of the connection, or remove binary';
+  "the step sets binary, but this worker's connection has no value store; add the key values to the connection " + "Secret, or remove binary";

@@ -22,12 +22,12 @@ export function parseValueVolume(text: string): Result<ValueVolume, string> | un
   const [, claim = '', path = ''] = shape.exec(text) ?? [];
   const isFolder = path.length <= 256 && path.split('/').every((part) => !/^\.\.?$/.test(part));
   if (claim === '' || claim !== claim.toLowerCase() || !isFolder)
-    return fail('names no PersistentVolumeClaim; write volume://CLAIM or volume://CLAIM/FOLDER');
+    return fail('is not a valid PersistentVolumeClaim URL; write volume://CLAIM or volume://CLAIM/FOLDER');
   return ok({ url: `volume://${claim}${path}`, claim, folder: path.slice(1) });
 }
 
-const full = { says: 'is full: enlarge it, or delete Workflows that have ended', isRefusal: false };
-const denied = { says: 'may not be used by this worker: let the group 65532 write to its top folder', isRefusal: true };
+const full = { says: 'is full: expand it, or delete finished Workflows', isRefusal: false };
+const denied = { says: 'is not accessible to this worker: give the group 65532 write permission on its root directory', isRefusal: true };
 
 /** For each errno code: the message, and whether the error is permanent until a person intervenes (`isRefusal`). */
 export const volumeErrorAdvice: Readonly<Record<string, { readonly says: string; readonly isRefusal: boolean }>> = {
@@ -35,6 +35,6 @@ export const volumeErrorAdvice: Readonly<Record<string, { readonly says: string;
   EDQUOT: full,
   EACCES: denied,
   EPERM: denied,
-  EROFS: { says: 'is read-only: let workers write to it', isRefusal: true },
+  EROFS: { says: 'is read-only: make it writable for the workers', isRefusal: true },
   ENOENT: { says: 'is not mounted: only the pods of WorkerPools mount it', isRefusal: true },
 };

@@ -5,10 +5,10 @@ import type { UsageReport } from '../resources/cost.ts';
 
 /** The name of each column, its path in `status.cost`, and its description. */
 export const costCells = [
-  ['Slot-Seconds', 'slotSeconds', 'running', 'Seconds of slots in which its tasks ran.'],
-  ['Slot-Idle', 'slotSeconds', 'idle', 'Seconds of slots whose pod started or waited for it.'],
-  ['GPU-Seconds', 'gpuSeconds', 'running', 'Seconds of GPUs on which its tasks ran.'],
-  ['GPU-Idle', 'gpuSeconds', 'idle', 'Seconds of GPUs whose pod started or waited for it.'],
+  ['Slot-Seconds', 'slotSeconds', 'running', "Worker slot time spent running the run's tasks, in seconds."],
+  ['Slot-Idle', 'slotSeconds', 'idle', 'Worker slot time that pods spent starting up or idling for the run, in seconds.'],
+  ['GPU-Seconds', 'gpuSeconds', 'running', "GPU time spent running the run's tasks, in seconds."],
+  ['GPU-Idle', 'gpuSeconds', 'idle', 'GPU time that pods spent starting up or idling for the run, in seconds.'],
 ] as const;
 
 export function costColumns<Item>(costOf: (item: Item) => Partial<UsageReport> | undefined): readonly Column<Item>[] {

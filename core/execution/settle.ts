@@ -108,7 +108,7 @@ function succeed(
   if (!started.ok) {
     const error = celeryException(
       'EncodeError',
-      `what follows this task could not be published: ${started.error.message}`,
+      `the callbacks or next steps of this task could not be published: ${started.error.message}`,
     );
     return failTask(message, { exception: error, traceback: null }, context);
   }

@@ -15,8 +15,8 @@ const maxExcerptLength = 80;
 /** Explains why an evaluation failed: the kind of failure and the part of the expression, never a value. */
 export function describeEvaluationError(error: unknown, text: string): string {
   if (error === budgetExceeded)
-    return `the condition takes more than ${limits.conditionWork} steps of work with these values; ask for less, or decide in a task`;
-  if (!isLibraryError(error)) return 'the condition cannot be evaluated: its values are nested too deep';
+    return `evaluating the condition with these values exceeds the limit of ${limits.conditionWork} operations; ` + 'simplify the condition, or decide in a task';
+  if (!isLibraryError(error)) return 'the condition cannot be evaluated: its values are nested too deeply';
   const { code, node } = error;
   const part = node === undefined ? text : text.slice(node.start, node.end);
   return `the condition cannot be evaluated: ${code.replaceAll('_', ' ')} at ${shorten(part)}`;
@@ -27,7 +27,7 @@ export function describeEvaluationError(error: unknown, text: string): string {
  * own text.
  */
 export function describeParseError(error: unknown): string {
-  if (!isLibraryError(error)) return 'it is nested too deep';
+  if (!isLibraryError(error)) return 'the expression is nested too deeply';
   const { summary, node } = error;
   return node === undefined ? summary : `${summary}, at character ${node.start + 1}`;
 }

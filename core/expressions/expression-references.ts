@@ -46,7 +46,7 @@ interface Findings {
  */
 export function collectReferences(root: SyntaxNode, vocabulary: Vocabulary): Result<ExpressionReferences, string> {
   if (typeDepthOf(root) > maxTypeDepth)
-    return fail(`holds lists and maps within each other more than ${maxTypeDepth} deep; let a task make such a value`);
+    return fail(`nests lists and maps more than ${maxTypeDepth} levels deep; build such a value in a task`);
   const findings: Findings = { steps: new Set(), results: new Set(), usesResult: false, vocabulary };
   const problem = visit(root, findings, []);
   if (problem !== undefined) return fail(problem);
@@ -80,13 +80,13 @@ function visitName(name: string, findings: Findings, variables: readonly string[
     return undefined;
   }
   if (hasSteps && name === 'steps')
-    return 'speaks of steps without a name; write steps.NAME.result or steps.NAME.state';
+    return 'uses steps without a step name; write steps.NAME.result or steps.NAME.state';
   const celName = celNameOf(name);
-  if (celName !== undefined) return `speaks of ${name}; write ${celName}`;
+  if (celName !== undefined) return `uses ${name}, which is not CEL; write ${celName}`;
   const knownFields = fields.get(name);
   return knownFields === undefined
-    ? `speaks of ${name}, which is not known; known are ${known}`
-    : `speaks of ${name} without a field; write ${fieldsText(name, knownFields, 'or')}`;
+    ? `uses the unknown variable ${name}; the available variables are ${known}`
+    : `uses ${name} without a field; write ${fieldsText(name, knownFields, 'or')}`;
 }
 
 /** For example `run.name, run.namespace or run.uid`. */
@@ -105,7 +105,7 @@ function visitCall(call: Call, findings: Findings, variables: readonly string[])
     return visitAll([...(receiver === undefined ? [] : [receiver]), ...args], findings, variables);
   const variable = String(first.args);
   if (isReservedName(variable, findings.vocabulary))
-    return `names a variable ${variable}, which means something else; take another name in ${name}(…)`;
+    return `declares the variable ${variable}, but that name is reserved; use another name in ${name}(…)`;
   return visit(receiver, findings, variables) ?? visitAll(args.slice(1), findings, [...variables, variable]);
 }
 
@@ -114,11 +114,11 @@ function isReservedName(name: string, { values, fields, hasSteps }: Vocabulary):
 }
 
 function unknownCall(name: string, allowed: readonly string[]): string {
-  if (sizeAliases.includes(name)) return `calls ${name}(), which conditions cannot; write size(…)`;
+  if (sizeAliases.includes(name)) return `calls ${name}(), which conditions do not support; write size(…)`;
   const near = nearestWord(name, allowed);
   return near === undefined
-    ? `calls ${name}(), which conditions cannot; they have ${allowed.join(', ')}`
-    : `calls ${name}(), which conditions cannot; did you mean ${near}?`;
+    ? `calls ${name}(), which conditions do not support; the supported functions are ${allowed.join(', ')}`
+    : `calls ${name}(), which conditions do not support; did you mean ${near}?`;
 }
 
 /** Result of `visitAccess` for a valid access whose parts need no further check. */
@@ -133,7 +133,7 @@ function visitAccess(node: SyntaxNode, findings: Findings, variables: readonly s
     if (isName(of, name, variables))
       return fields.includes(field)
         ? validAccess
-        : `asks for ${name}.${field}; there are ${fieldsText(name, fields, 'and')}`;
+        : `uses the unknown field ${name}.${field}; the available fields are ${fieldsText(name, fields, 'and')}`;
   return findings.vocabulary.hasSteps ? visitStep(access, findings, variables) : undefined;
 }
 
@@ -143,10 +143,10 @@ function visitStep({ of, field }: Access, findings: Findings, variables: readonl
   const step = fieldOf(of);
   if (step === undefined || !isName(step.of, 'steps', variables))
     return isName(of, 'steps', variables)
-      ? `stops at steps.${field}; write steps.${field}.result or .state`
+      ? `uses steps.${field} without a field; write steps.${field}.result or .state`
       : undefined;
   if (field !== 'result' && field !== 'state')
-    return `asks for steps.${step.field}.${field}; there are steps.${step.field}.result and .state`;
+    return `uses the unknown field steps.${step.field}.${field}; the available fields are steps.${step.field}.result ` + 'and .state';
   findings.steps.add(step.field);
   if (field === 'result') findings.results.add(step.field);
   return validAccess;

@@ -13,7 +13,7 @@ type Evaluate = (this: SyntaxNode, evaluator: unknown, node: SyntaxNode, context
  * Thrown whenever an evaluation continues after its budget is spent. There is only one instance, because it may be
  * thrown many times.
  */
-export const budgetExceeded = new Error('more work than allowed');
+export const budgetExceeded = new Error('the expression exceeded its evaluation budget');
 
 /**
  * Searching for a pattern of up to this many characters takes one pass over the text. A longer pattern may take many

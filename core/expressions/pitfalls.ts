@@ -13,7 +13,7 @@ const quoted = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g;
 /** Returns a warning for each likely mistake, saying what to write instead. */
 export function pitfallsOf({ text, root }: ParsedExpression): readonly string[] {
   const comment = text.replaceAll(quoted, '""').includes('//')
-    ? ['what follows // is a comment here; a division is /']
+    ? ['// starts a comment in CEL; use / for division']
     : [];
   return [...comment, ...pitfallsIn(root, text, false)];
 }
@@ -32,16 +32,16 @@ function pitfallOf(node: SyntaxNode, text: string): string | undefined {
   const textOf = ({ start, end }: SyntaxNode): string => text.slice(start, end);
   const access = fieldOf(node);
   if (access?.field === 'length')
-    return `${textOf(node)} asks for a key that is called length; how long something is tells size(${textOf(access.of)})`;
+    return `${textOf(node)} reads a key named length; to get the length, write size(${textOf(access.of)})`;
   const parts = childNodesOf(node);
   if (node.op === '/' && !parts.some(isDouble)) {
     const [left = '', right = ''] = parts.map(textOf);
-    return `of two whole numbers ${textOf(node)} is a whole number, and 100 / 200 is 0; write double(${left}) / ${right}, or int(${textOf(node)}) if that is meant`;
+    return `${textOf(node)} is an integer division if both operands are integers (100 / 200 is 0); write ` + `double(${left}) / ${right}, or int(${textOf(node)}) if that is intended`;
   }
   const fraction = node.op === '==' || node.op === '!=' ? parts.find(isFraction) : undefined;
   return fraction === undefined
     ? undefined
-    : `a number that was reckoned is seldom ${textOf(fraction)} to the last digit; ask for a range, with < and >`;
+    : `a computed floating-point number is rarely exactly ${textOf(fraction)}; compare with a range, using < and >`;
 }
 
 function isFraction({ op, args }: SyntaxNode): boolean {

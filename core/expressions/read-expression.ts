@@ -67,7 +67,7 @@ export interface Expression {
 /** Parses and checks an expression. The error says what is wrong, as a clause for the caller to add a subject to. */
 export function readExpression(text: string, { language, vocabulary }: Dialect): Result<Expression, string> {
   if (text.length > limits.conditionCharacters)
-    return fail(`is longer than ${limits.conditionCharacters} characters; let a task decide, and return true or false`);
+    return fail(`is longer than ${limits.conditionCharacters} characters; move the logic into a task that returns true or ` + 'false');
   const parsed = parse(text, language);
   if (!parsed.ok) return parsed;
   const root = parsed.value.ast as unknown as SyntaxNode;
@@ -75,7 +75,7 @@ export function readExpression(text: string, { language, vocabulary }: Dialect):
   if (!surveyed.ok) return surveyed;
   const { valid, type = 'dyn', error } = parsed.value.check();
   if (!valid) return fail(`cannot be evaluated: ${withComparisonHint(describeParseError(error))}`);
-  if (type !== 'bool' && type !== 'dyn') return fail(`gives a value of type ${type}; it must give true or false`);
+  if (type !== 'bool' && type !== 'dyn') return fail(`evaluates to a value of type ${type}; it must evaluate to true or false`);
   return ok({ survey: surveyed.value, root, program: programOf(parsed.value) });
 }
 
@@ -88,7 +88,7 @@ function parse(text: string, language: Environment): Result<ParseResult, string>
   try {
     return ok(language.parse(text));
   } catch (error) {
-    return fail(`is no expression in CEL: ${syntaxHintFor(text) ?? describeParseError(error)}`);
+    return fail(`is not a valid CEL expression: ${syntaxHintFor(text) ?? describeParseError(error)}`);
   }
 }
 
@@ -115,7 +115,7 @@ export function evaluateToBoolean(
   try {
     const value = program(values, limits.conditionWork);
     if (typeof value === 'boolean') return ok(value);
-    return fail(`the condition gives ${describeValueType(value)}, and must give true or false`);
+    return fail(`the condition evaluates to ${describeValueType(value)}, but must evaluate to true or false`);
   } catch (error) {
     return fail(describeEvaluationError(error, text));
   }

@@ -3,20 +3,20 @@
 
 /** Each pattern of another language, with what to write in CEL instead. */
 const hints: readonly (readonly [sign: RegExp, advice: string])[] = [
-  [/\$?\{\{|\$\{/, 'it stands without braces: result.accuracy > 0.9'],
+  [/\$?\{\{|\$\{/, 'write the expression without braces: result.accuracy > 0.9'],
   [/===/, 'write == for ==='],
   [/!==/, 'write != for !=='],
   [/<>/, 'write != for <>'],
-  [/\band\b/i, 'write && for and'],
-  [/\bor\b/i, 'write || for or'],
-  [/\bnot\s+in\b/i, 'write !(a in b) for a not in b'],
-  [/\bis\s+not\b/i, 'write != for is not'],
-  [/\bnot\b/i, 'write ! for not'],
-  [/\bis\b/i, 'write == for is'],
-  [/\bif\b/, 'write a ? b : c for a choice, and nothing but the condition else'],
-  [/\*\*/, 'it has no powers; let a task reckon'],
+  [/\band\b/i, 'write && instead of "and"'],
+  [/\bor\b/i, 'write || instead of "or"'],
+  [/\bnot\s+in\b/i, 'write !(a in b) instead of "a not in b"'],
+  [/\bis\s+not\b/i, 'write != instead of "is not"'],
+  [/\bnot\b/i, 'write ! instead of "not"'],
+  [/\bis\b/i, 'write == instead of "is"'],
+  [/\bif\b/, 'CEL has no "if"; write only the condition, or a ? b : c to choose between values'],
+  [/\*\*/, 'CEL has no ** operator; compute the power in a task'],
   [/(?<![=!<>])=(?!=)/, 'write == to compare'],
-  [/;/, 'it is one expression, without a semicolon'],
+  [/;/, 'write a single expression, without a semicolon'],
 ];
 
 const celConstants: ReadonlyMap<string, string> = new Map([

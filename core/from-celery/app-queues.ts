@@ -98,7 +98,7 @@ function entryIn(value: unknown, warnings: TranslationWarnings): readonly Entry[
     }
   }
   const text = excerpt(queueNameIn(value) ?? stringifyJson(value));
-  warnings.add(`entry ${text}`, `task_queues has ${text}, which is no queue that a pool can serve, and is left out`);
+  warnings.add(`entry ${text}`, `task_queues contains ${text}, which is not a queue that a pool can serve, and is skipped`);
   return [];
 }
 
@@ -107,7 +107,7 @@ function queueOf(entry: Entry, defaultBinding: Binding, warnings: TranslationWar
   if (entry['durable'] === false || entry['auto_delete'] === true || entry['exclusive'] === true)
     warnings.add(
       `transient ${name}`,
-      `the queue ${excerpt(name)} is declared as transient, and a TaskQueue is durable`,
+      `the queue ${excerpt(name)} is declared as transient, but a TaskQueue is always durable`,
     );
   const bound = Array.isArray(bindings) ? bindings.filter(isFields) : [];
   return {

@@ -19,7 +19,7 @@ export function cachePolicyOf(value: unknown, path: string): CachePolicy | undef
     return sameImage ? { ttlMs, version, sameImage } : { ttlMs, version };
   throw new Untranslatable(
     `${path}.options.${cacheOption}`,
-    `is ${excerpt(stringifyJson(value))}; give ttl as seconds or as text such as 24h, and a version as text if you need one; sameImage is true or false`,
+    `is ${excerpt(stringifyJson(value))}; ttl must be a number of seconds or a string such as 24h, the ` + 'optional version a string, and sameImage true or false',
   );
 }
 

@@ -22,7 +22,7 @@ export function decodeCanvasMatchingSpec(spec: WorkflowSpec, text: string): Resu
   const isShownBy = (show: ShowValue): boolean => isSameInSpec(stepsToSpec(visible, show), Object.fromEntries(steps));
   const { show, isFull } = specValuesWithinBudget();
   const isShown = isShownBy(undefined) || (isShownBy(show) && !isFull());
-  return isShown ? ok(decoded.value) : fail('holds other tasks or arguments than the rest of the spec shows');
+  return isShown ? ok(decoded.value) : fail('contains tasks or arguments that differ from the rest of the spec');
 }
 
 /** Whether each per-member list of a collapsed group has one entry per member, and no other task has such lists. */

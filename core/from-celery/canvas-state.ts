@@ -51,7 +51,7 @@ function endOf(status: WorkflowStatus, stored: string | undefined): End {
   if (status.state === 'Succeeded')
     return exceptionOf(
       'FAILURE',
-      arpeggioException('ResultLost', 'the canvas succeeded, and its result is gone from the result store'),
+      arpeggioException('ResultLost', 'the canvas succeeded, but its result is no longer in the result store'),
     );
   return exceptionOf('FAILURE', failureOf(status));
 }

@@ -37,8 +37,8 @@ export function parseKombuDatetime(value: unknown, { place, notes }: ParseContex
   if (Number.isNaN(msOf(text)))
     throw new Untranslatable(
       place,
-      `is no datetime: ${excerpt(stringifyJson(raw))}; give one such as 2027-01-31T08:00:00+00:00`,
+      `is not a datetime: ${excerpt(stringifyJson(raw))}; give one such as 2027-01-31T08:00:00+00:00`,
     );
-  if (!/(?:Z|[+-]\d\d:?\d\d)$/.test(text)) notes.add('naive', `${place} has no time zone and counts as UTC`);
+  if (!/(?:Z|[+-]\d\d:?\d\d)$/.test(text)) notes.add('naive', `${place} has no time zone and is interpreted as UTC`);
   return msOf(text);
 }

@@ -98,7 +98,7 @@ function sentRunOf({ id, rootId, parentId, headers, stamps, stampedHeaders }: Ta
 
 function misuseOf({ embed, group }: TaskMessage, args: readonly unknown[]): string | undefined {
   if (embed.chain.length > 0 || embed.chord !== undefined || group !== null)
-    return `${runTask} is part of a canvas of Celery's own, which has to be sent as a whole`;
+    return `${runTask} cannot be a step of a Celery chain, group or chord; send the whole canvas to it instead`;
   return args.length === 1 ? undefined : `${runTask} takes one canvas and was given ${args.length} arguments`;
 }
 

@@ -27,7 +27,7 @@ export class CopyLimit {
     const exceeded = this.#copies > maxCopies ? maxCopies : `${limits.sentCanvasBytes / 2 ** 20} MiB`;
     throw new Untranslatable(
       path,
-      `gets arguments from the groups around it, which copy more than ${exceeded} of them in all; pass a list as one argument, or the address of the data`,
+      `inherits arguments from its enclosing groups, whose copies exceed the total limit of ${exceeded}; pass ` + 'a list as one argument, or a reference to the data',
     );
   }
 }

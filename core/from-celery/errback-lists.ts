@@ -50,7 +50,7 @@ export class ErrbackCopyLimit {
     if (this.#characters <= maxCopiedCharacters) return;
     throw new Untranslatable(
       'canvas',
-      `needs more than ${maxCopiedCharacters} characters of copies of its errbacks; give them to fewer tasks, or give them smaller arguments`,
+      `exceeds ${maxCopiedCharacters} characters when its errbacks are copied to its tasks; attach errbacks to ` + 'fewer tasks, or give them smaller arguments',
     );
   }
 }

@@ -37,10 +37,10 @@ type Key = { readonly key?: string; readonly remark?: string } | { readonly obst
 /** Builds the entry of `unique` that replaces a lock. */
 export function suggestUniqueForLock(task: string, lock: TaskLock): UniqueSuggestion {
   const refused = (obstacle: string): UniqueSuggestion => ({
-    remarks: [`${task} needs its lock, because ${obstacle}`],
+    remarks: [`${task} still needs its lock, because ${obstacle}`],
   });
   if (lock.isBlocking === true)
-    return refused('with blocking a repeated call waits and runs too, and unique would merge it');
+    return refused('with the blocking option a duplicate call waits and then runs, whereas unique would merge it');
   const found = keyOf(task, lock);
   if ('obstacle' in found) return refused(found.obstacle);
   const { remark, ...key } = found;
@@ -48,17 +48,17 @@ export function suggestUniqueForLock(task: string, lock: TaskLock): UniqueSugges
   const keep = lock.endsBeforeRun ? { keep: 'Last' as const } : {};
   // A lock is taken when the call is sent, whatever its countdown.
   const entry = { task, ...key, ...keep, includeScheduled: true as const };
-  if (!uniqueSchema.safeParse([entry]).success) return refused('a TaskQueue cannot name this task or its key');
-  const keepLastRemark = `Of the waiting calls of ${task}, the lock keeps the first and keep: Last the newest, with its arguments and countdown. To batch a steady stream of calls, replace the countdown with debounce and maxDelay. A call during a run waits for its end`;
+  if (!uniqueSchema.safeParse([entry]).success) return refused('the unique rules of a TaskQueue cannot express this task name or its key');
+  const keepLastRemark = `Among waiting calls of ${task}, the lock keeps the first, whereas keep: Last keeps the newest, with its ` + 'arguments and countdown. To batch a steady stream of calls, replace the countdown with debounce and ' + 'maxDelay. A call that arrives while the task is running waits until it finishes';
   return { entry, remarks: [remark ?? [], lock.endsBeforeRun ? keepLastRemark : []].flat() };
 }
 
 function keyOf(task: string, lock: TaskLock): Key {
   const { keys, parameters, hasOwnKey, isReadable } = lock;
-  if (hasOwnKey) return { obstacle: 'its class makes the key by code of its own' };
+  if (hasOwnKey) return { obstacle: 'its class computes the key with custom code' };
   const names = new Set(keys ?? parameters.map(({ name }) => name));
   if (names.size === 0) return parameters.length === 0 && isReadable ? {} : { key: 'task' };
-  if (!isReadable) return { obstacle: 'unique reads only arguments in JSON, without compression' };
+  if (!isReadable) return { obstacle: 'unique can read only uncompressed JSON arguments' };
   const chosen = parameters.filter(({ name }) => names.has(name));
   if (chosen.length < names.size) return { obstacle: `its key (${[...names].join(', ')}) is not among its parameters` };
   return chosen.length === parameters.length ? keyOfAllArguments(task, lock) : keyOfSome(chosen, parameters);
@@ -79,7 +79,7 @@ function keyOfSome(chosen: TaskLock['parameters'], parameters: TaskLock['paramet
   const [only] = chosen;
   if (only === undefined || chosen.length > 1 || only.kind.startsWith('VAR_')) {
     const names = chosen.map(({ name }) => name).join(', ');
-    return { obstacle: `the key of unique is one argument or all of them; pass ${names} as one, such as a list` };
+    return { obstacle: `the key of a unique rule must be one argument or all of them; pass ${names} as a single argument, such as ` + 'a list' };
   }
   const [byPosition, byName] = [`args[${parameters.indexOf(only)}]`, `kwargs.${only.name}`];
   if (only.kind === 'KEYWORD_ONLY') return { key: byName };

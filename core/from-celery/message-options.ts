@@ -73,7 +73,7 @@ export function readMessageOptions(
   checkHeaders(headers, path);
   const id = idIn(options, 'task_id', path);
   if (id !== undefined && decodeTaskId(id) !== undefined)
-    notes.add('foreign id', `${path} has the task_id of a task of a Workflow, and runs with another; give it its own`);
+    notes.add('foreign id', `${path} has a task_id that belongs to a task of a Workflow, so it runs with a different id; give it a new ` + 'task_id');
   return defined({
     id,
     rootId: idIn(options, 'root_id', path),
@@ -89,7 +89,7 @@ function idIn(options: RawFields, name: string, path: string): string | undefine
   const digits = value.fields()?.get('__value__')?.fields()?.get('hex')?.string;
   const id = value.string ?? digits?.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   if (id === undefined)
-    throw new Untranslatable(`${path}.options.${name}`, `is no text: ${excerpt(value.text)}; write str(…) around it`);
+    throw new Untranslatable(`${path}.options.${name}`, `is not a string: ${excerpt(value.text)}; wrap it in str(…)`);
   return id === '' ? undefined : id;
 }
 

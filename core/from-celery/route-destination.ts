@@ -50,7 +50,7 @@ function boundTo({ exchange = '', key = '' }: Address, { listed }: AppQueues): R
     .map(({ name }) => name);
   const [name, other] = names;
   if (name !== undefined && other === undefined) return ok(name);
-  const reached = names.join(' and ') || 'no queue of task_queues';
+  const reached = names.join(' and ') || 'no queue in task_queues';
   return fail(`the exchange ${excerpt(exchange)} sends the routing key ${excerpt(key)} to ${excerpt(reached)}`);
 }
 

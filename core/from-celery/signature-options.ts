@@ -74,7 +74,7 @@ export function translateSignatureOptions(
 function retryIn(options: Fields, path: string, context: OptionContext): TaskOptions['retry'] {
   if (options[retryOption] === undefined) return undefined;
   const read = readRetry(options[retryOption]);
-  if (!read.ok) throw new Untranslatable(`${path}.options.${retryOption}`, `is no policy: ${read.error}`);
+  if (!read.ok) throw new Untranslatable(`${path}.options.${retryOption}`, `is not a valid retry policy: ${read.error}`);
   return { ...read.value, ...defined({ escalateTo: queueOf({ queue: read.value.escalateTo }, path, context) }) };
 }
 
@@ -93,7 +93,7 @@ function cacheOf(
   if (reprHeader === undefined) return policy;
   warnings.add(
     'hidden cache',
-    `${path} runs without its cache, whose key would let viewers guess what ${reprHeader} hides; remove ${reprHeader} or ${cacheOption}`,
+    `${path} runs without caching, because the cache key would let viewers guess the arguments that ` + `${reprHeader} hides; remove ${reprHeader} or ${cacheOption}`,
   );
   return undefined;
 }
@@ -118,7 +118,7 @@ function queueOf(options: Fields, path: string, { taskQueueOf }: OptionContext):
   if (typeof exchange === 'string' && exchange !== '' && typeof queue !== 'string')
     throw new Untranslatable(
       path,
-      `goes to the exchange ${excerpt(exchange)}; a Workflow sends tasks to queues, so write .set(queue=…)`,
+      `is routed to the exchange ${excerpt(exchange)}; a Workflow sends tasks to queues, so write .set(queue=…)`,
     );
   const name = typeof queue === 'string' ? queue : typeof routingKey === 'string' ? routingKey : undefined;
   if (name === undefined || name === '') return undefined;
@@ -126,14 +126,14 @@ function queueOf(options: Fields, path: string, { taskQueueOf }: OptionContext):
   if (taskQueue !== undefined) return taskQueue;
   throw new Untranslatable(
     path,
-    `goes to the queue ${excerpt(name)}, which no TaskQueue can have; give it another name`,
+    `is routed to the queue ${excerpt(name)}, whose name is not valid for a TaskQueue; rename the queue`,
   );
 }
 
 function explicitQueue(value: unknown, path: string): string | undefined {
   const name = queueNameIn(value);
   if (name !== undefined || !isPresent(value)) return name;
-  throw new Untranslatable(`${path}.options.queue`, `is no name of a queue: ${excerpt(stringifyJson(value))}`);
+  throw new Untranslatable(`${path}.options.queue`, `is not a queue name: ${excerpt(stringifyJson(value))}`);
 }
 
 /** As in Celery, `countdown` takes precedence over `eta`. */
@@ -171,7 +171,7 @@ function numberIn(options: Fields, name: string, path: string): number | undefin
   if (number !== undefined || !isPresent(value)) return number;
   throw new Untranslatable(
     `${path}.options.${name}`,
-    `is no number: ${excerpt(stringifyJson(value))}; give one such as 5`,
+    `is not a number: ${excerpt(stringifyJson(value))}; give one such as 5`,
   );
 }
 
@@ -184,6 +184,6 @@ function warnAboutUnsupported(options: RawFields, path: string, warnings: Transl
   for (const [name, value] of options) {
     const isRead = translatedOptions.includes(name) || messageOptions.includes(name) || stamps.has(name);
     if (value.isNull || isRead || ignoredOptions.has(name)) continue;
-    warnings.add(`option ${name}`, `${path} has the option ${excerpt(name)}, which a Workflow leaves out`);
+    warnings.add(`option ${name}`, `${path} has the option ${excerpt(name)}, which a Workflow ignores`);
   }
 }

@@ -17,7 +17,7 @@ export type OnLossyConversion = (kind: string, clause: string) => void;
 /** Converts JSON text, reporting each difference to `onLoss`. */
 export function toSpecValue(text: JsonText, onLoss?: OnLossyConversion): unknown {
   const strict = strictJson(text);
-  if (strict !== text) onLoss?.('NaN', 'NaN or Infinity, which YAML gives to the task as text');
+  if (strict !== text) onLoss?.('NaN', 'NaN or Infinity, which a YAML Workflow passes to the task as a string');
   return nearest(parseJson(strict), onLoss);
 }
 
@@ -45,7 +45,7 @@ function nearest(value: unknown, onLoss: OnLossyConversion | undefined): unknown
   if (Object.hasOwn(value, namedResultKey))
     onLoss?.(
       'key',
-      `the key ${namedResultKey}, which stands for the result of a step in YAML and is written $${namedResultKey}`,
+      `the key ${namedResultKey}, which refers to the result of a step in a YAML Workflow and is therefore ` + `escaped as $${namedResultKey}`,
     );
   return Object.fromEntries(
     Object.entries(value).map(([key, item]) => [
@@ -57,9 +57,9 @@ function nearest(value: unknown, onLoss: OnLossyConversion | undefined): unknown
 
 function isRepresentable(number: string, onLoss: OnLossyConversion | undefined): boolean {
   const fits = longInteger.test(number) ? isInt64(BigInt(number)) : Number.isFinite(Number(number));
-  if (!fits) onLoss?.('long', 'a number of more than 64 bits, which YAML gives to the task as text');
+  if (!fits) onLoss?.('long', 'a number of more than 64 bits, which a YAML Workflow passes to the task as a string');
   else if (/[.e]/i.test(number) && Number.isInteger(Number(number)))
-    onLoss?.('float', `${number}, which YAML gives to the task as an integer`);
+    onLoss?.('float', `${number}, which a YAML Workflow passes to the task as an integer`);
   return fits;
 }
 

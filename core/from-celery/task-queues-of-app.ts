@@ -26,7 +26,7 @@ export function taskQueuesOfApp(
   return queues.flatMap((queue) => {
     const preferred = taskQueueName(queue.name, defaultQueue);
     if (preferred === undefined || !isAccepted({ queueName: queue.name })) {
-      leftOut(`the queue ${excerpt(queue.name)} has a name that no TaskQueue can have; rename it`);
+      leftOut(`the queue ${excerpt(queue.name)} has a name that is not valid for a TaskQueue; rename it`);
       return [];
     }
     const name = queue.name === defaultQueue ? preferred : uniqueName(preferred, taken);
@@ -57,12 +57,12 @@ function isAccepted(spec: Fields): boolean {
 function routesOf({ name, routes }: RoutedAppQueue, leftOut: (warning: string) => void): Fields {
   const accepted = [...new Set(routes)].filter((route) => {
     if (isAccepted({ routes: [route] })) return true;
-    leftOut(`the route ${excerpt(route)} of the queue ${excerpt(name)} is no name that a TaskQueue can list`);
+    leftOut(`the route ${excerpt(route)} of the queue ${excerpt(name)} is not valid in the routes of a TaskQueue`);
     return false;
   });
   if (accepted.length === 0) return {};
   if (isAccepted({ routes: accepted })) return { routes: accepted };
-  leftOut(`the queue ${excerpt(name)} has ${accepted.length} routes, which are too many for a TaskQueue; write globs`);
+  leftOut(`the queue ${excerpt(name)} has ${accepted.length} routes, which are too many for a TaskQueue; use glob ` + 'patterns');
   return {};
 }
 
@@ -73,7 +73,7 @@ function argumentFieldsOf(queue: RoutedAppQueue, leftOut: (warning: string) => v
     if (isAccepted({ ...fields, ...field })) Object.assign(fields, field);
     else
       leftOut(
-        `the queue ${excerpt(queue.name)} has the argument ${excerpt(name)}: ${excerpt(stringifyJson(value))}, which a TaskQueue cannot have; on RabbitMQ, let the app create the queue before you apply this`,
+        `the queue ${excerpt(queue.name)} has the argument ${excerpt(name)}: ${excerpt(stringifyJson(value))}, ` + 'which a TaskQueue does not support; on RabbitMQ, let the app create the queue before you apply this',
       );
   }
   return fields;

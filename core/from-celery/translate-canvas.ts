@@ -74,13 +74,13 @@ function renderForYaml(written: Steps, run: Fields, warnings: TranslationWarning
   for (const each of [written.root, ...written.finally]) warnAboutYamlLosses(each, warnings);
   const steps = { ...written, root: collapseWideGroups(written.root, 'Sayable') };
   const show: ShowValue = (text, task) =>
-    toSpecValue(text, (kind, clause) => warnings.add(kind, `the arguments of ${task} hold ${clause}`));
+    toSpecValue(text, (kind, clause) => warnings.add(kind, `the arguments of ${task} contain ${clause}`));
   // YAML runs exactly what it shows, so nothing can be redacted.
   const rendered = renderWith(steps, run, show, steps);
   if (rendered.ok && stringifyJson(rendered.value.spec).length > limits.specBytes)
     warnings.add(
       'size',
-      'the Workflow is larger than Kubernetes keeps, which is about 1.5 MiB; send the canvas to arpeggio.run',
+      'the Workflow exceeds the size limit of Kubernetes objects, about 1.5 MiB; send the canvas to ' + 'arpeggio.run instead',
     );
   return rendered;
 }

@@ -193,7 +193,7 @@ function translateParallelMap(sig: WireSignature, scope: SignatureScope): Elemen
   const { args, options } = inheritedByMembers(sig, scope);
   const list = sig.kwargs.get('it') ?? args[0];
   const items = list?.items()?.map(({ text }) => text);
-  if (list !== undefined && items === undefined) throw new Untranslatable(`${path}.it`, 'is no list');
+  if (list !== undefined && items === undefined) throw new Untranslatable(`${path}.it`, 'is not a list');
   const each = translateElement(sig.kwargs.get('each'), {
     ...nothingInherited,
     options,

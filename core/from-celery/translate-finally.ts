@@ -16,9 +16,9 @@ export function translateFinally(
     const path = `finally[${at}]`;
     const task = translateElement(each, { ...nothingInherited, path, reading });
     if (task.kind !== 'Task' || task.link.length + task.linkError.length > 0 || hasNameOrDependsOn(task))
-      throw new Untranslatable(path, 'is more than one call; give a single task without callbacks and without a name');
+      throw new Untranslatable(path, 'must be a single task without callbacks and without a name');
     if (task.sent?.id !== undefined)
-      throw new Untranslatable(path, 'has a task id, but is called anew in each round; remove the id');
+      throw new Untranslatable(path, 'has a task id, but is called again each time the run is retried; remove the id');
     return task;
   });
 }

@@ -13,7 +13,7 @@ import { noRawFields, readSignature, type WireSignature } from './wire-signature
 export function translateMap(sig: WireSignature, scope: SignatureScope): Element {
   const { path, reading } = scope;
   const items = sig.kwargs.get('it')?.items();
-  if (items === undefined) throw new Untranslatable(`${path}.it`, 'is no list');
+  if (items === undefined) throw new Untranslatable(`${path}.it`, 'is not a list');
   const texts = items.map(({ text }) => text);
   const { task } = readSignature(sig.kwargs.get('task'), `${path}.task`);
   // The options of the map itself say how its message is sent. Those of the task have no effect in Celery.

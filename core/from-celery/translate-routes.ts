@@ -21,7 +21,7 @@ interface CeleryRoute {
   readonly queue: string;
 }
 
-const useInitAdvice = 'kubectl arpeggio init asks the app itself';
+const useInitAdvice = 'use kubectl arpeggio init, which reads the routes from the app itself';
 
 /** Accepts the output of `celery inspect conf --json`, the app's settings, or the bare `task_routes`. */
 export function translateRoutes(value: unknown): Result<TranslatedRoutes, string> {
@@ -29,7 +29,7 @@ export function translateRoutes(value: unknown): Result<TranslatedRoutes, string
   const settings = settingsIn(value, warnings);
   if (settings === undefined)
     return fail(
-      'is neither a canvas nor the settings of an app; write json.dumps(canvas), or celery -A app inspect conf --json',
+      'is neither a canvas nor the settings of an app; use the output of json.dumps(canvas), or of celery -A ' + 'app inspect conf --json',
     );
   const app = readAppQueues(settings, warnings);
   const read = readRoutes(settingOf(settings, 'task_routes'));
@@ -76,7 +76,7 @@ function firstWorkerSettings(replies: readonly (readonly [string, Fields])[], wa
   if (other !== undefined)
     warnings.add(
       'workers',
-      `${excerpt(other)} has other routes than ${excerpt(worker)}, and is left out; ask it alone with -d`,
+      `the worker ${excerpt(other)} has different routes than ${excerpt(worker)}, and is skipped; query it ` + 'separately with -d',
     );
   return settings;
 }
@@ -89,7 +89,7 @@ function routeOf(
   const route = `the route of ${excerpt(pattern)}`;
   const found = destinationOf(options, app);
   if (!found.ok) {
-    warnings.add(`route ${pattern}`, `${route} is left out, because ${found.error}; ${useInitAdvice}`);
+    warnings.add(`route ${pattern}`, `${route} is skipped, because ${found.error}; ${useInitAdvice}`);
     return [];
   }
   const { queue, routing_key: key, ...others } = options;
@@ -101,7 +101,7 @@ function routeOf(
   for (const other of Object.keys(others).filter((name) => !name.startsWith('exchange')))
     warnings.add(
       `option ${other} of ${pattern}`,
-      `${route} sets ${excerpt(other)}, which a TaskQueue cannot; set it where the task is called`,
+      `${route} sets ${excerpt(other)}, which a TaskQueue does not support; set it where the task is called`,
     );
   return [{ pattern, queue: found.value }];
 }
@@ -114,12 +114,12 @@ function queuesOfUnsupportedRoutes(
   for (const router of functions)
     warnings.add(
       `router ${router}`,
-      `task_routes has ${excerpt(router)}, which only Celery can ask, so its queues may be missing; ${useInitAdvice}`,
+      `task_routes contains the router ${excerpt(router)}, which only Celery can evaluate, so its queues may ` + `be missing; ${useInitAdvice}`,
     );
   for (const { pattern } of expressions)
     warnings.add(
       `pattern ${pattern}`,
-      `the route ${excerpt(pattern)} is no name and no glob with * or ?; ${useInitAdvice}`,
+      `the route ${excerpt(pattern)} is neither a task name nor a glob with * or ?; ${useInitAdvice}`,
     );
   return expressions
     .flatMap(({ options }) => queueNameIn(options['queue']) ?? [])
@@ -138,6 +138,6 @@ function warnAboutGlobOrder(routes: readonly CeleryRoute[], warnings: Translatio
       )
         warnings.add(
           `order ${later.pattern}`,
-          `Celery sends what both ${first.pattern} and ${later.pattern} match to ${excerpt(first.queue)}, because that line is the first; TaskQueues ask for the longest beginning, so write such tasks out`,
+          `Celery sends tasks that match both ${first.pattern} and ${later.pattern} to ` + `${excerpt(first.queue)}, because that route is listed first; TaskQueues prefer the longest literal ` + 'prefix, so list such tasks by their full names',
         );
 }

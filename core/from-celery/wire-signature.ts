@@ -27,7 +27,7 @@ export function readSignature(value: JsonPart | undefined, path: string): WireSi
   const fields = value?.fields() ?? noRawFields;
   const task = fields.get('task')?.string;
   if (task === undefined)
-    throw new Untranslatable(path, 'is no signature; send what task.s(…), chain(…), group(…) or chord(…) returns');
+    throw new Untranslatable(path, 'is not a signature; send what task.s(…), chain(…), group(…) or chord(…) returns');
   return {
     task,
     args: listOf(fields.get('args'), `${path}.args`),
@@ -59,12 +59,12 @@ export function excerpt(text: string): string {
 function listOf(value: JsonPart | undefined, path: string): readonly JsonPart[] {
   const items = isNonNull(value) ? value.items() : [];
   if (items !== undefined) return items;
-  throw new Untranslatable(path, 'is no list');
+  throw new Untranslatable(path, 'is not a list');
 }
 
 /** Throws `Untranslatable`. */
 export function readRawFields(value: JsonPart | undefined, path: string): RawFields {
   const fields = isNonNull(value) ? value.fields() : noRawFields;
   if (fields !== undefined) return fields;
-  throw new Untranslatable(path, 'is no object');
+  throw new Untranslatable(path, 'is not an object');
 }

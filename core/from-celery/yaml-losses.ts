@@ -18,11 +18,11 @@ function lossesOf({ args, kwargs, sent = {} }: TaskElement): readonly (readonly 
   const headers = Object.keys(sent.headers ?? {}).filter((name) => !/^(group|group_index|stamped_headers)$/.test(name));
   const values = [...args.map((text) => JsonPart.of(text as JsonText)), ...innerOf(JsonPart.of(kwargs as JsonText))];
   return [
-    ...(sent.id === undefined ? [] : [['task_id', 'a task_id, which YAML leaves out'] as const]),
+    ...(sent.id === undefined ? [] : [['task_id', 'a task_id, which the YAML omits'] as const]),
     ...(sent.priority === undefined
       ? []
-      : [['priority', `the priority ${sent.priority}, which is 9 in YAML`] as const]),
-    ...headers.map((name) => [`header ${name}`, `the header ${excerpt(name)}, which YAML leaves out`] as const),
+      : [['priority', `the priority ${sent.priority}, which is capped at 9 in the YAML`] as const]),
+    ...headers.map((name) => [`header ${name}`, `the header ${excerpt(name)}, which the YAML omits`] as const),
     ...(values.some(hasUnsortedKeys) ? [['order', 'a dictionary whose keys Kubernetes will sort'] as const] : []),
   ];
 }

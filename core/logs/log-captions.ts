@@ -11,7 +11,7 @@ const endings: Readonly<Record<LogState, string>> = {
   Retried: 'was retried',
   Lost: 'ended when its process or thread died',
   Revoked: 'was revoked',
-  Requeued: 'went back to its queue',
+  Requeued: 'was requeued',
   Succeeded: 'succeeded',
   Unfinished: 'had not ended when this was saved, so later lines may be missing',
 };
@@ -34,7 +34,7 @@ export function describeMissingLog(otherLogs: number): string {
   if (otherLogs === 0) return `no log of this attempt is kept. ${logRetentionHint}`;
   return otherLogs === 1
     ? 'the log above is that of another attempt'
-    : 'the logs above are those of its other attempts';
+    : "the logs above are from the task's other attempts";
 }
 
 /**

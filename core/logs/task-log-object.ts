@@ -21,6 +21,6 @@ export function toTaskLogObject(log: StoredLog, namespace: string): TaskLog {
 export const taskLogColumns: readonly Column<TaskLog>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
   { name: 'State', description: 'How the attempt ended.', cell: ({ state }) => state },
-  { name: 'Pod', description: 'The pod that ran it.', cell: ({ pod }) => pod },
-  { name: 'Age', description: 'Since it was saved.', cell: ({ saveTime }, nowMs) => ageText(saveTime, nowMs) },
+  { name: 'Pod', description: 'The pod that ran the attempt.', cell: ({ pod }) => pod },
+  { name: 'Age', description: 'Time since the log was saved.', cell: ({ saveTime }, nowMs) => ageText(saveTime, nowMs) },
 ];

@@ -21,7 +21,7 @@ export function actionOfPatch(patch: unknown, run: CanvasRun): Result<CanvasRunA
   const [other] = [...pathsOf('spec.', inSpec), ...pathsOf('metadata.', inMetadata), ...pathsOf('', others)];
   const promoteCommand = `kubectl arpeggio promote ${name} -n ${namespace}`;
   if (other !== undefined)
-    return fail(`${other} cannot change while ${name} has no Workflow; ${promoteCommand} creates it`);
+    return fail(`${other} cannot be changed while run ${name} has no Workflow object; create one with ${promoteCommand}`);
   const invalid = Object.entries({ promote, cancel }).find(([, value]) => typeof (value ?? false) !== 'boolean');
   if (invalid !== undefined) return fail(`spec.${invalid[0]} is ${JSON.stringify(invalid[1])}; give true or false`);
   const action = cancelOrRetryOf({ cancel, retryFailed }, run);
@@ -38,7 +38,7 @@ function cancelOrRetryOf({ cancel, retryFailed }: Fields, run: CanvasRun): Resul
   if (cancel === true) return ok(now['cancel'] === true ? undefined : 'Cancel');
   const undoesCancel = cancel !== undefined && now['cancel'] === true;
   return undoesCancel
-    ? fail('spec.cancel goes back to false only if retryFailed is raised at the same time')
+    ? fail('spec.cancel can be reset to false only if retryFailed is increased at the same time')
     : ok(undefined);
 }
 

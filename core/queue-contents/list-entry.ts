@@ -50,7 +50,7 @@ function parseCompleteLetter(text: string): ParsedDeadLetter {
   };
 }
 
-const unreadable = { reason: 'Unreadable', message: 'this entry is no dead letter', at: undefined };
+const unreadable = { reason: 'Unreadable', message: 'this entry is not a valid dead letter', at: undefined };
 
 /** Parses a truncated dead letter. The message is a JSON string within the dead letter, and its last value. */
 function parseTruncatedLetter(head: string, tail: string): ParsedDeadLetter {

@@ -44,7 +44,7 @@ export function canvasRunSelectionOf(
 ): Result<CanvasRunSelection, string> {
   const unknown = fields.find(({ key }) => !selectableFields.includes(key));
   if (unknown !== undefined)
-    return fail(`there is no field ${unknown.key} to select by: ${selectableFields.join(', ')}`);
+    return fail(`cannot select by field ${unknown.key}; the supported fields are ${selectableFields.join(', ')}`);
   const ends = fields.filter(({ key }) => key === 'ended');
   const invalid = ends.flatMap(({ values }) => values).find((value) => value !== 'true' && value !== 'false');
   if (invalid !== undefined) return fail(`ended is "${invalid}"; give true or false`);

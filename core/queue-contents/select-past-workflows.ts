@@ -37,10 +37,10 @@ export function pastSelectionOf(
 ): Result<PastSelection, string> {
   const unknown = fields.find(({ key }) => !selectableFields.includes(key));
   if (unknown !== undefined)
-    return fail(`there is no field ${unknown.key} to select by: ${selectableFields.join(', ')}`);
+    return fail(`cannot select by field ${unknown.key}; the supported fields are ${selectableFields.join(', ')}`);
   const [since, until] = ['since', 'until'].map((key) => parseTime(fields, key, nowMs));
   if (Number.isNaN(since) || Number.isNaN(until))
-    return fail('since and until take a time or how long ago it was: since=24h, until=2027-01-31T08:00:00Z');
+    return fail('since and until must be a timestamp or a duration before now: since=24h, until=2027-01-31T08:00:00Z');
   const named = [...labels, ...fields].find(({ key, operator }) => key === 'workflow' && operator === 'In');
   return ok({
     workflow: named?.values.length === 1 ? named.values[0] : undefined,

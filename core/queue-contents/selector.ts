@@ -22,7 +22,7 @@ export function parseSelector(text: string): Result<readonly Requirement[], stri
   for (const [each] of text.matchAll(part)) {
     const requirement = parsePart(each);
     if (requirement === undefined)
-      return fail(`"${each}" is no condition: write key=value, key!=value or key in (a,b)`);
+      return fail(`"${each}" is not a valid selector: write key=value, key!=value or key in (a,b)`);
     requirements.push(requirement);
   }
   return ok(requirements);

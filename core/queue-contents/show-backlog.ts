@@ -40,10 +40,10 @@ const keyedColumns: readonly Column<BacklogFields>[] = [
   {
     name: 'Parked',
     type: 'integer',
-    description: 'Waiting tasks that are sorted by key.',
+    description: 'Waiting tasks that are in per-key queues, because of perKey or unique.',
     cell: ({ parked }) => parked,
   },
-  { name: 'Merged', type: 'integer', description: 'Calls that were merged into others.', cell: ({ merged }) => merged },
+  { name: 'Merged', type: 'integer', description: 'Duplicate calls that were merged into an equal call.', cell: ({ merged }) => merged },
 ];
 
 export const keyBacklogColumns: readonly Column<KeyBacklog>[] = [
@@ -51,7 +51,7 @@ export const keyBacklogColumns: readonly Column<KeyBacklog>[] = [
   { name: 'Keys', type: 'integer', description: 'Keys with waiting or running tasks.', cell: ({ keys }) => keys },
   {
     name: 'Busiest',
-    description: 'The three keys with the most tasks, and how many of them wait.',
+    description: 'The three keys with the most tasks, each with its number of waiting tasks.',
     cell: ({ busiestKeys }) =>
       busiestKeys
         ?.slice(0, 3)
@@ -64,11 +64,11 @@ export const backlogColumns: readonly Column<Backlog>[] = [
   {
     name: 'Waiting',
     type: 'integer',
-    description: 'Tasks that no worker has taken, in the broker or held.',
+    description: 'Tasks that are waiting for a worker, in the broker or held in the operator.',
     cell: ({ waiting }) => waiting,
   },
   { name: 'Dead', type: 'integer', description: 'Dead letters.', cell: ({ dead }) => dead },
-  { name: 'Queue', priority: 1, description: 'The name on the wire.', cell: ({ queueName }) => queueName },
+  { name: 'Queue', priority: 1, description: 'The name of the queue in the broker.', cell: ({ queueName }) => queueName },
   {
     name: 'Scheduled',
     priority: 1,
@@ -80,7 +80,7 @@ export const backlogColumns: readonly Column<Backlog>[] = [
     name: 'Held',
     priority: 1,
     type: 'integer',
-    description: 'Waiting tasks that stay in the operator.',
+    description: 'Waiting tasks that the operator has not sent to the broker yet (backpressure).',
     cell: ({ held }) => held,
   },
   ...keyedColumns.map((column) => ({ ...column, priority: 1 as const })),

@@ -40,20 +40,20 @@ export function abridgeCanvasRun(run: CanvasRun): CanvasRun {
 }
 
 export const canvasRunColumns: readonly Column<CanvasRun>[] = [
-  { name: 'State', description: 'As the state of a Workflow.', cell: ({ status }) => status?.state ?? 'Pending' },
-  { name: 'Progress', description: 'Finished tasks of all tasks.', cell: ({ status }) => status?.progress },
-  { name: 'Duration', description: 'From start to end.', cell: ({ status }) => status?.duration },
+  { name: 'State', description: 'The state of the run, with the same values as for a Workflow.', cell: ({ status }) => status?.state ?? 'Pending' },
+  { name: 'Progress', description: 'Finished tasks out of all tasks.', cell: ({ status }) => status?.progress },
+  { name: 'Duration', description: 'Time from the start of the run to its end.', cell: ({ status }) => status?.duration },
   {
     name: 'Age',
-    description: 'Time since the operator took the canvas.',
+    description: 'Time since the operator received the canvas.',
     cell: ({ metadata }, nowMs) => ageText(metadata.creationTimestamp ?? undefined, nowMs),
   },
   ...costColumns<CanvasRun>(({ status }) => status?.cost),
-  { name: 'Queue', priority: 1, description: 'The TaskQueue in which it came.', cell: ({ queue }) => queue },
+  { name: 'Queue', priority: 1, description: 'The TaskQueue to which the canvas was sent.', cell: ({ queue }) => queue },
   {
     name: 'Message',
     priority: 1,
-    description: 'What it does or how it ended, in a sentence.',
+    description: 'What the run is doing or how it ended, in a sentence.',
     cell: ({ status }) => status?.conditions?.[0]?.message,
   },
 ];

@@ -41,20 +41,20 @@ export function showDeadLetter(
 
 export const deadLetterColumns: readonly Column<DeadLetter>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
-  { name: 'Reason', description: 'Why it is dead.', cell: ({ reason }) => reason },
-  { name: 'Count', type: 'integer', description: 'How often it has died.', cell: ({ count }) => count },
+  { name: 'Reason', description: 'Why the message was dead-lettered.', cell: ({ reason }) => reason },
+  { name: 'Count', type: 'integer', description: 'How many times the message was dead-lettered.', cell: ({ count }) => count },
   {
     name: 'First',
-    description: 'Time since it died for the first time.',
+    description: 'Time since the message was first dead-lettered.',
     cell: ({ firstTime }, nowMs) => ageText(firstTime, nowMs),
   },
   {
     name: 'Last',
-    description: 'Time since it died for the last time.',
+    description: 'Time since the message was last dead-lettered.',
     cell: ({ lastTime }, nowMs) => ageText(lastTime, nowMs),
   },
   { name: 'Task-Id', priority: 1, description: "Celery's id of the task.", cell: ({ taskId }) => taskId },
   { name: 'Args', priority: 1, description: 'The positional arguments.', cell: ({ args }) => args },
   { name: 'Kwargs', priority: 1, description: 'The keyword arguments.', cell: ({ kwargs }) => kwargs },
-  { name: 'Message', priority: 1, description: 'Why it is dead, in a sentence.', cell: ({ message }) => message },
+  { name: 'Message', priority: 1, description: 'Why the message was dead-lettered, in a sentence.', cell: ({ message }) => message },
 ];

@@ -52,12 +52,12 @@ function withoutSteps({ steps: _steps, ...sums }: CostReport): CostReport {
 }
 
 export const pastWorkflowColumns: readonly Column<PastWorkflow>[] = [
-  { name: 'State', description: 'How it ended.', cell: ({ state }) => state },
-  { name: 'Progress', description: 'Finished tasks of all tasks.', cell: ({ done, total }) => `${done}/${total}` },
+  { name: 'State', description: 'How the run ended.', cell: ({ state }) => state },
+  { name: 'Progress', description: 'Finished tasks out of all tasks.', cell: ({ done, total }) => `${done}/${total}` },
   { name: 'Failed', type: 'integer', description: 'Tasks that failed.', cell: ({ failed }) => failed },
-  { name: 'Duration', description: 'From start to end.', cell: ({ duration }) => duration },
-  { name: 'Ended', description: 'Time since it ended.', cell: ({ finishedAt }, nowMs) => ageText(finishedAt, nowMs) },
+  { name: 'Duration', description: 'Time from the start of the run to its end.', cell: ({ duration }) => duration },
+  { name: 'Ended', description: 'Time since the run ended.', cell: ({ finishedAt }, nowMs) => ageText(finishedAt, nowMs) },
   ...costColumns<PastWorkflow>(({ cost }) => cost),
-  { name: 'Queues', priority: 1, description: 'Where its tasks went.', cell: ({ queues }) => queues.join(',') },
-  { name: 'Message', priority: 1, description: 'How it ended, in a sentence.', cell: ({ message }) => message },
+  { name: 'Queues', priority: 1, description: "The queues to which the run's tasks were sent.", cell: ({ queues }) => queues.join(',') },
+  { name: 'Message', priority: 1, description: 'How the run ended, in a sentence.', cell: ({ message }) => message },
 ];

@@ -71,8 +71,8 @@ export const taskResultColumns: readonly Column<TaskResult>[] = [
     description: 'Time since the task ended.',
     cell: ({ doneTime }, nowMs) => (doneTime === undefined ? '' : ageText(doneTime, nowMs)),
   },
-  { name: 'Workflow', description: 'The Workflow whose task this is.', cell: ({ workflow }) => workflow },
-  { name: 'Worker', priority: 1, description: 'The worker that ran it.', cell: ({ worker }) => worker },
+  { name: 'Workflow', description: 'The Workflow that the task belongs to.', cell: ({ workflow }) => workflow },
+  { name: 'Worker', priority: 1, description: 'The worker that ran the task.', cell: ({ worker }) => worker },
   {
     name: 'Result',
     priority: 1,

@@ -120,11 +120,11 @@ function resultAndTracebackOf(
 }
 
 export const workflowTaskColumns: readonly Column<WorkflowTask>[] = [
-  { name: 'State', description: 'What became of it so far.', cell: ({ state }) => state },
+  { name: 'State', description: 'The current state of the task.', cell: ({ state }) => state },
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
   {
     name: 'Duration',
-    description: 'From when it could begin until it ended, or until now.',
+    description: 'Time from when the task was ready to run until it ended, or until now.',
     cell: ({ dueAt, finishedAt }, nowMs) => {
       const spanMs = (finishedAt === undefined ? nowMs : msOf(finishedAt)) - msOf(dueAt ?? '');
       return spanMs >= 0 ? formatDuration(spanMs) : undefined;
@@ -132,7 +132,7 @@ export const workflowTaskColumns: readonly Column<WorkflowTask>[] = [
   },
   {
     name: 'Error',
-    description: 'Why it failed.',
+    description: 'Why the task failed.',
     cell: ({ errorType, errorMessage = '' }) =>
       errorType === undefined ? undefined : shorten(`${errorType}${errorMessage && `: ${errorMessage}`}`, 80),
   },
@@ -140,16 +140,16 @@ export const workflowTaskColumns: readonly Column<WorkflowTask>[] = [
     name: 'Attempt',
     type: 'integer',
     priority: 1,
-    description: 'How often it was started again.',
+    description: 'How many times the task was started again.',
     cell: ({ attempt }) => attempt,
   },
-  { name: 'Queue', priority: 1, description: 'The TaskQueue to which it goes.', cell: ({ queue }) => queue },
-  { name: 'Worker', priority: 1, description: 'The pod that runs it or ran it.', cell: ({ worker }) => worker },
+  { name: 'Queue', priority: 1, description: 'The TaskQueue to which the task is routed.', cell: ({ queue }) => queue },
+  { name: 'Worker', priority: 1, description: 'The pod that is running the task, or that ran it.', cell: ({ worker }) => worker },
   { name: 'Task-Id', priority: 1, description: "Celery's id of the latest attempt.", cell: ({ taskId }) => taskId },
   {
     name: 'Waited',
     priority: 1,
-    description: 'From when it could begin until its latest attempt began.',
+    description: 'Time from when the task was ready to run until its latest attempt started.',
     cell: ({ dueAt, startedAt }) =>
       dueAt === undefined || startedAt === undefined
         ? undefined
@@ -158,7 +158,7 @@ export const workflowTaskColumns: readonly Column<WorkflowTask>[] = [
   {
     name: 'Ran',
     priority: 1,
-    description: 'How long its latest attempt ran, once that has ended.',
+    description: 'How long the latest attempt ran. Empty until that attempt has ended.',
     cell: ({ runSeconds }) => (runSeconds === undefined ? undefined : formatDuration(runSeconds * 1_000)),
   },
 ];

@@ -5,9 +5,9 @@ import { days, hours, minutes, type KeyFamily } from './key-family.ts';
 export const queueFamilies: readonly KeyFamily[] = [
   {
     keys: ['unacked', 'unacked:*', 'unacked_index', 'unacked_index:*', 'unacked_mutex*'],
-    holds: 'The messages that workers have taken',
+    holds: 'In-flight messages, which workers have claimed',
     owner: 'a message',
-    lifetime: 'until it is acknowledged or returned',
+    lifetime: 'until it is acknowledged or requeued',
     cap: "the workers' slots and prefetch",
     deletedBy: 'the worker, or the operator',
     lingerSeconds: 0,
@@ -23,7 +23,7 @@ export const queueFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:eta:speaker:*', 'arp:eta:revoking:*', 'arp:lines:$revoked$<id>'],
-    holds: 'Locks and answers of revokes and inspections',
+    holds: 'Locks and replies for revokes and inspections',
     owner: 'a request',
     lifetime: 'at most 10 s',
     cap: 'one for each request',
@@ -50,7 +50,7 @@ export const queueFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:lines:<queue>$separated', 'arp:lines:<queue>$parker'],
-    holds: 'Unique calls that were kept apart, and who moves messages from RabbitMQ',
+    holds: 'A count of equal calls that were not deduplicated, and the lock for moving messages from RabbitMQ',
     owner: 'a queue',
     lifetime: 'at most a day',
     cap: 'two keys for each queue',
@@ -87,7 +87,7 @@ export const queueFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:traffic:places:<queue>', 'arp:traffic:next:<queue>', 'arp:traffic:direct:<queue>'],
     holds:
-      'The permits of `maxInFlight`, the next start under a rate limit, and the routes for clients that send canvases',
+      'The permits of `maxInFlight`, the next start time under a rate limit, and the routes for clients that ' + 'send canvases',
     owner: 'a TaskQueue',
     lifetime: '7 days after the last use',
     cap: 'three keys for each queue',
@@ -106,7 +106,7 @@ export const queueFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:traffic:taken', 'arp:queues'],
-    holds: 'How many messages workers have taken from each queue, and when the operator last saw its TaskQueue',
+    holds: 'How many messages workers have claimed from each queue, and when the operator last saw its TaskQueue',
     owner: 'a TaskQueue',
     lifetime: '90 days after it is deleted',
     cap: 'two numbers for each queue',
@@ -126,7 +126,7 @@ export const queueFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['_kombu.binding_deadlines'],
-    holds: 'When the temporary bindings of kombu and the operator end',
+    holds: 'When the temporary bindings of kombu and the operator expire',
     owner: 'a connection',
     lifetime: '90 days after the last renewal',
     cap: 'one member for each exchange',
@@ -148,7 +148,7 @@ export const queueFamilies: readonly KeyFamily[] = [
 export const workerFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:w:<worker>', 'arp:rest:<pod>', 'arp:early:*', 'arp:void:<worker>'],
-    holds: "A worker's lease, the order to drain, its early acknowledgements, and its void requests",
+    holds: "A worker's lease, its cordon flag, its early acknowledgements, and its cancelled claim requests",
     owner: 'a worker',
     lifetime: '10 s to an hour after the last renewal',
     cap: 'four keys for each worker',
@@ -159,16 +159,16 @@ export const workerFamilies: readonly KeyFamily[] = [
     keys: ['arp:i:<pod>', 'arp:lives:<pod>'],
     holds: "How often a pod's worker has started, and why it died",
     owner: 'a pod',
-    lifetime: '7 days after the operator has seen the pod go, or 90 days after its last renewal',
+    lifetime: "7 days after the operator has seen the pod's deletion, or 90 days after its last renewal",
     cap: '100 starts',
     lingerSeconds: 90 * days,
     isFixed: true,
   },
   {
     keys: ['arp:books'],
-    holds: 'The Celery workers that record messages',
+    holds: 'The Celery workers that have an in-flight record',
     owner: 'a worker',
-    lifetime: 'until its messages are returned',
+    lifetime: 'until its messages are requeued',
     cap: 'one field for each worker',
     deletedBy: 'the worker, or the operator',
     lingerSeconds: 0,
@@ -176,7 +176,7 @@ export const workerFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:deaths', 'arp:deaths:*'],
-    holds: 'Deaths of workers whose cause is being sought',
+    holds: 'Worker deaths whose cause is still being determined',
     owner: 'a worker',
     lifetime: 'at most a day',
     cap: 'one field for each death',
@@ -186,7 +186,7 @@ export const workerFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:unknown', 'arp:places'],
-    holds: "Tasks that workers do not know, and the operator's answers",
+    holds: "Tasks that are not registered in some workers, and the operator's replies about where they can run",
     owner: 'a connection',
     lifetime: 'a minute',
     cap: 'by the number of task names',
@@ -205,7 +205,7 @@ export const workerFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:beat:<app>:*'],
     holds:
-      "The lease of an app's [beat](../celery/beat.md), its cursor for each entry, and its messages on their way to RabbitMQ",
+      "The lease of an app's [beat](../celery/beat.md), its cursor for each entry, and its messages that are " + "not yet published to RabbitMQ",
     owner: 'a Celery app',
     lifetime: '10 s for the lease, and 90 days after the last beat for the others',
     cap: 'one field for each entry',

@@ -10,7 +10,7 @@ const queueLists: KeyFamily = {
   keys: ['<queue>'],
   holds: 'Waiting messages, in one list for each priority',
   owner: 'a message',
-  lifetime: 'until a worker takes it',
+  lifetime: 'until a worker claims it',
   cap: 'none',
   deletedBy: 'the worker, or a purge',
   lingerSeconds: 0,

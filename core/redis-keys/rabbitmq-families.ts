@@ -5,7 +5,7 @@ import { days, type KeyFamily } from './key-family.ts';
 export const rabbitFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:call:<call>'],
-    holds: 'Which worker has a call, or that its task is over. It deduplicates redeliveries',
+    holds: 'Which worker holds a call, or that its task has finished. Used to deduplicate redeliveries',
     owner: 'a message',
     lifetime: 'while the task runs, at most 7 days. Then 10 s, or up to a day if a redelivery is likely',
     cap: 'one for each call',
@@ -13,7 +13,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:lost:<tag>', 'arp:copies-begun:<call>', 'arp:first-copy:<call>', 'arp:last-copy', 'arp:parked:<call>'],
-    holds: 'What is known about redelivered and parked messages',
+    holds: 'The state of redelivered and parked messages',
     owner: 'a message',
     lifetime: '10 s to 7 days',
     cap: 'a few for each such message',
@@ -22,7 +22,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:back', 'arp:unparked:<queue>'],
-    holds: 'Messages on their way back to RabbitMQ',
+    holds: 'Messages waiting to be republished to RabbitMQ',
     owner: 'a message',
     lifetime: 'until RabbitMQ has confirmed it',
     cap: 'none',
@@ -33,7 +33,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
     keys: ['arp:wishes', 'arp:parked-queues', 'arp:nodes'],
     holds: 'How each queue is declared, the queues with parked messages, and the names of workers',
     owner: 'a queue or a worker',
-    lifetime: '90 days after the TaskQueue is deleted, and 7 days for a member of the others',
+    lifetime: '90 days after the TaskQueue is deleted for a declaration, and 7 days for a member of the other two keys',
     cap: 'one member for each',
     deletedBy: 'the operator, a worker, or Redis',
     lingerSeconds: 90 * days,
@@ -41,7 +41,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:batching:<worker>', 'arp:active:<queue>', 'arp:full:<queue>'],
-    holds: 'Workers that record tasks in batches, the single active consumer, and queues that refuse messages',
+    holds: 'Workers that record tasks in batches, the single active consumer, and queues that reject messages',
     owner: 'a queue or a worker',
     lifetime: 'at most a day',
     cap: 'one for each',
@@ -51,7 +51,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:attempts', 'arp:retried', 'arp:done'],
-    holds: 'What `arp:call` holds, for workers of 0.3.0 and before',
+    holds: 'The same data as `arp:call`, for workers of 0.3.0 and earlier',
     owner: 'a message',
     lifetime: 'as `arp:call` while workers run, and 90 days after the last renewal',
     cap: 'one member for each call',

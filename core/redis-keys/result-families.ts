@@ -5,12 +5,12 @@ import { days, hours, type KeyFamily } from './key-family.ts';
 export const resultFamilies: readonly KeyFamily[] = [
   {
     keys: ['celery-task-meta-<id>'],
-    holds: "A result. Some ids hold a worker's latest note about a step",
+    holds: "A result. Some ids hold a worker's latest attempt event for a step",
     owner: 'a task',
     lifetime:
-      '`result_expires`, by default a day. [Results that the retry of a written Workflow needs](../operate/redis-sizing.md#what-a-run-keeps) last as long as their run, and notes 15 s to 7 days',
+      '`result_expires`, by default a day. [Results needed to retry a Workflow written in ' + 'YAML](../operate/redis-sizing.md#what-a-run-keeps) last as long as their run, and attempt events 15 s ' + 'to 7 days',
     cap: 'none',
-    deletedBy: 'Redis, or `forget()`. The operator deletes notes, duplicates and ignored results',
+    deletedBy: 'Redis, or `forget()`. The operator deletes attempt events, duplicates and ignored results',
     lingerSeconds: days,
   },
   {
@@ -32,7 +32,7 @@ export const resultFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:requeued:<id>'],
-    holds: 'How often a task has put itself back into its queue',
+    holds: 'How many times a task has requeued itself',
     owner: 'a task',
     lifetime: '7 days',
     cap: 'none',
@@ -43,7 +43,7 @@ export const resultFamilies: readonly KeyFamily[] = [
 export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:r:<uid>:h', 'arp:r:<uid>:s', 'arp:r:<uid>:x'],
-    holds: 'The head of a run, its slots of 8 bytes a step, and its outbox',
+    holds: 'The header of a run, its state slots of 8 bytes per step, and its outbox',
     owner: 'a run',
     lifetime: 'until its Workflow is deleted, and at most 7 days after its end',
     cap: '[the size of a run](limits.md)',
@@ -53,16 +53,16 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:r:<uid>:o', 'arp:r:<uid>:p'],
     holds:
-      'Failures, and the results that later steps need. After the end of a written Workflow, references replace the results',
+      'Failures, and the results that later steps need. After a Workflow written in YAML has ended, references ' + 'replace the results',
     owner: 'a run',
-    lifetime: 'as its head. A run without a failure drops them when it has succeeded',
+    lifetime: "as the run's header. A run without a failure deletes them when it has succeeded",
     cap: '[the size of a result](limits.md), for each step',
     deletedBy: 'the operator',
     lingerSeconds: 0,
   },
   {
     keys: ['arp:j:<uid>'],
-    holds: "The bytes that workers have counted for a run's lists",
+    holds: "The size in bytes of a run's result lists, as counted by workers",
     owner: 'a run',
     lifetime: 'until the run ends, and at most a day after the last count',
     cap: 'one field for each member',
@@ -98,7 +98,7 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:canvas:<run48>'],
     holds:
-      'The record of a [small run](../celery/runs-without-objects.md#small-runs), or a tombstone after the operator has taken it over',
+      'The record of a [worker-driven run](../celery/runs-without-objects.md#small-runs), or a tombstone after ' + 'the operator has taken it over',
     owner: 'a run',
     lifetime: '`ttlAfterFinished`. A tombstone lasts 10 minutes, or 7 days if a step may still be in flight',
     cap: '224 MiB of live runs, and `maxFinished`',
@@ -108,11 +108,11 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:objectless:<namespace>:<connection>:*'],
     holds:
-      '[Runs without an object](../celery/runs-without-objects.md), the indexes of small runs, and the names of recent runs',
+      '[CanvasRuns](../celery/runs-without-objects.md), the indexes of worker-driven runs, and the names of ' + 'recent runs',
     owner: 'a connection',
     lifetime:
-      '`ttlAfterFinished` for a run, and a day or `records.maxAge` for a name. Without live runs, 7 days without an operator',
-    cap: '[384 MiB, and counts](../celery/runs-without-objects.md#bounds)',
+      '`ttlAfterFinished` for a run, and a day or `records.maxAge` for a name. If no run is live, the keys ' + 'expire after 7 days without an operator',
+    cap: '[384 MiB, and limits on the number of runs](../celery/runs-without-objects.md#bounds)',
     deletedBy: 'the operator',
     lingerSeconds: 7 * days,
     isFixed: true,
@@ -129,7 +129,7 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:values', 'arp:values:left', 'arp:values:cached', 'arp:values:users:<folder>'],
     holds:
-      'Which runs and cache entries have [large values](../write/large-values.md), and which of these workers are to delete',
+      'Which runs and cache entries have [large values](../write/large-values.md), and which of these values ' + 'workers should delete',
     owner: 'a large value',
     lifetime: 'until the value is deleted',
     cap: 'one member for each run or entry',
@@ -141,7 +141,7 @@ export const runFamilies: readonly KeyFamily[] = [
     holds: 'Why a worker could not write to the volume of large values',
     owner: 'a connection',
     lifetime: '90 s',
-    cap: 'one text',
+    cap: 'one string',
     lingerSeconds: 90,
     isFixed: true,
   },
@@ -150,7 +150,7 @@ export const runFamilies: readonly KeyFamily[] = [
 export const recordFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:past:<namespace>:*'],
-    holds: '[Past runs](../watch/past-runs.md), and their times for estimates',
+    holds: '[Past runs](../watch/past-runs.md), and their durations for estimates',
     owner: 'a namespace',
     lifetime: '`history.maxAge`, by default 30 days, or `records.maxAge`',
     cap: '`history.maxRuns`, by default 2,000',
@@ -160,9 +160,9 @@ export const recordFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:record', 'arp:record:*'],
-    holds: "The workers' notes about attempts, until the operator has aggregated them",
+    holds: "The workers' attempt events, until the operator has aggregated them",
     owner: 'a connection',
-    lifetime: 'a day for notes, 8 days for the position of the operator',
+    lifetime: "a day for events, 8 days for the operator's read position",
     cap: '4 MiB',
     deletedBy: 'the operator',
     lingerSeconds: 8 * days,
@@ -219,7 +219,7 @@ export const recordFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:claim', 'arp:claim:use', 'arp:probe*'],
-    holds: 'Which namespace uses the database and prefix. The probes for rights store nothing',
+    holds: 'Which namespace uses the database and prefix. The permission probes store nothing',
     owner: 'a namespace',
     lifetime: 'until the namespace is deleted, or 90 days after the last renewal',
     cap: 'two keys',

@@ -5,20 +5,20 @@ import { positiveDuration } from './scalar-schemas.ts';
 export const cacheSchema = z.strictObject(
   {
     ttl: positiveDuration().describe(
-      'How long a result is kept, such as 7d. The task also uses no result that is older than this.',
+      'How long a result is cached, such as 7d. The task also ignores results older than this.',
     ),
     version: z
       .string('must be text; put a number in quotes, as in "3"')
       .max(255, 'is longer than 255 characters')
       .exactOptional()
       .describe(
-        'Only results of the same version are used. Change it when the code or the data behind the task change. The default is the empty text.',
+        'Only cached results of the same version are used. Change it when the code or data of the task change. ' + 'The default is an empty string.',
       ),
     sameImage: z
       .boolean('must be true or false')
       .exactOptional()
       .describe(
-        'Use no result of another image. What counts is the name of the image in the WorkerPools of the queue.',
+        "Ignore cached results from other images. Compares the image names in the queue's WorkerPools.",
       ),
   },
   'must be an object, such as {ttl: 24h}',

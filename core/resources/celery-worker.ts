@@ -28,12 +28,12 @@ export const celeryWorkerSchema = z
         'x-kubernetes-validations': [
           {
             rule: "self.matches('^[^ /-][^ /]*$') && !self.endsWith('.py')",
-            message: 'is no Celery app; write it as after celery -A: proj, or proj.celery:app',
+            message: 'is not a valid Celery app; use the same value as for celery -A, such as proj or proj.celery:app',
           },
         ],
       })
       .describe(
-        'The Celery app in the image, as celery -A names it, such as proj or proj.celery:app. It is imported from the working directory of the image.',
+        'The Celery app in the image, as passed to celery -A, such as proj or proj.celery:app. It is imported ' + 'from the working directory of the image.',
       ),
     pool: z
       .enum(['prefork', 'threads', 'gevent', 'eventlet', 'solo'])
@@ -54,7 +54,7 @@ export const celeryWorkerSchema = z
       .max(3)
       .exactOptional()
       .describe(
-        "What the app and its image keep as their own. ResultBackend: the app's result_backend stays, such as django-db, and tasks of Workflows store their results in the connection too. Entrypoint: the image's ENTRYPOINT runs once, and gets the worker's command as its arguments. Home: HOME is that of the image instead of /tmp, as Poetry and pip --user need it.",
+        "Settings of the app and its image that the operator must not override. ResultBackend: the app keeps " + "its result_backend, such as django-db, and tasks of Workflows also store their results in the " + "connection. Entrypoint: the image's ENTRYPOINT runs once, with the worker's command as its arguments. " + "Home: HOME is that of the image instead of /tmp, which Poetry and pip --user require.",
       ),
     canvasQueue: z
       .string()
@@ -62,12 +62,12 @@ export const celeryWorkerSchema = z
       .max(255)
       .exactOptional()
       .describe(
-        "Canvases that tasks start go through Arpeggio, by this queue. Give the broker's name of a TaskQueue with canvases, such as workflows. The workers install arpeggio_celery in the app; the image does not need that package.",
+        "The queue through which canvases started by tasks are sent to Arpeggio. Use the broker's name of a " + "TaskQueue with spec.canvases, such as workflows. The workers install arpeggio_celery in the app; the " + "image does not need that package.",
       ),
     beat: celeryBeatSchema
       .exactOptional()
       .describe(
-        "Runs the app's celery beat in one more pod, which has no GPU and stays while the pool has no workers. Each due entry is sent once, also through rollouts and kills. Write beat: {} for the defaults.",
+        "Runs the app's celery beat in a separate pod, which has no GPU and keeps running when the pool scales " + "to zero. Each due entry is sent once, even across rollouts and killed pods. Write beat: {} for the " + "defaults.",
       ),
     maxTasksPerChild: maxTasks()
       .exactOptional()
@@ -89,7 +89,7 @@ export const celeryWorkerSchema = z
       {
         rule: "self.pool == 'prefork' || !(has(self.maxTasksPerChild) || has(self.maxMemoryPerChild))",
         message:
-          'maxTasksPerChild and maxMemoryPerChild need pool: prefork, for the other pools have no processes to replace',
+          'maxTasksPerChild and maxMemoryPerChild need pool: prefork, because the other pool types have no ' + 'child processes to replace',
       },
     ],
   });
@@ -112,34 +112,34 @@ export const celeryRules = [
   },
   {
     rule: "self.runtime != 'Celery' || has(self.celery)",
-    message: 'runtime: Celery needs celery.app: the app as celery -A names it, such as proj',
+    message: 'runtime: Celery needs celery.app: set it to the value that you pass to celery -A, such as proj',
   },
   {
     rule: "self.runtime != 'Celery' || has(self.image)",
-    message: 'runtime: Celery needs image: the one that holds your Celery app',
+    message: 'runtime: Celery needs image: set it to the image that contains your Celery app',
   },
   {
     rule: "self.runtime != 'Celery' || !(has(self.maxTasksPerChild) || has(self.maxMemoryPerChild))",
-    message: 'with runtime: Celery, write celery.maxTasksPerChild and celery.maxMemoryPerChild',
+    message: 'with runtime: Celery, use celery.maxTasksPerChild and celery.maxMemoryPerChild instead of the top-level ' + 'fields',
   },
   {
     rule: "self.runtime != 'Celery' || !has(self.ownProcess)",
-    message: 'ownProcess is for TypeScript; with runtime: Celery, tasks run in processes with celery.pool: prefork',
+    message: 'ownProcess applies only to runtime: TypeScript; with runtime: Celery, set celery.pool: prefork to run ' + 'tasks in processes',
   },
   {
     rule: "self.runtime == 'Celery' || !(has(self.prefetch) || has(self.acks))",
     message:
-      'prefetch and acks need runtime: Celery; a TypeScript worker takes a task when it has room for it, and acknowledges it when its result is stored',
+      'prefetch and acks need runtime: Celery; a TypeScript worker fetches a task when it has a free slot, and ' + 'acknowledges it when its result is stored',
   },
   {
     rule: "!has(self.accelerator) || !has(self.accelerator.perTask) || (has(self.celery) && self.celery.pool == 'prefork')",
     message:
-      'accelerator.perTask needs runtime: Celery with celery.pool: prefork; elsewhere all tasks of a pod run in one process, which sees all its devices: leave perTask out, set accelerator.count: 1 and let the pool have more pods',
+      'accelerator.perTask needs runtime: Celery with celery.pool: prefork; otherwise all tasks of a pod run ' + 'in one process, which sees all its devices: remove perTask, set accelerator.count: 1 and give the pool ' + 'more pods',
   },
   {
     rule: '!has(self.accelerator) || !has(self.accelerator.perTask) || self.concurrency * self.accelerator.perTask == self.accelerator.count',
     message:
-      'with accelerator.perTask, concurrency x perTask has to be accelerator.count, so that every device has one task',
+      'with accelerator.perTask, concurrency x perTask must equal accelerator.count, so that each device is ' + 'used by one task',
   },
   {
     rule: "!has(self.accelerator) || !has(self.accelerator.perTask) || self.accelerator.resource.startsWith('nvidia.com/') || self.accelerator.resource.startsWith('amd.com/')",

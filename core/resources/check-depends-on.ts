@@ -43,7 +43,7 @@ export function checkDependsOn(members: readonly Sibling[], walk: SpecWalk): voi
   addProblem(
     walk,
     `${cycle[0]?.path}.dependsOn`,
-    `makes a cycle, in which each waits for the next: ${[...shown, names[0]].join(' → ')}; remove one of these from its dependsOn`,
+    `creates a dependency cycle: ${[...shown, names[0]].join(' → ')}; remove one of these dependencies from ` + 'dependsOn',
   );
 }
 
@@ -63,7 +63,7 @@ function parentsOf({ fields, path }: Sibling, group: Group): readonly number[] {
       const why =
         parent === undefined
           ? `but no member of this group has that name; ${suggestFix(name, group)}`
-          : 'again; name it once';
+          : 'which is already in the list; remove the duplicate';
       addProblem(walk, `${path}.dependsOn[${nth}]`, `is ${JSON.stringify(name.slice(0, 63))}, ${why}`);
     }
   }
@@ -73,13 +73,13 @@ function parentsOf({ fields, path }: Sibling, group: Group): readonly number[] {
 function suggestFix(name: string, { members, byName, walk }: Group): string {
   const elsewhere = walk.names.get(name)?.path;
   const ancestor = members.find(({ path }) => elsewhere?.startsWith(`${path}.`));
-  if (ancestor !== undefined) return `it stands inside ${ancestor.path}, so give that member a name and wait for it`;
+  if (ancestor !== undefined) return `that element is nested in ${ancestor.path}, so give that member a name and depend on it instead`;
   if (elsewhere !== undefined)
-    return `it is ${elsewhere}, so remove it here, and use {$result: ${name}} for its result`;
+    return `that element is at ${elsewhere}, so remove it from dependsOn, and use {$result: ${name}} for its result`;
   const ofTask = members.find(({ fields }) => fields['task'] === name);
-  if (ofTask !== undefined) return `that is the task of ${ofTask.path}, so give that member a name and write it here`;
+  if (ofTask !== undefined) return `that is the task name of ${ofTask.path}, so set name on that member and use it here`;
   const known = [...byName.keys()];
-  if (known.length === 0) return 'give the member that is meant a name';
+  if (known.length === 0) return 'set name on the member that this one depends on';
   const near = nearestWord(name, known);
-  return near === undefined ? `known here are ${known.slice(0, maxListedNames).join(', ')}` : `did you mean ${near}?`;
+  return near === undefined ? `the known names are ${known.slice(0, maxListedNames).join(', ')}` : `did you mean ${near}?`;
 }

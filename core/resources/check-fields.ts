@@ -62,7 +62,7 @@ export function checkTask(fields: Fields, path: string, { walk, spot }: CheckCon
   walk.hasBinary ||= fields['binary'] === true;
   const { kwargs } = fields;
   if (typeof kwargs === 'object' && kwargs !== null && Object.hasOwn(kwargs, namedResultKey))
-    addProblem(walk, `${path}.kwargs`, 'is {"$result": …} as a whole; only the values of named arguments may be');
+    addProblem(walk, `${path}.kwargs`, 'cannot itself be {"$result": …}; use {"$result": …} as the value of a keyword argument');
   for (const key of ['args', 'kwargs']) collectResultReferences(fields[key], `${path}.${key}`, { walk, spot });
 }
 
@@ -102,13 +102,13 @@ function rawNumberToNaN(value: unknown): unknown {
 function checkTimes(fields: Fields, path: string, walk: SpecWalk): void {
   const { countdown, eta, timeLimit, softTimeLimit, retry } = fields;
   if (countdown !== undefined && eta !== undefined)
-    addProblem(walk, path, 'has countdown and eta side by side; give one of them');
+    addProblem(walk, path, 'has both countdown and eta; set only one of them');
   const [hardMs, softMs] = [msOf(timeLimit), msOf(softTimeLimit)];
   if (hardMs !== undefined && softMs !== undefined && softMs >= hardMs)
     addProblem(
       walk,
       `${path}.softTimeLimit`,
-      'is not below timeLimit; the task would be killed before it is told to end',
+      'must be less than timeLimit; otherwise the task is killed before its soft time limit is reached',
     );
   checkEmptyKeys(retry, `${path}.retry`, walk);
   const policy = withoutEmptyKeys(retry ?? {}) as Fields;
@@ -134,7 +134,7 @@ function checkRetryWhen({ when }: Fields, path: string, walk: SpecWalk): void {
 function checkBackoff({ backoff, maxBackoff }: Fields, path: string, walk: SpecWalk): void {
   const maxMs = maxBackoff === undefined ? retryDefaults.maxBackoffMs : msOf(maxBackoff);
   if ((msOf(backoff) ?? 0) > (maxMs ?? Infinity))
-    addProblem(walk, path, 'is above maxBackoff, which is 10m when absent; raise maxBackoff as well');
+    addProblem(walk, path, 'is greater than maxBackoff, which defaults to 10m; increase maxBackoff as well');
 }
 
 /** Returns undefined for text that is not a duration; its schema reports that. */
@@ -147,12 +147,12 @@ export function collectResultReferences(value: unknown, path: string, { walk, sp
   for (const holder of findNamedResults(value)) {
     const name = nameOfResult(holder);
     if (name === undefined)
-      addProblem(walk, path, 'holds {"$result": …} with something else than the name of a step, or beside another key');
+      addProblem(walk, path, 'contains an invalid {"$result": …}; its value must be the name of a step, and the object must have no ' + 'other keys');
     else if (!resultReferencePattern.test(name))
       addProblem(
         walk,
         path,
-        `speaks of ${JSON.stringify(name.slice(0, 127))}; write name, or name.key for a field of an object`,
+        `has the invalid $result reference ${JSON.stringify(name.slice(0, 127))}; write name, or name.key for ` + 'a field of an object',
       );
     else walk.references.push({ name: resultReferenceOf(name).name, path, spot });
   }

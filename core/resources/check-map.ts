@@ -24,7 +24,7 @@ export function checkMap(fields: Fields, path: string, at: CheckContext): number
     addProblem(
       walk,
       `${path}.immutable`,
-      'would take from the task the very item; remove it, or use range to repeat a task',
+      'is not allowed in a map, because the task would not receive its item; remove it, or use range to repeat ' + 'a task',
     );
   checkKeys(known, path, { walk, keys: mapKeys });
   checkLeaves(fields, path, { walk, keys: ['over', 'unpack', 'chunk', 'batch', 'maxParallel'] });
@@ -43,8 +43,8 @@ function checkMapFailures({ maxFailures }: Fields, path: string, walk: SpecWalk)
 }
 
 const excludedByBatch = {
-  each: 'a batch is one call of one task; write task in place of each',
-  chunk: 'a batch calls the task once with a list, and a chunk calls it for each item; remove either',
+  each: 'a batch is one call of one task; replace each with task',
+  chunk: 'a batch calls the task once with a list, and a chunk calls it for each item; remove one of them',
   unpack: 'the task gets the items of a batch as one list; remove unpack',
 } as const;
 
@@ -52,7 +52,7 @@ function checkBatch(fields: Fields, path: string, walk: SpecWalk): void {
   if (fields['batch'] === undefined) return;
   for (const [key, why] of Object.entries(excludedByBatch))
     if (fields[key] !== undefined && fields[key] !== false)
-      addProblem(walk, `${path}.batch`, `cannot go with ${key}: ${why}`);
+      addProblem(walk, `${path}.batch`, `cannot be combined with ${key}: ${why}`);
 }
 
 /** Checks that the map has exactly one of `task` and `each`, and only fields that go with it. */
@@ -60,32 +60,32 @@ function checkTaskOrEach(fields: Fields, path: string, at: CheckContext): void {
   const { walk } = at;
   const { task, each, chunk } = fields;
   if ((task === undefined) === (each === undefined))
-    addProblem(walk, path, 'must have exactly one of task, and each, which is an element');
+    addProblem(walk, path, 'must have exactly one of task (a task name) and each (an element)');
   if (task !== undefined) checkTask(fields, path, at);
   else
     for (const key of ['chunk', ...itemFieldNames])
       if (fields[key] !== undefined)
-        addProblem(walk, `${path}.${key}`, 'goes with task only; give it to the tasks of each');
+        addProblem(walk, `${path}.${key}`, 'is valid only in a map with task; set it on the tasks inside each instead');
   if (task !== undefined && chunk !== undefined) checkChunk(fields, path, walk);
 }
 
 function checkChunk(fields: Fields, path: string, walk: SpecWalk): void {
   if (fields['stream'] === true)
-    addProblem(walk, `${path}.stream`, 'cannot go with chunk, whose items are read together; remove either');
+    addProblem(walk, `${path}.stream`, 'cannot be combined with chunk, because the items of a chunk are read together; remove one of them');
   for (const key of excludedByChunk)
     if (fields[key] !== undefined)
       addProblem(
         walk,
         `${path}.${key}`,
-        'cannot go with chunk: Celery then calls the task with the item alone; remove either',
+        'cannot be combined with chunk, because Celery then passes only the item to the task; remove one of them',
       );
 }
 
 function countItems({ over, range, chunk, unpack }: Fields, path: string, walk: SpecWalk): number | undefined {
   if (over !== undefined && range !== undefined)
-    addProblem(walk, path, 'has over and range side by side; give one of them');
+    addProblem(walk, path, 'has both over and range; set only one of them');
   if (range !== undefined && unpack === true)
-    addProblem(walk, `${path}.unpack`, 'cannot go with range: an integer is no list of arguments; remove it');
+    addProblem(walk, `${path}.unpack`, 'cannot be combined with range, because an integer is not a list of arguments; remove unpack');
   if (Array.isArray(over)) checkItems(over, path, { walk, unpack });
   const items = Array.isArray(over) ? over.length : countRange(range, `${path}.range`, walk);
   return items === undefined || typeof chunk !== 'number' || !(chunk >= 1) ? items : Math.ceil(items / chunk);
@@ -98,12 +98,12 @@ interface Items {
 
 function checkItems(over: readonly unknown[], path: string, { walk, unpack }: Items): void {
   const flat = unpack === true ? over.findIndex((item) => !Array.isArray(item)) : -1;
-  if (flat !== -1) addProblem(walk, `${path}.over[${flat}]`, 'is no list, and unpack makes arguments of lists');
+  if (flat !== -1) addProblem(walk, `${path}.over[${flat}]`, 'must be a list, because unpack passes each item as a list of arguments');
   if (findNamedResults(over).length > 0)
     addProblem(
       walk,
       `${path}.over`,
-      'holds {"$result": …} within its list; write it in place of the whole list, or in args or kwargs of the task',
+      'contains {"$result": …} inside the list; use it instead of the whole list, or in args or kwargs of the ' + 'task',
     );
 }
 
@@ -111,12 +111,12 @@ function countRange(range: unknown, path: string, walk: SpecWalk): number | unde
   if (range === undefined) return undefined;
   const parsed = rangeSchema.safeParse(isRawNumber(range) ? Number.NaN : withoutEmptyKeys(range));
   if (!parsed.success) {
-    addProblem(walk, path, 'must be an integer, or start, stop and step as integers; only stop has to be there');
+    addProblem(walk, path, 'must be an integer, or an object with the integers start, stop and step; only stop is required');
     return undefined;
   }
   const { start = 0, stop, step = 1 } = typeof parsed.data === 'number' ? { stop: parsed.data } : parsed.data;
   if (step === 0) {
-    addProblem(walk, `${path}.step`, 'is 0, with which no range ends; give another integer');
+    addProblem(walk, `${path}.step`, 'is 0, so the range would never end; use a non-zero integer');
     return undefined;
   }
   const items = Math.max(0, Math.ceil((stop - start) / step));
@@ -124,7 +124,7 @@ function countRange(range: unknown, path: string, walk: SpecWalk): number | unde
     addProblem(
       walk,
       path,
-      `makes ${items} items; ${limits.mapItems} are allowed, so split it, or let each item stand for more`,
+      `produces ${items} items, but the limit is ${limits.mapItems}; split the map, or do more work per item`,
     );
   return Math.min(items, limits.mapItems);
 }

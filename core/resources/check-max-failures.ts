@@ -4,8 +4,8 @@ import type { ElementKind } from './element.ts';
 import { addProblem, type Fields, type SpecWalk } from './spec-walk.ts';
 
 const misplacedMessages: Readonly<Record<Exclude<ElementKind, 'group'>, string>> = {
-  task: 'goes with a map, group or chord; give a task retry, or onFailure: Continue',
-  chain: 'goes with a map, group or chord; give the steps of a chain that may fail onFailure: Continue',
+  task: 'is valid only for a map, group or chord; on a task, use retry or onFailure: Continue',
+  chain: 'is valid only for a map, group or chord; in a chain, set onFailure: Continue on the steps that are allowed ' + 'to fail',
   chord: 'belongs within chord, beside header; move it one level down',
   map: 'belongs within map; move it one level down',
 };

@@ -19,19 +19,19 @@ function problemOf({ name, spot }: Reference, { names }: SpecWalk): string | und
   const shown = JSON.stringify(name.slice(0, 63));
   const step = names.get(name);
   if (step === undefined)
-    return `speaks of ${shown}, but no element has that name; ${suggestFix(name, [...names.keys()])}`;
+    return `refers to ${shown}, but no element has that name; ${suggestFix(name, [...names.keys()])}`;
   switch (relationOf(step.spot, spot)) {
     case 'Before':
       return undefined;
     case 'InMap':
-      return `speaks of ${shown}, which runs for every item of a map (${step.path}); outside of it, speak of the map by a name of its own`;
+      return `refers to ${shown}, which runs for every item of a map (${step.path}); from outside the map, give the ` + 'map a name and refer to that instead';
     case 'Uncertain':
-      return `speaks of ${shown} (${step.path}), which is not certain to have ended when this begins; put this after it in a chain, into the body of its chord, or into a handler; in a group, wait for it with dependsOn`;
+      return `refers to ${shown} (${step.path}), which may not have finished when this step starts; move this step ` + 'after it in a chain, into the body of its chord, or into a handler; in a group, wait for it with dependsOn';
   }
 }
 
 function suggestFix(name: string, known: readonly string[]): string {
-  if (known.length === 0) return 'give the element that is meant a name';
+  if (known.length === 0) return 'set name on the element that you want to refer to';
   const near = nearestWord(name, known);
-  return near === undefined ? `known here are ${known.slice(0, maxListedNames).join(', ')}` : `did you mean ${near}?`;
+  return near === undefined ? `the known names are ${known.slice(0, maxListedNames).join(', ')}` : `did you mean ${near}?`;
 }

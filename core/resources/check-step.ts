@@ -17,12 +17,12 @@ export function refuseStepFields(fields: Fields, path: string, walk: SpecWalk): 
   const kind = path.slice(path.lastIndexOf('.') + 1);
   for (const key of elementOnlyKeys)
     if (Object.hasOwn(fields, key))
-      addProblem(walk, `${path}.${key}`, `belongs beside ${kind}, not within; move it one level up`);
+      addProblem(walk, `${path}.${key}`, `belongs next to ${kind}, not inside it; move it one level up`);
   return Object.fromEntries(kept);
 }
 
 export const misplacedDependsOn =
-  "can stand only on a member of a group or of a chord's header; move it to the member that holds this element, or remove it";
+  "is valid only on a member of a group or of a chord's header; move it to the member that contains this " + "element, or remove it";
 
 interface StepContext extends CheckContext {
   readonly hasInput: boolean;
@@ -54,7 +54,7 @@ function registerName(name: string, path: string, { walk, spot }: CheckContext):
     addProblem(
       walk,
       `${path}.name`,
-      `is ${JSON.stringify(name)}, as is that of ${other.path}; names are unique in a workflow`,
+      `is ${JSON.stringify(name)}, which is already the name of ${other.path}; names must be unique in a workflow`,
     );
 }
 
@@ -66,7 +66,7 @@ function checkWhen(text: string, path: string, { walk, spot, hasInput }: StepCon
   }
   const { stepNames, usesResult } = parsed.value;
   if (usesResult && !hasInput)
-    addProblem(walk, path, 'asks for result, but nothing comes in here; ask for steps.NAME.result');
+    addProblem(walk, path, 'uses result, but this element receives no result from a previous step; use steps.NAME.result instead');
   for (const name of stepNames) walk.references.push({ name, path, spot });
 }
 

@@ -9,10 +9,10 @@ const conditionSchema = z.strictObject({
   type: z
     .string()
     .max(316)
-    .describe('The statement this condition makes about the object, such as Ready or Succeeded.'),
+    .describe('The type of the condition, such as Ready or Succeeded.'),
   status: z
     .enum(['True', 'False', 'Unknown'])
-    .describe('Whether the statement holds. Unknown means that it is not decided yet.'),
+    .describe('Whether the condition is true. Unknown means that it is not decided yet.'),
   reason: z
     .string()
     .min(1)

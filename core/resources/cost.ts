@@ -8,17 +8,17 @@ const seconds = (description: string) => z.number().min(0).describe(description)
 
 const runningAndIdle = () =>
   z.strictObject({
-    running: seconds('Seconds in which tasks ran, also attempts that failed or were lost.'),
-    idle: seconds('Seconds in which a pod started or waited for these tasks, and ran nothing.'),
+    running: seconds('Seconds spent running tasks, including attempts that failed or were lost.'),
+    idle: seconds('Seconds that pods spent starting or waiting idle for these tasks.'),
   });
 
-const slotSecondsDescription = 'The time of slots, added up over all slots. A task takes one slot.';
+const slotSecondsDescription = 'Worker slot time, summed over all slots. A task uses one slot.';
 
 const usageSchema = z.strictObject({
   slotSeconds: runningAndIdle().describe(slotSecondsDescription),
   gpuSeconds: runningAndIdle()
     .exactOptional()
-    .describe('The time of GPUs or other devices, added up over all devices. Tasks that share a GPU share its time.'),
+    .describe('GPU or other device time, summed over all devices. Tasks that share a GPU share its time.'),
 });
 
 const stepCostSchema = z.strictObject({
@@ -36,7 +36,7 @@ export const costSchema = z.strictObject({
     .meta({ 'x-kubernetes-list-type': 'atomic' })
     .exactOptional()
     .describe(
-      `The same for the ${costLimits.shownSteps} costliest steps. A step is missing if no worker has recorded an attempt of it.`,
+      `The usage of each of the ${costLimits.shownSteps} costliest steps. A step is missing if no worker has ` + 'recorded an attempt of it.',
     ),
 });
 
@@ -46,7 +46,7 @@ export const statusCostSchema = z.strictObject({
   settled: z
     .boolean()
     .describe(
-      'False while the numbers lag behind. It becomes true when the Workflow ends, or about two seconds later.',
+      'Whether the cost figures are final. It becomes true when the Workflow ends, or about two seconds later.',
     ),
 });
 

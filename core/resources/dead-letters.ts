@@ -9,7 +9,7 @@ export const deadLettersSchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'If true, the message of a task that fails for good becomes a dead letter with the reason Failed, so that it can be sent again. Tasks of Workflows are left out, because retryFailed runs them again.',
+        'If true, the message of a task that fails permanently becomes a dead letter with the reason Failed, ' + 'so that it can be sent again. Tasks of Workflows are excluded, because retryFailed runs them again.',
       ),
     maxKept: z
       .int()
@@ -20,9 +20,9 @@ export const deadLettersSchema = z
     ttl: positiveDuration()
       .exactOptional()
       .describe(
-        'How long a dead letter is kept after it died, such as 7d. Without this field, only maxKept limits them.',
+        'How long a dead letter is kept, such as 7d. Without this field, only maxKept limits retention.',
       ),
   })
   .describe(
-    'Which messages are kept as dead letters, beside those that no worker could handle, and their limits. Those beyond a limit are dropped within a minute.',
+    'Which messages are kept as dead letters, besides those that no worker could handle, and their retention ' + 'limits. Dead letters over a limit are deleted within a minute.',
   );

@@ -6,12 +6,12 @@ import { count, timestamp } from './scalar-schemas.ts';
  * other devices.
  */
 export const deviceTimeSchema = z.strictObject({
-  busySeconds: count().describe('Seconds in which a task ran, added up over all devices.'),
+  busySeconds: count().describe('Seconds spent running tasks, summed over all devices.'),
   idleSeconds: count().describe(
     'Seconds in which devices were reserved and no task ran. A starting pod counts as idle.',
   ),
   unknownSeconds: count().describe(
-    'Seconds in which devices were reserved and no operator watched, or the broker did not answer.',
+    'Seconds in which devices were reserved but usage is unknown, because no operator was watching or the ' + 'broker did not respond.',
   ),
   since: timestamp().describe('The start of the counted period.'),
   until: timestamp().describe(

@@ -37,7 +37,7 @@ const taskFieldRules: readonly ValidationRule[] = [
   {
     rule: `has(self.task) || !(${any(visibleTaskFields)})`,
     message:
-      'args, kwargs, queue, retry and the other fields of a task go with a task only; give them to the tasks within',
+      'args, kwargs, queue, retry and the other task fields are valid only on a task; set them on the nested ' + 'tasks',
   },
   oneStartRule,
 ];
@@ -64,7 +64,7 @@ export const mapRules: readonly ValidationRule[] = [
   {
     rule: `has(self.task) || !(has(self.chunk) || ${any(visibleTaskFields.filter((key) => key !== 'immutable'))})`,
     message:
-      'args, kwargs, queue, chunk and the other fields of a task go with task; with each, give them to the tasks within',
+      'args, kwargs, queue, chunk and the other task fields require task; in a map with each, set them on its ' + 'tasks',
   },
   oneStartRule,
 ];

@@ -72,7 +72,7 @@ export const stepFields = {
   name: elementName()
     .exactOptional()
     .describe(
-      'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} stands for the result of this element, and {$result: name.key} for a field of it. A when condition can use steps.name.',
+      'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the ' + 'result of this element, and {$result: name.key} to a field of it. A when condition can use steps.name.',
     ),
   when: z
     .string('must be text')
@@ -86,14 +86,14 @@ export const stepFields = {
     .enum(failurePolicies, 'must be Fail or Continue')
     .exactOptional()
     .describe(
-      'What happens if this element fails. With Continue, the Workflow goes on as if the element had returned null. The default is Fail.',
+      'What happens if this element fails. With Continue, the Workflow proceeds as if the element returned ' + 'null. The default is Fail.',
     ),
   dependsOn: z
-    .array(z.string('must be the name of a member').max(63, 'is longer than any name'), 'must be a list of names')
+    .array(z.string('must be the name of a member').max(63, 'is longer than 63 characters, the limit for a name'), 'must be a list of names')
     .max(maxDependencies, `has more than ${maxDependencies} entries; put these members into a group with a name`)
     .exactOptional()
     .describe(
-      'The names of the members of its group that this member waits for. It gets the result of one, or the list of the results of several. If one fails, it is skipped. It can stand only on a member of a group or of the header of a chord.',
+      'The names of the members of its group that this member waits for. It receives the result of one, or a ' + 'list of the results of several. It is skipped if one fails. Valid only on a member of a group or of a ' + 'chord header.',
     ),
 } as const;
 
@@ -128,7 +128,7 @@ export const elementLeaves = {
   task: taskName()
     .exactOptional()
     .describe(
-      'The name of a single task. Write it exactly as the workers registered it. The other fields of the task stand beside it.',
+      'The name of a single task. Write it exactly as the workers registered it. Set the other task fields ' + 'next to this field.',
     ),
   ...taskFields,
   cache: cacheField,

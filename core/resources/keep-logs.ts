@@ -7,5 +7,5 @@ export const keepLogsSchema = z
   .enum(keepLogsModes)
   .exactOptional()
   .describe(
-    'Whose logs outlive the pod. Failures, the default, keeps the last 16 KiB of each attempt that did not succeed, in the Redis of the results. All also keeps those of successes. None keeps no logs.',
+    'Which task logs are stored to outlive the pod. Failures, the default, stores the last 16 KiB of each ' + 'unsuccessful attempt in the results Redis. All also stores those of successful attempts. None stores no ' + 'logs.',
   );

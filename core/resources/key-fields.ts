@@ -13,14 +13,14 @@ const keyPath = () =>
     .max(255)
     .regex(
       new RegExp(String.raw`^${onePath}( +\| +${onePath})*$`),
-      'is no path; write kwargs.tenant, args[0], args[0].user.id, headers.tenant or task, or alternatives such as kwargs.tenant | args[0]',
+      'is not a valid key path; write kwargs.tenant, args[0], args[0].user.id, headers.tenant or task, or ' + 'alternatives such as kwargs.tenant | args[0]',
     );
 
 const headerPattern = () =>
   z
     .string()
     .max(255)
-    .regex(/^([^*]+\*?|\*)$/, 'is no header name; write x-request-id, or x-trace-* with one * at the end');
+    .regex(/^([^*]+\*?|\*)$/, 'is not a valid header name; write x-request-id, or x-trace-* with one * at the end');
 
 export const rateLimit = () =>
   z
@@ -28,20 +28,20 @@ export const rateLimit = () =>
     .max(20)
     .regex(
       /^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$/,
-      'is no rate above 0: write 10/s, 5/m or 100/h, or paused: true to stop the queue',
+      'must be a rate above 0: write 10/s, 5/m or 100/h, or paused: true to stop the queue',
     );
 
 export const perKeySchema = z
   .strictObject({
     key: keyPath().describe(
-      'Where a message has its key: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. Of alternatives such as kwargs.tenant | args[0], the first that has a value counts. Messages without the key share one key that has no limits. Those whose arguments cannot be read, such as pickled ones, count as one key with limits.',
+      'The path of the key in a message: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for ' + 'the name of the task. With alternatives such as kwargs.tenant | args[0], the first that has a value is ' + 'used. Messages without the key share one key that has no limits. Those whose arguments cannot be read, ' + 'such as pickled ones, count as one key with limits.',
     ),
     maxInFlight: z
       .int()
       .min(1)
       .max(10_000)
       .exactOptional()
-      .describe('How many tasks of one key workers may have at the same time. 1 makes it a mutex.'),
+      .describe('The maximum number of tasks of one key that are in flight at once. 1 makes it a mutex.'),
     rateLimit: rateLimit()
       .exactOptional()
       .describe('How many tasks of one key may start in a second, minute or hour: 10/s, 5/m or 100/h.'),
@@ -49,7 +49,7 @@ export const perKeySchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'The next task of a key waits until the previous one has ended for good, including its retries and their countdowns. Needs maxInFlight: 1.',
+        'The next task of a key waits until the previous one has finished, including its retries and their ' + 'countdowns. Needs maxInFlight: 1.',
       ),
   })
   .meta({
@@ -61,7 +61,7 @@ export const perKeySchema = z
     ],
   })
   .describe(
-    "Lets the keys of this queue, such as tenants, take turns, and limits each. Within a key the order stays. The queue's own limits hold as well.",
+    "Serves the keys of this queue, such as tenants, round-robin, and limits each key. Order is preserved " + "within a key. The queue's own limits also apply.",
   );
 
 export const uniqueSchema = z
@@ -72,7 +72,7 @@ export const uniqueSchema = z
         key: keyPath()
           .exactOptional()
           .describe(
-            'What makes two calls equal, as a path like that of perKey. The default is all arguments. A call without this key is merged with no other, and neither are calls with different keys of perKey.',
+            'The value that identifies equal calls, as a path like perKey.key. The default is all arguments. ' + 'Calls without this key are never merged, nor are calls with different perKey keys.',
           ),
         ignoreHeaders: z
           .array(headerPattern())
@@ -85,56 +85,56 @@ export const uniqueSchema = z
           .boolean()
           .exactOptional()
           .describe(
-            'A call with a countdown or eta counts as waiting from the moment it is sent. By default it counts once it is due.',
+            'If true, a call with a countdown or eta is deduplicated from the moment it is sent. By default ' + 'that starts once it is due.',
           ),
         keep: z
           .enum(['First', 'Last'])
           .exactOptional()
           .describe(
-            'First, the default: a new call is merged into an equal one that waits or runs. Last: it replaces one that waits, and runs after one that runs.',
+            'First, the default: a new call is merged into an equal call that is waiting or running. Last: a ' + 'new call replaces a waiting one, and runs after a running one.',
           ),
         debounce: positiveDuration()
           .exactOptional()
-          .describe('A call waits until no equal one has come for this long.'),
+          .describe('A call is delayed until no equal call has arrived for this duration.'),
         maxDelay: positiveDuration()
           .exactOptional()
           .describe(
-            `How long debounce may hold a call back in all. The default is ${DEFAULT_MAX_DELAY_FACTOR} times debounce.`,
+            `The maximum total time that debounce may delay a call. The default is ${DEFAULT_MAX_DELAY_FACTOR} ` + 'times debounce.',
           ),
       })
       .meta({
         'x-kubernetes-validations': [
-          { rule: '!has(self.maxDelay) || has(self.debounce)', message: 'maxDelay limits debounce; set that too' },
+          { rule: '!has(self.maxDelay) || has(self.debounce)', message: 'maxDelay requires debounce; set debounce too, or remove maxDelay' },
         ],
       })
       .describe('A task whose equal calls are merged.'),
   )
   .max(100)
   .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['task'] })
-  .describe('Tasks whose equal calls run once. The caller of a merged call gets the outcome of the one that runs.');
+  .describe('Deduplicated tasks: equal calls are merged and run once. The caller of a merged call gets the outcome of ' + 'the one that runs.');
 
 export const maxParkedSchema = z
   .string()
   .max(8)
-  .regex(/^[1-9][0-9]{0,5}(Ki|Mi|Gi)$/, 'is no size; write 64Mi or 1Gi')
+  .regex(/^[1-9][0-9]{0,5}(Ki|Mi|Gi)$/, 'is not a valid size; write 64Mi or 1Gi')
   .describe(
-    `With perKey or unique: the size of all parked messages at which further ones stay in RabbitMQ, in their order. On both brokers, Workflows then send no more than to any other queue. The default is ${DEFAULT_MAX_PARKED}.`,
+    'With perKey or unique: the maximum total size of parked messages (those in per-key queues in Redis). ' + 'Further messages stay in RabbitMQ, in order. At this limit, on both brokers, Workflows send no more than ' + `to any other queue. The default is ${DEFAULT_MAX_PARKED}.`,
   );
 
 export const keyedStatusFields = {
   parked: count()
     .exactOptional()
     .describe(
-      'With perKey or unique: how many of the waiting messages are sorted by key in Redis, merged ones included. Absent while it is not known.',
+      'With perKey or unique: how many of the waiting messages are in per-key queues in Redis, merged ones ' + 'included. Absent while it is not known.',
     ),
   startable: count()
     .exactOptional()
     .describe(
-      'How many of the parked tasks their keys let begin within 10 s. With more than 100 keys it is an estimate.',
+      'How many of the parked tasks could start within 10 s under the limits of their keys. With more than 100 ' + 'keys it is an estimate.',
     ),
   merged: count()
     .exactOptional()
-    .describe('With unique: how many calls were merged into others since the queue got its rules.'),
+    .describe('With unique: how many duplicate calls were merged since the rules of the queue were set.'),
   missingKey: count()
     .exactOptional()
     .describe(
@@ -143,7 +143,7 @@ export const keyedStatusFields = {
   keyed: count()
     .exactOptional()
     .describe(
-      'Present with missingKey: how many messages a rule with a key has read in that time, with or without it.',
+      'Present with missingKey: how many messages were checked for a key in the same period, whether they had ' + 'one or not.',
     ),
   separatedByHeader: z
     .array(
@@ -151,7 +151,7 @@ export const keyedStatusFields = {
         .strictObject({
           task: z.string().max(255).describe('The name of the task.'),
           header: z.string().max(255).describe('The name of the header that differed.'),
-          calls: count().describe('How many equal calls have stayed separate since the last merge.'),
+          calls: count().describe('How many equal calls were not merged since the last merge.'),
         })
         .describe('A task whose equal calls are not merged.'),
     )

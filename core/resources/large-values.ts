@@ -9,11 +9,11 @@ export const largeValuesSchema = z
     above: z
       .string()
       .max(8)
-      .regex(sizePattern, 'is no size; write 256Ki or 1Mi')
-      .describe('The size of the largest result that still goes through Redis, such as 256Ki or 1Mi.'),
+      .regex(sizePattern, 'is not a valid size; write 256Ki or 1Mi')
+      .describe('The size threshold, such as 256Ki or 1Mi. Results up to this size are still stored in Redis.'),
   })
   .describe(
-    "Stores large results of this queue's tasks in the object store or on the volume that the connection names in its key values. Only a reference is sent on, but the receiving task sees the value. This field has no effect if the connection names neither.",
+    "Stores large results of this queue's tasks in the object store or on the volume set by the key values of " + "the connection Secret. Only a reference is passed on, but the receiving task sees the value. This field " + "has no effect if the connection has neither.",
   );
 
 const unitBytes: Readonly<Record<string, number>> = { Ki: 1024, Mi: 1024 ** 2 };

@@ -39,6 +39,6 @@ export function withNeededRole(refusal: string): string {
   const role = roleFor(verb, resource, group);
   if (role === undefined) return refusal;
   const where =
-    namespace === undefined ? 'in the whole cluster, or name one namespace' : `in the namespace ${namespace}`;
-  return `${refusal}; ask for the role ${role} ${where}`;
+    namespace === undefined ? 'in the whole cluster, or specify a single namespace' : `in the namespace ${namespace}`;
+  return `${refusal}; ask an administrator for the role ${role} ${where}`;
 }

@@ -88,7 +88,7 @@ function checkRoot(fields: Fields, walk: SpecWalk): void {
       addProblem(
         walk,
         `spec.${key}`,
-        'has no meaning for the run as a whole; put the element into a chain of one, and this on it',
+        'is not valid at the top level of spec; wrap the element in a chain with one step, and set this field ' + 'on that step',
       );
   checkKeys(known, 'spec', { walk, keys: rootKeys });
 }
@@ -119,7 +119,7 @@ function mayDescend(path: string, { walk, spot }: Pick<ElementContext, 'walk' | 
     addProblem(
       walk,
       path,
-      `elements stand within elements more than ${limits.canvasDepth} levels deep; flatten chains within chains`,
+      `elements are nested more than ${limits.canvasDepth} levels deep; flatten chains within chains`,
     );
     return false;
   }
@@ -141,8 +141,8 @@ function kindOf(fields: Fields, path: string, walk: SpecWalk): ElementKind | und
     walk,
     path,
     found.length === 0
-      ? `does not say what to run; give exactly one of ${choice}`
-      : `has ${found.join(' and ')} side by side; give exactly one of ${choice}, and put one within the other or both into a chain or group`,
+      ? `does not specify what to run; give exactly one of ${choice}`
+      : `has ${found.join(' and ')} in the same element; give exactly one of ${choice}, and nest one in the ` + 'other or put both into a chain or group',
   );
   return undefined;
 }
@@ -152,10 +152,10 @@ function checkTaskFieldsAbsent(
   path: string,
   { kind, walk }: { readonly kind: ElementKind; readonly walk: SpecWalk },
 ): void {
-  const target = kind === 'map' ? 'into the map, beside its task' : 'to the tasks within';
+  const target = kind === 'map' ? 'into the map, next to its task' : 'to the tasks inside it';
   for (const key of taskFieldNames)
     if (fields[key] !== undefined)
-      addProblem(walk, `${path}.${key}`, `goes with a task only; this is a ${kind}, so give it ${target}`);
+      addProblem(walk, `${path}.${key}`, `is valid only on a task; this element is a ${kind}, so move the field ${target}`);
 }
 
 type CheckComposite = (value: unknown, path: string, context: ElementContext) => void;
@@ -209,7 +209,7 @@ function checkMapElement(value: unknown, path: string, context: ElementContext):
  */
 function refuseNamedListInHandler({ over }: Fields, path: string, { walk, isInHandler }: ElementContext): void {
   if (isInHandler && isNamedResult(over))
-    addProblem(walk, `${path}.over`, 'must be a list within link and linkError; give the result to a task in args');
+    addProblem(walk, `${path}.over`, 'must be a literal list within link and linkError; to use {$result: name}, pass it to a task in args');
 }
 
 function checkMapOverInput(path: string, { walk, hasInput, isInHandler }: ElementContext): void {
@@ -218,7 +218,7 @@ function checkMapOverInput(path: string, { walk, hasInput, isInHandler }: Elemen
     addProblem(
       walk,
       path,
-      'has no items: no result comes in here; give over or range, or put a task that returns a list before it',
+      'has no items, because it receives no result from a previous step; give over or range, or put a task ' + 'that returns a list before it',
     );
 }
 
@@ -266,7 +266,7 @@ function checkSignatures(value: unknown, path: string, { walk, spot }: Pick<Elem
     countMembers(1, inner, walk);
     if (fields === undefined || walk.members > limits.canvasMembers || hasMaxProblems(walk)) continue;
     checkKeys(fields, inner, { walk, keys: signatureKeys });
-    if (fields['task'] === undefined) addProblem(walk, inner, 'has no task; only single tasks may stand here');
+    if (fields['task'] === undefined) addProblem(walk, inner, 'has no task; only single tasks are allowed here');
     refuseMemberFields(fields, inner, walk);
     checkTask(fields, inner, { walk, spot });
   }

@@ -21,7 +21,7 @@ const keyReference = (what: string) =>
       .string()
       .min(1)
       .max(253)
-      .regex(/^[-._a-zA-Z0-9]+$/, 'is no key: letters, digits, -, _ and . only')
+      .regex(/^[-._a-zA-Z0-9]+$/, 'is not a valid key: only letters, digits, -, _ and . are allowed')
       .describe(`Key within the ${what}.`),
     optional: z
       .boolean()
@@ -37,7 +37,7 @@ const environmentVariableSchema = z
       .max(255)
       .regex(
         /^[-._a-zA-Z][-._a-zA-Z0-9]*$/,
-        'is no name of a variable: letters, digits, -, _ and . only, and no digit at the front',
+        'is not a valid variable name: use only letters, digits, -, _ and ., and do not start with a digit',
       )
       .describe('Name of the variable.'),
     value: z.string().max(32_768).exactOptional().describe('The value of the variable. Set either this or valueFrom.'),
@@ -67,13 +67,13 @@ const environmentVariableSchema = z
       { rule: '!(has(self.value) && has(self.valueFrom))', message: 'give either value or valueFrom' },
       {
         rule: "!self.name.startsWith('ARPEGGIO_')",
-        message: 'names that begin with ARPEGGIO_ are set by the operator',
+        message: 'names that begin with ARPEGGIO_ are reserved for the operator',
       },
     ],
   });
 
 const rootNotAllowedMessage =
-  'pools never run as root (0). For files that only root may use, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which serves Celery pools, or mount a volume at a folder that is written to and holds no code';
+  'pools never run as root (0). If the image has files that only root can access, end the Dockerfile with "RUN ' + 'chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which works for Celery pools, or mount a volume at a folder that ' + 'needs to be writable and contains no code';
 
 /** The fields that the worker has in common with the other containers. */
 export const containerSettings = {
@@ -103,13 +103,13 @@ const startupProbeSchema = z.strictObject({
     .exactOptional()
     .describe('A request that must succeed.'),
   tcpSocket: z.strictObject({ port: port() }).exactOptional().describe('A port that must be open.'),
-  periodSeconds: z.number().int().min(1).exactOptional().describe('The time between two tries. The default is 10.'),
-  failureThreshold: z.number().int().min(1).exactOptional().describe('How many tries may fail. The default is 3.'),
+  periodSeconds: z.number().int().min(1).exactOptional().describe('The time between probes. The default is 10.'),
+  failureThreshold: z.number().int().min(1).exactOptional().describe('How many probes may fail. The default is 3.'),
 });
 
 const mountSchema = z.strictObject({
   name: z.string().min(1).max(63).describe("The name of an entry of spec.volumes, or tmp for the worker's /tmp."),
-  mountPath: z.string().min(1).max(255).describe('The folder where the container finds the files.'),
+  mountPath: z.string().min(1).max(255).describe('The path at which the container mounts the volume.'),
   subPath: z.string().min(1).max(255).exactOptional().describe('A folder or file within the volume.'),
   readOnly: z.boolean().exactOptional().describe('Whether the volume is read-only here. The default is false.'),
 });
@@ -135,11 +135,11 @@ const sideContainerSchema = z.strictObject({
     .exactOptional()
     .describe('When nodes pull the image. The default is that of Kubernetes.'),
   command: argumentList().describe("The program to run. The default is the image's ENTRYPOINT."),
-  args: argumentList().describe("Its arguments. The default is the image's CMD."),
+  args: argumentList().describe("The program's arguments. The default is the image's CMD."),
   env: containerSettings.env.exactOptional().describe('Environment variables of this container.'),
   envFrom: environmentSourcesSchema.exactOptional().describe('ConfigMaps and Secrets whose keys become its variables.'),
   resources: resourcesSchema.exactOptional().describe('CPU and memory of this container.'),
-  runAsUser: containerSettings.runAsUser.exactOptional().describe('Its user ID, never 0 (root).'),
+  runAsUser: containerSettings.runAsUser.exactOptional().describe("The container's user ID, never 0 (root)."),
   volumeMounts: z.array(mountSchema).max(32).exactOptional().describe('The volumes that it shares with the worker.'),
   startupProbe: startupProbeSchema
     .exactOptional()

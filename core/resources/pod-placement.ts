@@ -10,7 +10,7 @@ const expressions = <const T extends readonly [string, ...string[]]>(operators: 
   z
     .array(
       z.strictObject({
-        key: labelKey().describe('The label.'),
+        key: labelKey().describe('The label key.'),
         operator: z.enum(operators).describe('How the label is compared with values.'),
         values: z
           .array(labelValue())
@@ -25,9 +25,9 @@ const expressions = <const T extends readonly [string, ...string[]]>(operators: 
 
 const setOperators = ['In', 'NotIn', 'Exists', 'DoesNotExist'] as const;
 const nodeTerm = z.strictObject({ matchExpressions: expressions([...setOperators, 'Gt', 'Lt']) });
-const weight = () => z.number().int().min(1).max(100).describe('How much this wish counts, from 1 to 100.');
+const weight = () => z.number().int().min(1).max(100).describe('The weight of this preference, from 1 to 100.');
 const topologyKey = () =>
-  labelKey().describe('The node label whose values are the places, such as topology.kubernetes.io/zone.');
+  labelKey().describe('The node label that defines the topology domains, such as topology.kubernetes.io/zone.');
 
 const podSelector = z.strictObject({
   matchLabels: z
@@ -40,7 +40,7 @@ const podSelector = z.strictObject({
 
 const podTerm = z.strictObject({
   labelSelector: podSelector.describe(
-    'The other pods. Those of a pool have the label arpeggio.dev/pool with its name.',
+    'Selects the other pods. Pods of a pool have the label arpeggio.dev/pool with its name.',
   ),
   topologyKey: topologyKey(),
 });
@@ -55,7 +55,7 @@ const podRules = z.strictObject({
     .array(z.strictObject({ weight: weight(), podAffinityTerm: podTerm.describe('The rule.') }))
     .max(16)
     .exactOptional()
-    .describe('Rules that the scheduler tries to keep.'),
+    .describe('Rules that the scheduler tries to satisfy.'),
 });
 
 const nodeRules = z.strictObject({
@@ -71,13 +71,13 @@ const nodeRules = z.strictObject({
 });
 
 const spreadSchema = z.strictObject({
-  maxSkew: z.number().int().min(1).describe('By how much the numbers of pods in two places may differ.'),
+  maxSkew: z.number().int().min(1).describe('The maximum difference in pod count between two topology domains.'),
   topologyKey: topologyKey(),
   whenUnsatisfiable: z
     .enum(['DoNotSchedule', 'ScheduleAnyway'])
-    .describe('Whether a pod waits rather than break the rule.'),
-  minDomains: z.number().int().min(1).exactOptional().describe('The least number of places to spread over.'),
-  labelSelector: podSelector.exactOptional().describe('The pods that count. The default is those of this pool.'),
+    .describe('Whether a pod stays pending or is scheduled anyway if maxSkew cannot be met.'),
+  minDomains: z.number().int().min(1).exactOptional().describe('The minimum number of topology domains to spread over.'),
+  labelSelector: podSelector.exactOptional().describe('The pods to count. The default is those of this pool.'),
 });
 
 const claimSchema = z.strictObject({
@@ -93,9 +93,9 @@ const claimSchema = z.strictObject({
 export const placementSettings = {
   affinity: z
     .strictObject({
-      nodeAffinity: nodeRules.exactOptional().describe('On which nodes the pods run.'),
-      podAffinity: podRules.exactOptional().describe('Near which pods of this namespace they run.'),
-      podAntiAffinity: podRules.exactOptional().describe('Away from which pods of this namespace they run.'),
+      nodeAffinity: nodeRules.exactOptional().describe('The nodes on which the pods may run.'),
+      podAffinity: podRules.exactOptional().describe('Schedules the pods near other pods of this namespace.'),
+      podAntiAffinity: podRules.exactOptional().describe('Schedules the pods away from other pods of this namespace.'),
     })
     .exactOptional()
     .describe('Rules for choosing nodes, as in a pod.'),

@@ -17,13 +17,13 @@ const portSchema = z.strictObject({
       'x-kubernetes-validations': [
         {
           rule: "self.matches('^[a-z0-9]+(-[a-z0-9]+)*$') && self.matches('[a-z]')",
-          message: 'is no name of a port: small letters, digits and single - between them, with at least one letter',
+          message: 'is not a valid port name: use lowercase letters, digits and single - between them, with at least ' + 'one letter',
         },
       ],
     })
     .describe('The name by which a PodMonitor, a Service or livenessProbe finds the port, such as metrics.'),
   containerPort: portNumber().describe('The port on which the app listens.'),
-  protocol: z.enum(['TCP', 'UDP', 'SCTP']).default('TCP').describe('Its protocol.'),
+  protocol: z.enum(['TCP', 'UDP', 'SCTP']).default('TCP').describe('The protocol of the port.'),
 });
 
 export const portsSchema = z
@@ -35,7 +35,7 @@ export const portsSchema = z
     'x-kubernetes-validations': [
       {
         rule: 'self.all(a, self.exists_one(b, a.containerPort == b.containerPort && a.protocol == b.protocol))',
-        message: 'two ports have the same containerPort and protocol: take one away',
+        message: 'two ports have the same containerPort and protocol: remove one',
       },
     ],
   });
@@ -46,14 +46,14 @@ const probedPort = () =>
     .meta({
       'x-kubernetes-int-or-string': true,
       'x-kubernetes-validations': [
-        { rule: 'type(self) == string || (self >= 1 && self <= 65535)', message: 'is no port: write 1 to 65535' },
+        { rule: 'type(self) == string || (self >= 1 && self <= 65535)', message: 'is not a valid port: use a number from 1 to 65535' },
       ],
     })
     .describe('The number of the port, or its name in spec.ports.');
 
 const headerSchema = z.strictObject({
   name: z.string().min(1).max(255).describe('The name of the header.'),
-  value: z.string().max(4096).describe('Its value.'),
+  value: z.string().max(4096).describe('The value of the header.'),
 });
 
 const probeKinds = ['exec', 'httpGet', 'tcpSocket', 'grpc'];
@@ -70,7 +70,7 @@ export const livenessProbeSchema = z
       .strictObject({
         path: z.string().max(1024).exactOptional().describe('The path of the request.'),
         port: probedPort(),
-        scheme: z.enum(['HTTP', 'HTTPS']).exactOptional().describe('The default is HTTP.'),
+        scheme: z.enum(['HTTP', 'HTTPS']).exactOptional().describe('HTTP or HTTPS. The default is HTTP.'),
         httpHeaders: z.array(headerSchema).max(16).exactOptional().describe('Headers of the request.'),
       })
       .exactOptional()
@@ -79,23 +79,23 @@ export const livenessProbeSchema = z
     grpc: z
       .strictObject({
         port: portNumber().describe('The number of the port.'),
-        service: z.string().max(255).exactOptional().describe('The service to ask about.'),
+        service: z.string().max(255).exactOptional().describe('The name of the gRPC service to check.'),
       })
       .exactOptional()
-      .describe('A health check of gRPC that must succeed.'),
-    initialDelaySeconds: seconds(0).describe('The time from the start of the container to the first try.'),
-    periodSeconds: seconds(1).describe('The time between two tries. The default is 10.'),
-    timeoutSeconds: seconds(1).describe('How long a try may take. The default is 1.'),
+      .describe('A gRPC health check that must succeed.'),
+    initialDelaySeconds: seconds(0).describe('The time from the start of the container to the first probe.'),
+    periodSeconds: seconds(1).describe('The time between probes. The default is 10.'),
+    timeoutSeconds: seconds(1).describe('The timeout of a probe. The default is 1.'),
     failureThreshold: z
       .number()
       .int()
       .min(1)
       .max(2_147_483_647)
       .exactOptional()
-      .describe('After how many failed tries in a row the worker is stopped. The default is 3.'),
-    successThreshold: z.number().int().min(1).max(1).exactOptional().describe('Kubernetes allows only 1.'),
+      .describe('The number of consecutive failed probes after which the worker is stopped. The default is 3.'),
+    successThreshold: z.number().int().min(1).max(1).exactOptional().describe('Consecutive successes required. Kubernetes allows only 1.'),
     terminationGracePeriodSeconds: seconds(1).describe(
-      'How long the worker then has to finish its tasks before it is killed. By default it has drainTimeout.',
+      'How long the worker may finish its tasks after the probe fails, before it is killed. The default is ' + 'drainTimeout.',
     ),
   })
   .meta({
@@ -117,7 +117,7 @@ function namedPortRule(probeKind: string): { readonly rule: string; readonly mes
   const isHealthPort = `self.runtime != 'Celery' && ${port} == '${healthPort.name}'`;
   return {
     rule: `!(${isNamed}) || (${isHealthPort}) || (has(self.ports) && self.ports.exists(each, each.name == ${port}))`,
-    message: `livenessProbe.${probeKind}.port is no name in ports: add the port there, or write its number without quotes`,
+    message: `livenessProbe.${probeKind}.port does not match a name in ports: add the port there, or write its number ` + 'without quotes',
   };
 }
 
@@ -125,7 +125,7 @@ function namedPortRule(probeKind: string): { readonly rule: string; readonly mes
 export const portRules = [
   {
     rule: `self.runtime == 'Celery' || !has(self.ports) || self.ports.all(each, each.name != '${healthPort.name}' && (each.containerPort != ${healthPort.containerPort} || each.protocol != 'TCP'))`,
-    message: `a TypeScript worker has the port ${healthPort.containerPort} with the name ${healthPort.name} itself: choose another number and another name in ports`,
+    message: `a TypeScript worker already uses port ${healthPort.containerPort} with the name ${healthPort.name}: ` + 'choose another number and another name in ports',
   },
   namedPortRule('httpGet'),
   namedPortRule('tcpSocket'),

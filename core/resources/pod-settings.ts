@@ -13,7 +13,7 @@ const acceleratorSchema = z.strictObject({
     .string()
     .min(3)
     .max(317)
-    .regex(/^[a-z0-9.-]+\/[A-Za-z0-9_.-]+$/, 'is no extended resource; write one such as nvidia.com/gpu')
+    .regex(/^[a-z0-9.-]+\/[A-Za-z0-9_.-]+$/, 'is not a valid extended resource name; write one such as nvidia.com/gpu')
     .default('nvidia.com/gpu')
     .describe('The extended resource that the device plugin offers on nodes.'),
   count: z.number().int().min(1).max(64).default(1).describe('Devices for each pod.'),
@@ -33,12 +33,12 @@ const acceleratorSchema = z.strictObject({
     .meta({ 'x-kubernetes-list-type': 'set' })
     .exactOptional()
     .describe(
-      'The acceptable device models, as the node label names them. The label is nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other makers it is <resource>.product. The default is any model.',
+      'The acceptable device models, as values of the node label. The label is nvidia.com/gpu.product, ' + 'nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other vendors it ' + 'is <resource>.product. The default is any model.',
     ),
   productLabel: labelKey()
     .exactOptional()
     .describe(
-      'The node label that products is compared with, instead of that of the maker. An autoscaler starts a node only for a label that it knows, such as karpenter.k8s.aws/instance-gpu-name or cloud.google.com/gke-accelerator.',
+      "The node label that products is compared with, instead of the vendor's. An autoscaler starts a node " + "only for a label that it recognizes, such as karpenter.k8s.aws/instance-gpu-name or " + "cloud.google.com/gke-accelerator.",
     ),
 });
 
@@ -68,7 +68,7 @@ export const podSettings = {
     .string()
     .min(1)
     .max(500)
-    .regex(/^\S+$/, 'is no image: it may not hold blanks')
+    .regex(/^\S+$/, 'is not a valid image: it must not contain whitespace')
     .exactOptional()
     .describe(
       'The image of the workers. With runtime TypeScript, build it FROM the Arpeggio worker image, with the task modules in /app/tasks. The default is workerImage of the Helm chart. That image must then contain tasks, and the plain worker image has none. With runtime Celery, use any image in which Celery and your Celery app are installed.',
@@ -149,7 +149,7 @@ export const podSettings = {
   livenessProbe: livenessProbeSchema
     .exactOptional()
     .describe(
-      "The app's own check of a worker. If it fails, the worker finishes its tasks and starts again. It must also pass while the worker takes no tasks. With runtime Celery it begins when the worker is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.",
+      "A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. It " + "must also pass while the worker is not consuming tasks. With runtime Celery it begins when the worker " + "is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.",
     ),
   sidecars: sideContainersSchema
     .exactOptional()
@@ -158,7 +158,7 @@ export const podSettings = {
     ),
   initContainers: sideContainersSchema
     .exactOptional()
-    .describe('Containers that run to their end, in this order, before the worker starts.'),
+    .describe('Containers that run to completion, in this order, before the worker starts.'),
   sharedMemory: quantity()
     .exactOptional()
     .describe(

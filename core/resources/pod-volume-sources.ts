@@ -41,7 +41,7 @@ const keysOf = (what: string) =>
 const podFieldsSchema = z
   .strictObject({
     items: z
-      .array(z.strictObject({ path: filePath(), fieldRef: fieldReferenceSchema.describe('What the file holds.') }))
+      .array(z.strictObject({ path: filePath(), fieldRef: fieldReferenceSchema.describe('The pod field that the file contains.') }))
       .min(1)
       .max(64)
       .describe('The files.'),
@@ -61,13 +61,13 @@ const projectionSchema = z.strictObject({
         .min(1)
         .max(1024)
         .exactOptional()
-        .describe('Who accepts the token. The default is the API server.'),
+        .describe('The audience of the token. The default is the API server.'),
       expirationSeconds: z
         .number()
         .int()
         .min(600)
         .exactOptional()
-        .describe('How long each token holds. The default is an hour.'),
+        .describe('How long each token is valid. The default is an hour.'),
     })
     .exactOptional()
     .describe("A token of the pod's ServiceAccount, which the kubelet renews."),
@@ -84,7 +84,7 @@ const claimSchema = z.strictObject({
     .strictObject({
       requests: z
         .strictObject({ storage: quantity().describe('A size, such as 100Gi.') })
-        .describe('What the volume needs at least.'),
+        .describe('The minimum resources of the volume.'),
     })
     .describe('The size of the volume.'),
 });
@@ -130,7 +130,7 @@ export const volumeSources = {
   csi: z
     .strictObject({
       driver: z.string().min(1).max(63).describe('The CSI driver, such as secrets-store.csi.k8s.io.'),
-      readOnly: z.boolean().exactOptional().describe('Whether the driver gives the volume read-only.'),
+      readOnly: z.boolean().exactOptional().describe('Whether the driver provides the volume read-only.'),
       fsType: z.string().min(1).max(63).exactOptional().describe("The file system. The default is the driver's."),
       volumeAttributes: z
         .record(z.string().min(1).max(317), z.string().max(4096))
@@ -143,7 +143,7 @@ export const volumeSources = {
         .describe('Credentials for the driver.'),
     })
     .exactOptional()
-    .describe('A volume that a CSI driver makes for each pod, such as one with secrets of a vault.'),
+    .describe('A volume that a CSI driver creates for each pod, such as one with secrets from a vault.'),
   projected: z
     .strictObject({
       sources: z.array(projectionSchema).min(1).max(16).describe('Where the files come from. Each entry has one key.'),

@@ -16,11 +16,11 @@ const volumeSchema = z
         'x-kubernetes-validations': [
           {
             rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
-            message: 'is no name of a volume: small letters, digits and - only, with a letter or digit at both ends',
+            message: 'is not a valid volume name: use only lowercase letters, digits and -, with a letter or digit at ' + 'both ends',
           },
           {
             rule: "!(self in ['tmp', 'connection']) && !self.startsWith('arpeggio-')",
-            message: 'is the name of a volume of the operator; choose another',
+            message: "is reserved for the operator's own volumes; choose another name",
           },
         ],
       })
@@ -33,16 +33,16 @@ const volumeSchema = z
         'x-kubernetes-validations': [
           {
             rule: "self.matches('^(/[^/:]+)+$') && !self.matches('/[.][.]?(/|$)')",
-            message: 'is no folder; write its whole path, such as /models',
+            message: 'is not a valid mount path; use an absolute path, such as /models',
           },
           {
             rule: "!self.matches('^/(proc|sys|etc/arpeggio)(/|$)')",
-            message: 'is a folder of the system or the operator; choose another',
+            message: 'is reserved for the system or the operator; choose another path',
           },
         ],
       })
       .describe(
-        'The folder where the worker finds the files, such as /models. A volume at /tmp or /dev/shm replaces the one that the operator adds.',
+        'The path at which the worker mounts the volume, such as /models. A volume at /tmp or /dev/shm ' + 'replaces the one that the operator adds.',
       ),
     subPath: z
       .string()

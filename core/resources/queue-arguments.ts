@@ -4,7 +4,7 @@ import { z } from 'zod';
 
 const name = () => z.string().max(255);
 const amount = (min = 0) => z.int().min(min);
-const useFieldMessage = (field: string) => `has a field of its own: write ${field} in spec`;
+const useFieldMessage = (field: string) => `cannot be set as a queue argument: use spec.${field} instead`;
 const alwaysInvalid = (): boolean => false;
 
 /**
@@ -14,36 +14,36 @@ const alwaysInvalid = (): boolean => false;
 const knownArguments = z.object({
   'x-dead-letter-exchange': name()
     .exactOptional()
-    .describe('The exchange that gets the messages that expire, are rejected or do not fit.'),
+    .describe('The exchange that receives messages that expire, are rejected or overflow the queue.'),
   'x-dead-letter-routing-key': name()
     .exactOptional()
-    .describe('The routing key of these messages. The default is their own.'),
-  'x-message-ttl': amount().exactOptional().describe('After so many milliseconds a waiting message is dropped.'),
-  'x-expires': amount(1).exactOptional().describe('After so many milliseconds without use the queue is deleted.'),
-  'x-max-length': amount().exactOptional().describe('The most waiting messages.'),
-  'x-max-length-bytes': amount().exactOptional().describe('The most bytes of waiting messages.'),
+    .describe('The routing key of dead-lettered messages. The default is their own.'),
+  'x-message-ttl': amount().exactOptional().describe('Milliseconds after which a waiting message is dropped.'),
+  'x-expires': amount(1).exactOptional().describe('Milliseconds without use after which the queue is deleted.'),
+  'x-max-length': amount().exactOptional().describe('The maximum number of waiting messages.'),
+  'x-max-length-bytes': amount().exactOptional().describe('The maximum total size of waiting messages, in bytes.'),
   'x-overflow': z
     .enum(['drop-head', 'reject-publish', 'reject-publish-dlx'])
     .exactOptional()
     .describe('Whether a full queue drops its oldest message or refuses the new one.'),
   'x-delivery-limit': amount(-1)
     .exactOptional()
-    .describe('Only for quorum queues: how often a message may come back before it is dropped. -1: no limit.'),
+    .describe('Only for quorum queues: how often a message may be redelivered before it is dropped. -1: no limit.'),
   'x-single-active-consumer': z
     .boolean()
     .exactOptional()
     .describe(
-      'If true, only one worker at a time gets messages. With perKey or unique, that does not hold among Celery workers.',
+      'If true, only one worker at a time receives messages. With perKey or unique, this does not apply to ' + 'Celery workers.',
     ),
   'x-queue-type': name()
     .refine(alwaysInvalid, useFieldMessage('queueType'))
     .exactOptional()
-    .describe('Refused: write queueType.'),
+    .describe('Not allowed: use spec.queueType.'),
   'x-max-priority': z
     .int()
     .refine(alwaysInvalid, useFieldMessage('maxPriority'))
     .exactOptional()
-    .describe('Refused: write maxPriority.'),
+    .describe('Not allowed: use spec.maxPriority.'),
 });
 
 /** The arguments with which a RabbitMQ queue is declared, under RabbitMQ's own names. */

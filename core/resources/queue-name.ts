@@ -12,7 +12,7 @@ const namePattern = new RegExp(`^[^${forbiddenCharacters}-]( *[^${forbiddenChara
 /** On Redis a queue is a key, so its name must not collide with the keys of Arpeggio and kombu. */
 const reservedPrefix = /^(arp|unacked|unacked_index|unacked_mutex):/;
 const reservedPrefixMessage =
-  'may not begin like the keys of the workers (arp:, unacked:, unacked_index:, unacked_mutex:); choose another';
+  "must not start with a prefix of the workers' Redis keys (arp:, unacked:, unacked_index:, unacked_mutex:); " + "choose another name";
 
 /** The name of a queue in the broker. */
 export const queueName = () =>
@@ -22,7 +22,7 @@ export const queueName = () =>
     .max(200)
     .regex(
       namePattern,
-      'is no name of a queue: it may not hold any of , * ? $ " \\, blanks at its ends, or - at the front',
+      'is not a valid queue name: it must not contain any of , * ? $ " \\, start or end with whitespace, or ' + 'start with -',
     )
     .refine((name) => !reservedPrefix.test(name), reservedPrefixMessage)
     .meta({

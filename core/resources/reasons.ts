@@ -8,214 +8,214 @@ import { keyedQueueReasons } from './keyed-queue-reasons.ts';
 
 /** Reasons of a Workflow's condition Succeeded, shown as STATE. */
 export const workflowReasons = {
-  Pending: 'The operator has seen the workflow and has not begun it yet.',
+  Pending: 'The operator has seen the workflow and has not started it yet.',
   Running: 'Tasks are waiting or running.',
-  Suspended: 'spec.suspend is true: nothing more is sent. What was sent already goes on.',
+  Suspended: 'spec.suspend is true: no more tasks are sent. Tasks that were already sent continue.',
   Cancelling:
-    'It was cancelled or its deadline passed; what waits was withdrawn, and what runs was asked to stop and has up to 30 s.',
-  Finalizing: 'The outcome is fixed; link, linkError and finally are being run.',
-  Succeeded: 'Every task it needed succeeded.',
-  Failed: 'A task failed for good; what depended on it was skipped.',
-  Cancelled: 'It was cancelled before it ended: by spec.cancel, or because a task that it needed was revoked.',
-  DeadlineExceeded: 'spec.deadline passed before it ended; what waited was withdrawn, what ran was asked to stop.',
-  Invalid: 'The spec cannot be run; the message names the place. Delete the workflow and create it anew.',
+    'The workflow was cancelled or its deadline passed. Waiting tasks were withdrawn, and running tasks were ' + 'asked to stop and have up to 30 s to do so.',
+  Finalizing: 'The outcome is final, and the link, linkError and finally handlers are running.',
+  Succeeded: 'Every task that the workflow needed succeeded.',
+  Failed: 'A task failed permanently, and the steps that depended on it were skipped.',
+  Cancelled: 'The workflow was cancelled before it ended: by spec.cancel, or because a task that it needed was revoked.',
+  DeadlineExceeded: 'spec.deadline passed before the workflow ended. Waiting tasks were withdrawn, and running tasks were asked ' + 'to stop.',
+  Invalid: 'The spec is invalid; the message names the field. Delete the workflow and recreate it.',
   SpecChanged:
-    'The spec no longer is the one that was begun, and the run was stopped. Delete the workflow and create it anew.',
+    'The spec was changed after the run started, so the run was stopped. Delete the workflow and recreate it.',
   TemplateNotFound: 'The WorkflowTemplate that spec.template names does not exist; the workflow waits until it does.',
-  NoQueue: 'A task is due that no TaskQueue takes; it waits until one does.',
-  RouteConflict: 'A task is due that two TaskQueues claim equally; it waits until one gives way.',
+  NoQueue: 'A task is due, but no TaskQueue accepts it. The task waits until one does.',
+  RouteConflict: 'A task is due, but the routes of two TaskQueues match it equally. The task waits until one of the routes is ' + 'changed.',
   QueuesWithDifferentResults:
-    'A task is due on a queue whose results lie in another Redis, database or prefix than those of the run; it waits.',
+    'A task is waiting, because its queue stores results in a different Redis server, database or prefix than ' + 'the run uses.',
   QueueMoved:
     'Tasks were sent to a TaskQueue whose connection or queueName has changed since. They wait until it is changed back.',
-  ConnectionNotReady: 'The connection of the run cannot be used at present; the run goes on by itself when it can.',
-  OperatorFull: 'The operator has no memory for more runs; the workflow begins by itself when others have ended.',
+  ConnectionNotReady: 'The connection of the run is unavailable. The run resumes automatically when the connection recovers.',
+  OperatorFull: 'The operator does not have enough memory for more runs. The workflow starts automatically when other runs ' + 'have ended.',
   OperatorError:
-    'The operator failed on the run and tries again by itself. That is a defect of it: its log tells more, please report it.',
+    'The operator hit an internal error on this run and retries automatically. This is a bug: please report ' + 'it, with the details from the operator log.',
   DataLost:
-    'The Redis of the run lost it, and too little is known of it to go on. Delete the workflow and create it anew.',
+    'Redis lost the state of the run, and too little remains to recover it. Delete the workflow and recreate it.',
   Restored:
-    'It came back from a backup, in which it had begun, and does not run again. kubectl arpeggio resubmit runs it.',
-  UnknownPlanVersion: 'The run was begun by a newer operator, which this one does not understand; it is left alone.',
+    'The workflow was restored from a backup and had already started before, so it does not run again. To run ' + 'it, use kubectl arpeggio resubmit.',
+  UnknownPlanVersion: 'The run was started by a newer version of the operator. This version cannot read it, and leaves it unchanged.',
 } as const;
 
 /** Types of failures that the operator itself detects, in addition to those that workers report. */
 export const failureTypes = {
-  ResultTooLarge: 'A result or a list of them is too large. Use a value store, or return where the data is.',
-  ValueNotStored: 'The task ran, and its large result could not be put into the value store. The message says why.',
+  ResultTooLarge: 'A result, or a list of results, is too large. Use a value store (an object store or volume for large ' + 'values), or return a reference to the data.',
+  ValueNotStored: 'The task ran, but its large result could not be written to the value store. The message gives the cause.',
   ValueUnavailable:
-    'The task did not run, as a large value in its arguments could not be had: it is gone from the value store, or the worker cannot reach that.',
+    'The task did not run, because a large value in its arguments could not be loaded: the value is missing ' + 'from the value store, or the worker cannot reach the store.',
   ResultUnreadable:
-    'The task ran, and its worker stored the result in a form that is not read: pickled, say. The message names the setting.',
-  ResultLost: 'A result that was still needed is gone from Redis.',
+    'The task ran, but its worker stored the result in an unsupported format, such as pickle. The message ' + 'names the setting.',
+  ResultLost: 'A result that was still needed is missing from Redis.',
   WorkerLost:
-    'The task was lost with its worker more often than it may be. Where its worker lived to say so, the type is WorkerLostError, and it counts the same.',
+    'The task lost its worker more times than allowed. If the worker survived to report the loss, the type is ' + 'WorkerLostError, which counts the same.',
   HandlerTimeout: 'A callback, errback or clean-up did not end in time.',
   WaitLimitExceeded:
-    'The task was due for longer than its waitLimit, and did not begin. The message says what it waited for.',
-  TimeLimitExceeded: 'The task ran longer than its timeLimit, and its worker neither ended it nor told so.',
-  Expired: 'No worker took the task before its expires.',
-  Unstoppable: 'The task was asked to stop and went on; its result no longer counts.',
+    'The task did not start within its waitLimit after becoming due. The message says what it was waiting for.',
+  TimeLimitExceeded: 'The task ran longer than its timeLimit, and its worker neither stopped it nor reported the timeout.',
+  Expired: 'The task expired (see its field expires) before a worker started it.',
+  Unstoppable: 'The task was asked to stop but kept running. Its result is ignored.',
   NoSuchField: 'A $result names a field that the result does not have.',
-  NotAList: 'A map was to go over what is no list or too long a one, or to unpack an item that is no list.',
-  BatchMismatch: 'The task of a map with batch returned no list, or a list without exactly one result for each item.',
+  NotAList: 'The input of a map is not a list or is too long, or an item to unpack is not a list.',
+  BatchMismatch: 'The task of a map with batch did not return a list with exactly one result for each item.',
   TooManyFailures:
     'More members of a map, group or chord failed than its maxFailures allows. The others were stopped or never sent.',
-  TooManyMembers: 'A map within a map, or the one around it, would give the workflow more members than it may have.',
-  ConditionFailed: 'The CEL expression of when, or of retry.when, could not be judged; the message says why.',
+  TooManyMembers: 'Expanding nested maps would exceed the maximum number of members in a workflow.',
+  ConditionFailed: 'The CEL expression of when, or of retry.when, could not be evaluated. The message gives the cause.',
   NoResult:
-    'Its worker is done with the task and stored no result: it raised Ignore or Reject, its result is ignored, or its message could not be read.',
+    'The worker finished the task without storing a result: the task raised Ignore or Reject, its result is ' + 'ignored, or its message could not be read.',
   PoisonMessage:
-    'Workers died again and again while they ran this task and no other; its message lies in the dead-letter queue.',
+    'Workers repeatedly died while running only this task. Its message was moved to the dead-letter queue.',
 } as const;
 
 /** Reasons of the Kubernetes events of a Workflow. The event for its end has the reason of its condition instead. */
 export const workflowEventReasons = {
-  SuspendRequested: 'spec.suspend became true: nothing more is sent until it is false again.',
-  Resumed: 'spec.suspend became false: the workflow goes on.',
-  CancelRequested: 'spec.cancel became true: what waits is withdrawn, what runs is asked to stop.',
-  RetryRequested: 'spec.retryFailed was raised: what failed, was lost or was cancelled runs again in a new round.',
+  SuspendRequested: 'spec.suspend became true: no more tasks are sent until it is false again.',
+  Resumed: 'spec.suspend became false: the workflow continues.',
+  CancelRequested: 'spec.cancel became true: waiting tasks are withdrawn, and running tasks are asked to stop.',
+  RetryRequested: 'spec.retryFailed was increased: failed, lost and cancelled tasks run again.',
   RetryRefused:
-    'spec.retryFailed asks for a round, and spec.cancel is true: no round begins; the message says what to set.',
-  OperatorFull: 'spec.retryFailed asks for a round, which waits until the operator has memory for it.',
-  DataLost: 'The Redis of the run lost data; the message counts what runs again.',
-  NoWorkerPool: 'Tasks wait in a TaskQueue that no WorkerPool serves, and nobody has taken anything from it for 10 s.',
+    'spec.retryFailed was increased, but the run is not retried while spec.cancel is true. The message says ' + 'what to set.',
+  OperatorFull: 'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory.',
+  DataLost: 'The Redis that stores the run lost data. The message says how many tasks run again.',
+  NoWorkerPool: 'Tasks are waiting in a TaskQueue that no WorkerPool serves, and no worker has consumed from it for 10 s.',
   HandlerFailed:
-    'A callback, errback or clean-up failed. The outcome of the workflow stays what it is; status.handlers tells more.',
+    'A callback, errback or clean-up failed. The outcome of the workflow is unchanged; see status.handlers for ' + 'details.',
   WorkerPoolStuck:
-    'Tasks wait in a queue from which nobody has taken anything for 10 s, and no WorkerPool that serves it can run its pods.',
-  TasksLost: 'Tasks were lost with their workers more often than they may be.',
+    'Tasks are waiting in a queue from which no worker has consumed for 10 s, and no WorkerPool that serves it ' + 'can run its pods.',
+  TasksLost: 'Tasks lost their workers more times than allowed.',
   CanvasSimplified:
-    'A Celery client sent the canvas of this workflow, and part of it has no counterpart; the message says what was left out.',
+    'A Celery client sent the canvas of this workflow, and part of it has no equivalent in a Workflow. The ' + 'message says what was left out.',
   RunsAgainAfterTtl:
-    'Argo CD or Flux manages the workflow, and makes it again after spec.ttlAfterFinished has deleted it.',
-  QueueMoved: 'Tasks wait where their TaskQueue was before its connection or queueName changed.',
-  WorkerSilent: 'A worker that has a task of it says nothing any more; the message names its pod and node.',
+    'Argo CD or Flux manages the workflow, and will recreate it, and so run it again, after ' + 'spec.ttlAfterFinished deletes it.',
+  QueueMoved: "Tasks are still waiting in the old queue after their TaskQueue's connection or queueName changed.",
+  WorkerSilent: "A worker that holds one of the run's tasks has stopped responding. The message names its pod and node.",
 } as const;
 
 /** Reasons of a WorkflowTemplate's condition Ready. */
 export const workflowTemplateReasons = {
-  Valid: 'Workflows can be made from the template.',
-  Invalid: 'The template has a mistake; the message names the place. Workflows that name it end as Invalid.',
+  Valid: 'Workflows can be created from the template.',
+  Invalid: 'The template is invalid; the message names the field. Workflows that reference it end as Invalid.',
 } as const;
 
 /** Reasons of a TaskQueue's condition Ready. */
 export const taskQueueReasons = {
   Ready: 'The queue can be used.',
-  Paused: 'The queue can be used, and spec.paused is true: no worker takes anything from it.',
+  Paused: 'The queue can be used, but spec.paused is true: workers do not consume from it.',
   NoWorkerPool:
-    'The queue can be used, and messages wait in it that nobody has taken for 10 s; no WorkerPool serves it. A Celery worker may.',
+    'The queue can be used, but no WorkerPool serves it, and none of its waiting messages has been consumed ' + 'for 10 s. An external Celery worker may still serve it.',
   WorkerPoolStuck:
-    'The queue can be used, and messages wait in it that nobody has taken for 10 s; no WorkerPool that serves it can run its pods.',
+    'The queue can be used, but none of its waiting messages has been consumed for 10 s, and no WorkerPool ' + 'that serves it can run its pods.',
   ValueStoreUnavailable:
-    'The queue can be used, and the object store or volume for its large results cannot: tasks that return or get one wait for minutes, and then fail. The message names the way out.',
+    'The queue can be used, but the object store or volume for its large results is unavailable: tasks that ' + 'return or receive one wait for minutes, and then fail. The message says how to fix it.',
   QueueArgumentsDiffer:
-    'The queue can be used, and RabbitMQ has it with other arguments than queueArguments, maxPriority and queueType say. The message names one.',
+    'The queue can be used, but its arguments in RabbitMQ differ from queueArguments, maxPriority or ' + 'queueType. The message names one difference.',
   TasksLeftBehind:
-    'The queue can be used, and tasks wait where it was before its connection or queueName changed. No pool serves them there.',
+    'The queue can be used, but its connection or queueName changed and tasks are still waiting in the old ' + 'queue, which no pool serves.',
   ...keyedQueueReasons,
   RedisMayEvict:
-    'The queue can be used, and a Redis of its connection deletes keys when its memory is full. Set maxmemory-policy to noeviction.',
+    'The queue can be used, but a Redis of its connection is configured to evict keys when its memory is full. ' + 'Set maxmemory-policy to noeviction.',
   KeysEvicted:
-    'The queue can be used, and a Redis of its connection has deleted keys for lack of memory within the last hour.',
+    'The queue can be used, but a Redis of its connection has evicted keys for lack of memory within the last ' + 'hour.',
   ConnectionNotFound: 'The connection Secret does not exist in this namespace.',
-  ConnectionInvalid: 'The connection Secret cannot be used as it stands; the message names the key.',
+  ConnectionInvalid: 'The connection Secret is invalid; the message names the key.',
   HostNotAllowed: 'The connection names a host that the administrator did not allow.',
   ConnectionTaken: 'Another namespace already uses the same server, database and prefix.',
-  BrokerUnreachable: 'The broker does not answer.',
-  ResultsUnreachable: 'The result store does not answer.',
+  BrokerUnreachable: 'The broker is not responding.',
+  ResultsUnreachable: 'The result store is not responding.',
   AuthenticationFailed: 'The broker or the result store refuses the user name or the password.',
-  NotPermitted: 'The account of the connection may not do what is needed.',
-  UnsupportedServer: 'The server is of a kind or version that cannot be used.',
-  WritesRefused: 'The broker or the result store takes no writes at present: it is out of memory or disk, say.',
+  NotPermitted: 'The user account of the connection lacks a required permission.',
+  UnsupportedServer: 'The type or version of the server is not supported.',
+  WritesRefused: 'The broker or the result store is rejecting writes, for example because it is out of memory or disk space.',
   QueueFull:
-    'The queue is in RabbitMQ, has a maximum length, and refuses messages at present. Whoever has messages for it waits.',
-  RouteConflict: 'Another TaskQueue of the namespace claims one of the routes equally.',
+    'The RabbitMQ queue has reached its maximum length and is rejecting messages. Publishers wait until it ' + 'accepts them again.',
+  RouteConflict: "Another TaskQueue in the namespace has a route that conflicts with one of this queue's routes.",
   TakenByWorkers:
-    'The messages of the queue are canvases, and a WorkerPool serves it: its workers would take them. Remove the queue from the pool.',
-  QueueNameTaken: 'Another TaskQueue of the namespace has the same name on the wire and the same connection.',
+    'The queue is for canvases, which only the operator may consume, but a WorkerPool serves it. Remove the ' + 'queue from the pool.',
+  QueueNameTaken: 'Another TaskQueue in the namespace uses the same queue name in the broker and the same connection.',
 } as const;
 
 /** Reasons of the Kubernetes events of a TaskQueue. */
 export const taskQueueEventReasons = {
   CanvasSimplified:
-    'Part of a canvas has no counterpart, and its run has no Workflow to say so; the message says what was left out.',
-  CanvasRefused: 'A canvas does not run, and its client gets a failure; the message says why.',
-  AskingApp: 'Canvases wait until a pod of the pool that the message names says where its app sends each task.',
+    'Part of a canvas is not supported and was left out; the message says which. This is reported on the queue ' + 'because the run has no Workflow.',
+  CanvasRefused: 'A canvas was rejected, and its client receives a failure. The message gives the cause.',
+  AskingApp: 'Canvases are waiting for a worker pod to report the task routes of its Celery app. The message names the pool.',
 } as const;
 
 /** Reasons of a TaskQueue's condition MessagesKept, which only queues of a RabbitMQ have. */
 export const messagesKeptReasons = {
-  Kept: 'Messages stay in the queue until a worker takes them.',
+  Kept: 'Messages stay in the queue until a worker consumes them.',
   OldestDropped:
-    'The queue is limited and drops its oldest messages when it is full, so tasks are lost. The message names the setting and what to do.',
+    'The queue has a length limit and drops its oldest messages when it is full, so tasks are lost. The ' + 'message names the setting and what to do.',
   MessagesExpire: 'The queue drops messages that wait for too long, so tasks are lost.',
-  QueueExpires: 'RabbitMQ deletes the queue with its messages when nobody uses it for some time.',
+  QueueExpires: 'RabbitMQ deletes the queue with its messages when it is unused for some time.',
   LowDeliveryLimit:
-    'The quorum queue drops a message that has come back a few times, as it does when workers die or lose their connection.',
-  NoManagement: 'It is not known: the connection has no key management, so only the numbers of messages are read.',
-  ManagementUnavailable: 'It is not known: the management API does not answer. Nothing else depends on it.',
+    'The quorum queue drops a message after a few redeliveries, which happen when workers die or lose their ' + 'connection.',
+  NoManagement: 'It is unknown whether the queue can drop messages: the connection Secret has no management key, so only ' + 'message counts are read.',
+  ManagementUnavailable: 'It is unknown whether the queue can drop messages: the RabbitMQ management API is not responding. Nothing ' + 'else depends on it.',
 } as const;
 
 /** Reasons of a WorkerPool's condition Ready. */
 export const workerPoolReadyReasons = {
-  Ready: 'The Deployment is as the spec says, and so are its pods.',
-  ScaledToZero: 'There is no work, and no pod is wanted.',
-  Paused: 'spec.paused is true: the pods finish their tasks and go.',
+  Ready: 'The Deployment and its pods match the spec.',
+  ScaledToZero: 'There is no work, so the pool is scaled to zero pods.',
+  Paused: 'spec.paused is true: the pods finish their tasks and are removed.',
   Progressing: 'Pods are being started or replaced.',
-  Stuck: 'No pod is ready, and one has found no node for a minute or has not started for ten; the message says why.',
-  PartlyStuck: 'Some pods work, and another has found no node for a minute or has not started for ten.',
+  Stuck: 'No pod is ready, and one has been unschedulable for a minute or has not started for ten minutes. The ' + 'message gives the cause.',
+  PartlyStuck: 'Some pods are working, but another has been unschedulable for a minute or has not started for ten minutes.',
   QueueNotFound: 'A TaskQueue that spec.queues names does not exist.',
   QueuesWithDifferentConnections: 'The TaskQueues of spec.queues do not share one connection.',
   QueueOfOtherRuntime:
-    'An older pool of the other runtime serves one of its queues, and Celery workers drop tasks that they do not know. This pool runs no pods.',
+    "An older pool with a different runtime serves one of this pool's queues. This pool runs no pods, because " + "Celery workers drop tasks that they have not registered.",
   ConnectionNotReady: 'The connection of the queues cannot be used at present.',
-  ImagePullFailed: 'The image cannot be pulled; the message says what the node was told.',
-  ContainerCrashing: 'The worker ends again and again; the message says how it ended last.',
-  ContainerConfigError: 'The container cannot be made: a Secret or ConfigMap that it names is missing, say.',
+  ImagePullFailed: "The image cannot be pulled; the message has the node's error.",
+  ContainerCrashing: 'The worker container keeps exiting; the message says how it last terminated.',
+  ContainerConfigError: 'The container cannot be created, for example because a Secret or ConfigMap that it references is missing.',
   PythonMissing:
-    'The image of a Celery pool has no program of the name in spec.celery.command, which is python when absent.',
-  CeleryMissing: 'The Python of the image has no Celery.',
-  CeleryTooOld: 'The image has a Celery before 5.2.',
+    'The image of a Celery pool does not contain the executable in spec.celery.command, which defaults to python.',
+  CeleryMissing: "Celery is not installed in the image's Python environment.",
+  CeleryTooOld: "The image's Celery version is older than 5.2.",
   CeleryUnsupported:
-    "The image's Celery, kombu or redis-py lacks something that the launcher needs; the message names it.",
-  RedisMissing: "The image has Celery without its client for Redis, which pip installs with 'celery[redis]'.",
-  PoolMissing: 'The image cannot load spec.celery.pool: gevent or eventlet is not installed, say.',
+    "The image's Celery, kombu or redis-py lacks a feature that Arpeggio needs to start the worker; the " + "message names it.",
+  RedisMissing: "The image has Celery but not its Redis client. Install 'celery[redis]' with pip.",
+  PoolMissing: 'The image cannot load spec.celery.pool, for example because gevent or eventlet is not installed.',
   DevicesUnknown: 'accelerator.perTask needs the UUIDs of the MIG devices, and nvidia-smi does not list them.',
   AppNotImportable: 'The Celery app of spec.celery.app cannot be imported; the message says why.',
   CertificateRefused:
-    'A Celery pod refuses the certificate of a server of its connection, and waits: it is for another host, say.',
-  QueueIsStream: 'A queue of a Celery pool is a stream of RabbitMQ, which cannot hold tasks. The pods wait.',
+    'A Celery pod rejects the TLS certificate of a server of its connection, for example because it is for ' + 'another host. The pod waits.',
+  QueueIsStream: 'A queue of a Celery pool is a RabbitMQ stream, which cannot be used for tasks. The pods wait.',
   WorkerNotOnline:
-    'A pod runs, and no worker in it has come online for a minute: the image is not made FROM the Arpeggio worker image, say.',
+    'A pod is running, but its worker has not come online for a minute, for example because the image is not ' + 'built FROM the Arpeggio worker image.',
   WorkersTooOld:
-    'Its workers take nothing from one of its queues, because they do not support its rules: perKey and unique need 0.4.0, and strictOrder, includeScheduled and alternative key paths need 0.5.0.',
+    "The pool's workers do not consume from one of its queues, because they are too old for its settings: " + "perKey and unique need version 0.4.0, and strictOrder, includeScheduled and alternative key paths need " + "0.5.0.",
   AnnotationNotAllowed: 'spec.podAnnotations has an annotation that the administrator did not allow.',
   LabelNotAllowed: 'spec.podLabels has a label that the administrator did not allow.',
   SideContainerFailing: 'A sidecar or an init container cannot start or keeps failing; the message names it.',
-  DeploymentNotOurs: 'A Deployment of that name exists and belongs to something else.',
+  DeploymentNotOurs: 'A Deployment with the same name already exists and is not owned by this pool.',
   DeploymentRefused: 'The API server refuses the Deployment; the message says why.',
   FieldDropped:
-    'The API server drops resourceClaims, an image volume or sidecars, because their feature is off. The pool runs no pods.',
-  PodsRefused: 'The API server refuses the pods: a quota or an admission rule, say.',
+    'The API server drops resourceClaims, an image volume or sidecars, because their feature gate is disabled. ' + 'The pool runs no pods.',
+  PodsRefused: 'The API server refuses the pods, for example because of a quota or an admission rule.',
   Deleting: 'The pool or its namespace is being deleted.',
 } as const;
 
 /** Reasons of a WorkerPool's condition ScalingLimited. */
 export const scalingLimitedReasons = {
-  WithinBounds: 'The number of pods is what the work asks for.',
-  TooManyReplicas: 'The work asks for more pods than maxReplicas.',
-  TooFewReplicas: 'The work asks for fewer pods than minReplicas.',
+  WithinBounds: 'The number of pods matches the load.',
+  TooManyReplicas: 'The load needs more pods than maxReplicas.',
+  TooFewReplicas: 'The load needs fewer pods than minReplicas.',
   NotAutoscaled: 'The number of pods is fixed by replicas.',
-  UnknownDepth: 'The depth of a queue is not known; the number of pods is held.',
+  UnknownDepth: 'The depth of a queue is not known, so the number of pods is left unchanged.',
 } as const;
 
 /** Reasons of a WorkerPool's condition PodsSchedulable. */
 export const podsSchedulableReasons = {
-  AllScheduled: 'Every pod found a node.',
+  AllScheduled: 'Every pod is scheduled on a node.',
   NoPods: 'There are no pods.',
-  Unschedulable: 'A pod finds no node; the message is that of the scheduler.',
-  SchedulingGated: 'Kueue or another program holds a pod back before it may look for a node; the message names it.',
+  Unschedulable: 'A pod cannot be scheduled on any node; the message is that of the scheduler.',
+  SchedulingGated: 'Kueue or another controller blocks a pod with a scheduling gate; the message names it.',
 } as const;
 
 /**
@@ -223,49 +223,49 @@ export const podsSchedulableReasons = {
  * report.
  */
 export const settingsSafeReasons = {
-  AllSafe: 'No setting of the Celery app loses, doubles or hides work.',
-  ResultsElsewhere: 'The workers store results elsewhere than the connection says.',
+  AllSafe: 'No setting of the Celery app loses, duplicates or hides tasks.',
+  ResultsElsewhere: 'The workers store results in a different backend than the connection specifies.',
   SettingOverruled: 'The app changes a setting after the operator has set it; the message names it.',
-  JsonRefused: 'accept_content lacks json, the format of the tasks of Workflows.',
+  JsonRefused: 'accept_content does not include json, which the tasks of Workflows are serialized in.',
   ResultsNotJson: 'result_serializer is not json, so Workflows cannot read results.',
-  ResultsIgnored: 'Tasks store no results: ignore_result or task_ignore_result, with a Celery before 5.6.',
+  ResultsIgnored: 'Tasks store no results, because ignore_result or task_ignore_result is set and Celery is older than 5.6.',
   AcknowledgedEarly: 'Tasks with acks_late=False are lost when their pod dies.',
   ClientsLookElsewhere:
-    'The app itself looks for results elsewhere than the workers store them: in a database, as with django-db, or by RPC.',
+    "The app's clients read results from a different backend than the workers write to, such as a database " + "(django-db) or RPC.",
   ClientsSendElsewhere:
-    'The app itself names another kind of broker than the connection, such as SQS, so its clients send where no pool listens.',
+    'The app is configured for a different kind of broker than the connection, such as SQS, so its clients ' + 'send tasks that no pool receives.',
   OwnStrategy:
-    'A task takes its messages in its own way, as with celery-batches, and the pool lets no messages wait at a worker.',
+    'A task buffers messages with a custom Strategy, as celery-batches does, but the pool does not let workers ' + 'prefetch extra messages.',
   PrefixDiffers:
-    'The app has another global_keyprefix than the connection, so its clients and the workers do not meet.',
+    'The app has a different global_keyprefix than the connection, so its clients and the workers use ' + 'different Redis keys.',
   QueueArgumentsDiffer:
-    'The app declares a queue with other arguments than it has in RabbitMQ. The workers use it as it is, and clients of the app cannot send to it.',
+    'The app declares a queue with different arguments than it has in RabbitMQ. The workers use the existing ' + 'queue, but clients of the app cannot send to it.',
   QueueMissing:
-    'The app lists a queue that has no TaskQueue, or sends tasks to one. There they wait, and no pool starts for them.',
-  OptionRefused: 'The workers have an option that celery.args may not have, such as --beat; the message names it.',
-  CeleryUntested: 'The image has a newer Celery than those with which pools are tested. The status is Unknown.',
-  PoolTypeDiffers: 'Nothing is unsafe. The workers run the worker_pool of the app, and not prefork as the spec says.',
+    'The app declares or sends tasks to a queue that has no TaskQueue. Tasks wait in that queue, and no pool ' + 'starts for them.',
+  OptionRefused: 'The workers are started with an option that is not allowed in celery.args, such as --beat; the message ' + 'names it.',
+  CeleryUntested: 'The image has a newer Celery version than pools are tested with. The status of the condition is Unknown.',
+  PoolTypeDiffers: "No setting is unsafe. The workers use the app's worker_pool instead of the prefork pool in the spec.",
   SettingsDormant:
-    'Nothing is unsafe. The app has settings that need late acknowledgement, and does not ask for that itself.',
-  SettingsUnknown: 'Nothing is known to be unsafe. The app has settings that Arpeggio does not know.',
-  SettingsReplaced: 'Nothing is unsafe. The pool replaces settings of the app; the message names them.',
+    'No setting is unsafe. Some settings of the app have no effect, because they need task_acks_late and the ' + 'app does not set it.',
+  SettingsUnknown: 'No setting is known to be unsafe. The app has settings that Arpeggio does not recognize.',
+  SettingsReplaced: 'No setting is unsafe. The pool overrides settings of the app; the message names them.',
 } as const;
 
 /** Reasons of a WorkerPool's last decision about its number of pods. */
 export const scalingDecisionReasons = {
-  Fixed: 'replicas says so.',
-  Demand: 'It is what the waiting and running tasks need.',
-  NoDemand: 'There is nothing to do.',
+  Fixed: 'The number of pods is fixed by spec.replicas.',
+  Demand: 'The number of pods matches the waiting and running tasks.',
+  NoDemand: 'No tasks are waiting or running.',
   Paused: 'spec.paused is true.',
-  IdleTimeout: 'There is nothing to do, and one pod stays until idleTimeout has passed.',
+  IdleTimeout: 'There is no work, but one pod is kept until idleTimeout has passed.',
   StartAhead: 'Work is expected, and startAhead has pods ready for it.',
-  MinReplicas: 'The work needs fewer, minReplicas holds.',
-  MaxReplicas: 'The work needs more, maxReplicas holds.',
-  ScaleDownDelay: 'Fewer would do, and scaleDownDelay has not passed yet.',
+  MinReplicas: 'The load needs fewer pods, but minReplicas is the lower limit.',
+  MaxReplicas: 'The load needs more pods, but maxReplicas is the upper limit.',
+  ScaleDownDelay: 'Fewer pods would be enough, but scaleDownDelay has not passed yet.',
   BusyPods:
-    'Fewer would do, and those that are too many still run tasks: they take nothing more, and go when they have finished.',
-  Rollout: 'Fewer would do, and pods are being replaced: they go when that is done, or when nobody runs anything.',
-  UnknownDepth: 'The depth of a queue is not known; the number is held.',
+    'Fewer pods would be enough, but the surplus pods are still running tasks. They accept no new tasks, and ' + 'are removed when they have finished.',
+  Rollout: 'Fewer pods would be enough, but a rollout is in progress. The surplus pods are removed when it completes, ' + 'or when no tasks are running.',
+  UnknownDepth: 'The depth of a queue is not known, so the number of pods is left unchanged.',
 } as const;
 
 export type WorkflowReason = keyof typeof workflowReasons;

@@ -54,6 +54,6 @@ function stateIn(marker: string, metadata: Workflow['metadata']): string | undef
 }
 
 export function describeRestore(state: string, name: string): string {
-  const was = state === '' ? 'may have run' : state === runningState ? 'was running' : `had ended as ${state}`;
-  return `it came back from a backup, where it ${was}, so it does not run again; to run it: kubectl arpeggio resubmit ${name}`;
+  const was = state === '' ? 'may already have run' : state === runningState ? 'was running' : `had ended as ${state}`;
+  return `the workflow was restored from a backup and ${was} at the time of the backup, so it does not run again; to ` + `run it: kubectl arpeggio resubmit ${name}`;
 }

@@ -7,7 +7,7 @@ const exceptionName = () =>
   z
     .string('must be text')
     .max(255, 'is longer than 255 characters')
-    .regex(/^[A-Za-z_][A-Za-z0-9_.]*$/, 'is no name of an exception: letters, digits, _ and . only');
+    .regex(/^[A-Za-z_][A-Za-z0-9_.]*$/, 'is not a valid exception name: only letters, digits, _ and . are allowed');
 
 /**
  * The policy of a task in a Workflow. The schema has no `default`, because `retryDefaults` are never written into a
@@ -18,7 +18,7 @@ export const retrySchema = z.strictObject(
     maxRetries: z
       .int('must be an integer')
       .min(0, 'must be 0 or more')
-      .max(1000, 'may be 1000 at most')
+      .max(1000, 'must be at most 1000')
       .exactOptional()
       .describe(
         'The number of attempts after the first one. The default is 3. Attempts that were lost with their worker are counted separately.',

@@ -8,15 +8,15 @@ const cancelled = (spec: string): string => `(has(${spec}.cancel) && ${spec}.can
 export const runRules: readonly ValidationRule[] = [
   {
     rule: `${retries('self')} >= ${retries('oldSelf')}`,
-    message: 'the number of retryFailed never falls; raise it to run what failed again',
+    message: 'retryFailed cannot be decreased; increase it to run the failed tasks again',
   },
   {
     rule: `!${cancelled('oldSelf')} || ${cancelled('self')} || ${retries('self')} > ${retries('oldSelf')}`,
-    message: 'a cancel stays; to go on, set cancel to false and raise retryFailed in one change',
+    message: 'cancel cannot be undone on its own; to resume, set cancel to false and increase retryFailed in the same ' + 'update',
   },
   {
     rule: `!${cancelled('self')} || ${retries('self')} == ${retries('oldSelf')}`,
     message:
-      'while cancel is true retryFailed begins no round, and its number would be used up; set cancel to false and raise retryFailed in one change',
+      'retryFailed cannot be changed while cancel is true, because no retry would start; set cancel to false ' + 'and increase retryFailed in the same update',
   },
 ];

@@ -10,11 +10,11 @@ const elementNamePattern = /^[A-Za-z_][A-Za-z0-9_]*$/;
 const taskNamePattern = /^[^\s*?[\]]+( +[^\s*?[\]]+)*$/;
 const durationPattern = '(\\d{1,9}(\\.\\d{1,9})?(ms|[smhd]))+';
 const instantPattern = '\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?(Z|[+-]\\d\\d:\\d\\d)';
-const invalidDuration = 'is no duration; write 90s, 1h30m or 7d';
-const invalidInstant = 'is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00';
-const invalidDurationOrInstant = 'is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z';
-const invalidElementName = 'is no name: letters, digits and _ only, and no digit at the front';
-const invalidTaskName = 'is no task name: it may not hold any of * ? [ ], or blanks at its ends';
+const invalidDuration = 'must be a duration like 90s, 1h30m or 7d';
+const invalidInstant = 'must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00';
+const invalidDurationOrInstant = 'must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z';
+const invalidElementName = 'must contain only letters, digits and _, and not start with a digit';
+const invalidTaskName = 'must be a task name without * ? [ ] or leading or trailing spaces';
 
 /**
  * The error message for each pattern. Object names are not included: in long lists the API server would reject their
@@ -32,10 +32,10 @@ export const patternMessages: ReadonlyMap<string, string> = new Map([
 export const objectName = () =>
   text()
     .min(1, 'is empty; give the name of an object in this namespace')
-    .max(253, 'is longer than 253 characters, which no object name is')
+    .max(253, 'is longer than 253 characters, the limit for an object name')
     .regex(
       /^[a-z0-9]+((-+|\.)[a-z0-9]+)*$/,
-      'is no object name: small letters, digits, - and . only, with a letter or digit at both ends',
+      'is not a valid object name: use only lowercase letters, digits, - and ., with a letter or digit at both ' + 'ends',
     );
 
 /** The name of a Celery task: no glob characters, and no leading or trailing spaces. */
@@ -59,7 +59,7 @@ export const duration = () =>
 export function maxHoursRule(field: string, hours: number) {
   const [withHours, without] = ['h', 'ns'].map((unit) => `duration(self.replace('d', '${unit}'))`);
   const rule = `[${withHours} - ${without}].all(d, [d + d + d + d].all(q, ${without} + q + q + q + q + q + q <= duration('${hours}h')))`;
-  return { 'x-kubernetes-validations': [{ rule, message: `${field} may be ${hours}h at most` }] };
+  return { 'x-kubernetes-validations': [{ rule, message: `${field} must be at most ${hours}h` }] };
 }
 
 /**
@@ -76,9 +76,9 @@ const isPositive = (text: string): boolean => (parseDurationMs(text) ?? 1) > 0;
 export const limitedDuration = () => duration().refine(isWithinYear, tooLong);
 
 /** A duration of at most a year, longer than zero, for use as a limit. */
-export const positiveDuration = () => limitedDuration().refine(isPositive, 'must be longer than nothing');
+export const positiveDuration = () => limitedDuration().refine(isPositive, 'must be greater than zero');
 
-const nonexistentDate = 'is no moment that there is: look at its month, day, hour and minute';
+const nonexistentDate = 'is not a valid date and time: check its month, day, hour and minute';
 
 /**
  * Rejects dates and times that match the pattern but do not exist, such as 31 April or 25:30. Accepts durations
@@ -104,7 +104,7 @@ export const durationOrInstant = () =>
     .max(64, invalidDurationOrInstant)
     .regex(new RegExp(`^(${durationPattern}|${instantPattern})$`), invalidDurationOrInstant)
     .refine(isWithinYear, tooLong)
-    .refine(isPositive, 'must be longer than nothing')
+    .refine(isPositive, 'must be greater than zero')
     .refine(isExistingDate, nonexistentDate);
 
 /** The name of an element, which expressions can refer to. */
@@ -122,10 +122,10 @@ const isQuantity = (value: string | number): boolean => new RegExp(quantityPatte
 export const quantity = () =>
   z
     .union([z.string().max(32), z.number()])
-    .refine(isQuantity, 'is no quantity; write 500m, 2 or 4Gi')
+    .refine(isQuantity, 'is not a valid quantity; write 500m, 2 or 4Gi')
     .refine(
       (value) => typeof value === 'string' || Number.isInteger(value),
-      'must be whole or text; write 500m, or "0.5"',
+      'must be an integer or a string; write 500m, or "0.5"',
     )
     .meta({ 'x-kubernetes-int-or-string': true, pattern: quantityPattern });
 

@@ -4,9 +4,9 @@ import { z } from 'zod';
 import { count, timestamp } from './scalar-schemas.ts';
 
 export const scalingDecisionSchema = z.strictObject({
-  replicas: count().describe('The number of pods that was decided on.'),
+  replicas: count().describe('The desired number of pods.'),
   reason: z.string().max(64).describe('The cause of the decision, as one CamelCase word.'),
-  at: timestamp().describe('When it was decided.'),
+  at: timestamp().describe('When the decision was made.'),
   message: z
     .string()
     .max(1024)
@@ -20,10 +20,10 @@ export const scalingDecisionSchema = z.strictObject({
       held: count()
         .exactOptional()
         .describe(
-          'Messages of Workflows that were due, and stayed in the operator until a worker could start them soon. Absent when it was not known.',
+          'Due tasks of Workflows that the operator held back until a worker could start them soon. Absent ' + 'when it was not known.',
         ),
-      inFlight: count().exactOptional().describe('Messages taken and not finished. Absent when it was not known.'),
-      slotsPerReplica: count().exactOptional().describe('Slots of one pod.'),
+      inFlight: count().exactOptional().describe('Messages that workers had received and not finished. Absent when it was not known.'),
+      slotsPerReplica: count().exactOptional().describe('The number of task slots of one pod.'),
       tasksPerSlot: count()
         .exactOptional()
         .describe(

@@ -15,5 +15,5 @@ const maxListedProblems = 3;
 export function summariseProblems(problems: readonly SpecProblem[]): string {
   const shown = problems.slice(0, maxListedProblems).map(({ path, message }) => `${path}: ${message}`);
   const hidden = problems.length - shown.length;
-  return shown.join('; ') + (hidden > 0 ? `; and ${hidden} more, which arpeggio check FILE shows` : '');
+  return shown.join('; ') + (hidden > 0 ? `; and ${hidden} more; run arpeggio check FILE to see all problems` : '');
 }

@@ -50,7 +50,7 @@ function refuseKey(key: string, path: string, { walk, keys }: KnownKeys): void {
     addProblem(
       walk,
       `${path}.${key}`,
-      `stands for the whole run; move it to spec.${key}${key === 'maxParallel' ? ', or into a map' : ''}`,
+      `applies to the whole run; move it to spec.${key}${key === 'maxParallel' ? ', or into a map' : ''}`,
     );
     return;
   }
@@ -60,7 +60,7 @@ function refuseKey(key: string, path: string, { walk, keys }: KnownKeys): void {
 export function unknownField(key: string, known: readonly string[]): string {
   const near = nearestWord(key, known);
   return near === undefined
-    ? `unknown field; known here are ${known.join(', ')}`
+    ? `unknown field; the known fields are ${known.join(', ')}`
     : `unknown field; did you mean ${near}?`;
 }
 
@@ -91,7 +91,7 @@ export function asList(
     addProblem(walk, path, `must be a list, but is ${describeType(value)}`);
     return [];
   }
-  if (value.length > max) addProblem(walk, path, `has ${value.length} entries; ${max} are allowed`);
+  if (value.length > max) addProblem(walk, path, `has ${value.length} entries; at most ${max} are allowed`);
   return value.length > max ? [] : value;
 }
 

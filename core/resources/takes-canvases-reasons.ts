@@ -3,13 +3,13 @@
  * from Celery clients has this condition. It says whether a limit keeps new canvases from starting.
  */
 export const takesCanvasesReasons = {
-  NoneHeld: 'No bound holds a canvas back.',
+  NoneHeld: 'No limit is delaying new canvases.',
   Paused: 'spec.paused is true.',
-  MaxRunning: 'Canvases wait in the queue, because as many run as canvases.maxRunning allows.',
-  TooManyRuns: 'Canvases wait in the queue, because it has as many live runs as one queue may have.',
-  TooManyBytes: 'Canvases wait in the queue, because those of its live runs are too large together.',
-  OperatorFull: "Runs of the queue wait for the operator's memory.",
-  WorkflowsForbidden: 'Canvases wait in the queue, because a quota or a missing right forbids their Workflows.',
+  MaxRunning: 'Canvases are waiting in the queue, because canvases.maxRunning is reached.',
+  TooManyRuns: 'Canvases are waiting, because the queue has reached the maximum number of unfinished runs.',
+  TooManyBytes: "Canvases are waiting, because the canvases of the queue's unfinished runs have reached the total size limit.",
+  OperatorFull: 'Runs of the queue are waiting until the operator has enough free memory.',
+  WorkflowsForbidden: 'Canvases are waiting in the queue, because a quota or a missing permission prevents creating their Workflows.',
 } as const;
 
 export type TakesCanvasesReason = keyof typeof takesCanvasesReasons;

@@ -13,7 +13,7 @@ const maxArguments = 1000;
 /** A list of any JSON, which is not copied. */
 const argsSchema = z
   .array(anyJson(), 'must be a list')
-  .max(maxArguments, `has more than ${maxArguments} entries; pass them as one list within the list`)
+  .max(maxArguments, `has more than ${maxArguments} entries; pass them as a single list argument`)
   .describe(
     'Positional arguments: any JSON. The result of the previous step comes before them, unless immutable is true.',
   );
@@ -32,10 +32,10 @@ const executionFields = {
   priority: z
     .int('must be an integer')
     .min(0, 'must be 0 or more')
-    .max(9, 'may be 9 at most')
+    .max(9, 'must be at most 9')
     .exactOptional()
     .describe(
-      'From 0 to 9, where 9 is the most urgent. This holds on every broker. Without this field, the task is sent as Celery sends a task without a priority.',
+      'From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent as ' + 'Celery sends a task without a priority.',
     ),
   countdown: limitedDuration()
     .exactOptional()
@@ -46,12 +46,12 @@ const executionFields = {
   expires: durationOrInstant()
     .exactOptional()
     .describe(
-      'The latest start of the task. Write a time, or a duration that counts from the moment when the task becomes due. If no worker has started the task by then, it fails with Expired.',
+      'The latest time the task may start. Write a timestamp, or a duration that counts from when the task ' + 'becomes due. If no worker has started the task by then, it fails with Expired.',
     ),
   retry: retrySchema
     .exactOptional()
     .describe(
-      'Run the task again when it failed. Without this field, the task runs again only if it was lost with its worker.',
+      'Retries the task if it fails. Without this field, the task runs again only if it was lost with its worker.',
     ),
   timeLimit: positiveDuration()
     .exactOptional()
@@ -59,7 +59,7 @@ const executionFields = {
   softTimeLimit: positiveDuration()
     .exactOptional()
     .describe(
-      "Celery's soft_time_limit. The worker tells an attempt that runs longer to stop by itself. It must be below timeLimit.",
+      "Celery's soft_time_limit. The worker signals an attempt that runs longer to stop. It must be below " + "timeLimit.",
     ),
   waitLimit: positiveDuration()
     .exactOptional()
@@ -83,13 +83,13 @@ export const dataFields = {
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, the task gets lists item by item. This holds for the result of the previous step and for each argument that is a $result. In place of a list the task gets an iterator in Python, and an async iterator in TypeScript.',
+      'If true, the task gets lists item by item. This applies to the result of the previous step and to each ' + 'argument that is a $result. In place of a list the task gets an iterator in Python, and an async ' + 'iterator in TypeScript.',
     ),
   binary: z
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, bytes and arrays in the result travel in binary. This holds for NumPy arrays and typed arrays, and the next task gets them as what they were. The connection needs a value store.',
+      'If true, bytes and arrays in the result are kept binary. This applies to NumPy arrays and typed arrays, ' + 'which the next task gets with their types. The connection needs a value store.',
     ),
 } as const;
 

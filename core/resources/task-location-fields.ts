@@ -9,7 +9,7 @@ export const taskLocationFields = () => ({
     .string()
     .max(253)
     .exactOptional()
-    .describe('The TaskQueue in which the task waits, or from which it was taken. Absent if the task succeeded.'),
+    .describe('The TaskQueue in which the task waits, or from which it was consumed. Absent if the task succeeded.'),
   pool: z.string().max(253).exactOptional().describe('The WorkerPool of the worker.'),
   worker: z
     .string()

@@ -9,10 +9,10 @@ export const unresponsiveWorkerSchema = z.strictObject({
   path: z.string().max(512).describe("The path of the task's element in spec."),
   pod: z.string().max(253).describe('The pod of the worker.'),
   node: z.string().max(253).describe('The node of the worker.'),
-  since: timestamp().describe('When the worker last reported.'),
+  since: timestamp().describe('When the worker last reported that it is alive.'),
   againAt: timestamp()
     .exactOptional()
     .describe(
-      'When its tasks go back to their queues, unless the worker or its node reports before then. Absent while the node answers.',
+      "When the worker's tasks are requeued, unless the worker or its node responds before then. Absent while " + "the node is responding.",
     ),
 });

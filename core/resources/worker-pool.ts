@@ -49,7 +49,7 @@ const autoscalingSchema = z
     scaleDownDelay: duration()
       .default('60s')
       .describe(
-        'How long fewer pods must have been enough before pods are removed, such as 30s or 10m. The delay is at least a second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.',
+        'How long the load must stay low before pods are removed, such as 30s or 10m. The delay is at least a ' + 'second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.',
       )
       .meta(maxHoursRule('scaleDownDelay', 24)),
     idleTimeout: duration()
@@ -62,7 +62,7 @@ const autoscalingSchema = z
   })
   .meta({
     'x-kubernetes-validations': [
-      { rule: 'self.minReplicas <= self.maxReplicas', message: 'minReplicas may not be above maxReplicas' },
+      { rule: 'self.minReplicas <= self.maxReplicas', message: 'minReplicas must not be greater than maxReplicas' },
       {
         rule: '!has(self.targetWait) || self.tasksPerSlot == 1',
         message:
@@ -105,7 +105,7 @@ export const workerPoolSpecSchema = z
       .max(1000)
       .exactOptional()
       .describe(
-        "Celery's worker_prefetch_multiplier: how many tasks a Celery worker takes for each slot, including the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image.",
+        "Celery's worker_prefetch_multiplier: how many tasks a Celery worker reserves for each slot, including " + "the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait " + "behind long ones. The default is the smallest value that works well with the Celery version of the " + "image.",
       ),
     acks: z
       .enum(['Late', 'Early'])
@@ -147,7 +147,7 @@ export const workerPoolSpecSchema = z
     drainTimeout: duration()
       .default('1h')
       .describe(
-        'How long a stopping pod may take to finish its running tasks, such as 30s or 2h. After that, unfinished tasks go back to their queues.',
+        'How long a stopping pod may take to finish its running tasks, such as 30s or 2h. After that, ' + 'unfinished tasks are requeued.',
       )
       .meta(maxHoursRule('drainTimeout', 168)),
   })
@@ -166,7 +166,7 @@ export const workerPoolSpecSchema = z
 /** Every pod has the pool's name in a label, and the value of a label has at most 63 characters. */
 export const workerPoolNameRule = {
   rule: 'self.metadata.name.size() <= 63',
-  message: 'the name of a WorkerPool may have 63 characters at most, for it stands in a label of its pods',
+  message: 'the name of a WorkerPool must be at most 63 characters, because it is used as a label value on its pods',
 } as const;
 
 export const workerPoolStatusSchema = z
@@ -177,32 +177,32 @@ export const workerPoolStatusSchema = z
       .min(0)
       .exactOptional()
       .describe(
-        'Present while its workers are too old for some options of perKey and unique. 0: they are from before 0.4.0 and support none. 1: they are of 0.4.0.',
+        "Present while the pool's workers are too old for some options of perKey and unique. 0: they are older " + "than version 0.4.0 and support none. 1: they are version 0.4.0.",
       ),
     continuesCanvases: z
       .boolean()
       .exactOptional()
       .describe(
-        'Whether its workers send the next steps of small canvases themselves, which needs 0.5.0. Absent until a worker of its own image has run. Unless it is true, the operator sends every step of a canvas that uses one of its queues.',
+        "Whether the pool's workers send the next steps of small canvases themselves, which needs version " + "0.5.0. Absent until a worker has run with the pool's image. Unless it is true, the operator sends " + "every step of a canvas that uses one of the pool's queues.",
       ),
     rolledOutGeneration: z
       .int()
       .min(0)
       .exactOptional()
       .describe(
-        'The latest metadata.generation with which the pool was ready and had no pods of an earlier one. While it is the current one, pods that start only follow the work.',
+        'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. ' + 'While it is the current generation, starting pods are due to scaling, not to a rollout.',
       ),
     why: z
       .string()
       .max(64)
       .exactOptional()
       .describe(
-        'For the WHY column: the reason why the pool does not get its pods, what is wrong with its beat, or else the reason of its latest scaling decision.',
+        'For the WHY column: the reason why the pool is missing pods, what is wrong with its beat, or else the ' + 'reason for its latest scaling decision.',
       ),
     conditions: conditionsSchema
       .exactOptional()
       .describe(
-        'Ready: the pool does what its spec says. ScalingLimited: the work needs more pods than maxReplicas allows. PodsSchedulable: every pod found a node. SettingsSafe, with runtime Celery: no setting of the app loses, repeats or hides work. BeatSending, with celery.beat: a pod sends the schedule.',
+        'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. ' + 'PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app ' + 'loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks.',
       ),
     selector: z
       .string()
@@ -213,8 +213,8 @@ export const workerPoolStatusSchema = z
     readyReplicas: count().exactOptional().describe('Pods whose worker has started.'),
     slots: z
       .strictObject({
-        busy: count().describe('Slots that run a task.'),
-        free: count().describe('Slots that wait for a task.'),
+        busy: count().describe('Slots that are running a task.'),
+        free: count().describe('Slots that are idle.'),
       })
       .exactOptional()
       .describe('The slots of all pods. A slot runs one task at a time. Absent while it is not known.'),
@@ -238,7 +238,7 @@ export const workerPoolStatusSchema = z
       .exactOptional()
       .describe('The sizes that the pool had before the latest decision, the newest first.'),
   })
-  .describe('What the operator last saw of the pool.');
+  .describe('The observed state of the pool.');
 
 export type WorkerPoolSpec = z.output<typeof workerPoolSpecSchema>;
 export type WorkerPoolStatus = z.output<typeof workerPoolStatusSchema>;

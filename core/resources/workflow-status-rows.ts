@@ -32,10 +32,10 @@ export const stepStatusSchema = z.strictObject({
   name: elementNameField(),
   task: taskNameField().exactOptional().describe("The task's name. Absent if the element is not a task."),
   state: stateNameSchema().describe(
-    'The state of the step. Waiting: it waits for earlier steps. Scheduled: it waits for its time. Held: it is due and not sent yet. Queued: no worker was seen to start it. Running: a worker runs it. Retrying: its worker retries it by itself. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or maxFailures says to go on. Lost: it was lost with its worker. PassedOver: its condition was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or an element around it was passed over or had no items. Cancelled: it was cancelled.',
+    'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due ' + 'and not sent yet. Queued: it was sent and not seen to start. Running: a worker runs it. Retrying: its ' + 'worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or ' + 'maxFailures allows that. Lost: it was lost with its worker. PassedOver: its condition was false, or a ' + 'task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or ' + 'an enclosing element was passed over or had no items. Cancelled: it was cancelled.',
   ),
   member: member().describe(
-    'For a map with only one task still under way: the member of that task. The worker shown is the one of this task.',
+    'For a map with only one unfinished task: the member of that task. The field worker then refers to this task.',
   ),
   attempt: count().exactOptional().describe('How often the task was started again. It is 0 for the first attempt.'),
   taskId: taskId()
@@ -74,13 +74,13 @@ export const stepStatusSchema = z.strictObject({
     .max(253)
     .exactOptional()
     .describe(
-      'The Workflow that made the cached result. For a map: that of the latest hit. Absent if it is not known.',
+      'The Workflow that produced the cached result. For a map: that of the latest hit. Absent if it is not ' + 'known.',
     ),
-  cachedItems: count().exactOptional().describe('For a map with chunk or batch: the items of those tasks.'),
+  cachedItems: count().exactOptional().describe('For a map with chunk or batch: the number of items in the cached tasks.'),
   cachedByOtherImage: count()
     .exactOptional()
-    .describe('How many of the cached tasks have results of an image that the pools of their queue do not ask for.'),
-  otherImage: z.string().max(512).exactOptional().describe('The latest such image.'),
+    .describe("How many of the cached results came from an image that the queue's pools do not use."),
+  otherImage: z.string().max(512).exactOptional().describe('The latest image counted in cachedByOtherImage.'),
   waitsFor: z
     .string()
     .max(253)
@@ -129,12 +129,12 @@ export const handlerStatusSchema = z.strictObject({
   task: taskNameField().describe("The task's name."),
   member: member(),
   state: stateNameSchema().describe('The state of the handler.'),
-  taskId: taskId().exactOptional().describe('Its Celery task id.'),
+  taskId: taskId().exactOptional().describe("The handler's Celery task id."),
   type: z
     .string()
     .max(255)
     .exactOptional()
     .describe('If the handler failed: the type of the error, such as ValueError.'),
-  message: z.string().max(1024).exactOptional().describe('Why it did not run or did not succeed.'),
+  message: z.string().max(1024).exactOptional().describe('Why the handler did not run or did not succeed.'),
   ...taskLocationFields(),
 });

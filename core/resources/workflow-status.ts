@@ -37,7 +37,7 @@ export const workflowStatusSchema = z
     state: stateNameSchema()
       .exactOptional()
       .describe('The reason of the condition Succeeded, repeated for the STATE column.'),
-    progress: z.string().max(64).exactOptional().describe('Finished tasks and all tasks, such as 3/5.'),
+    progress: z.string().max(64).exactOptional().describe('Finished tasks out of all tasks, such as 3/5.'),
     detailedProgress: z
       .string()
       .max(64)
@@ -54,11 +54,11 @@ export const workflowStatusSchema = z
       .describe('Tasks that did not run, because the cache had their results. Absent while there are none.'),
     cachedByOtherImage: count()
       .exactOptional()
-      .describe('Those of them whose results another image made, or an unknown one. Absent while there are none.'),
+      .describe('Cached tasks whose results came from a different or unknown image. Absent while there are none.'),
     held: count()
       .exactOptional()
       .describe(
-        'Tasks that are due and not sent. The cause is that no worker can start them soon, that maxParallel or suspend holds them back, that no queue takes them, or that they wait for the cache.',
+        'Tasks that are due and not sent, because no worker can start them soon, maxParallel or suspend holds ' + 'them back, no queue accepts them, or they are waiting for the cache.',
       ),
     nextDueAt: timestamp()
       .exactOptional()
@@ -73,7 +73,7 @@ export const workflowStatusSchema = z
     silentWorker: unresponsiveWorkerSchema
       .exactOptional()
       .describe(
-        'A worker that has a task of this Workflow and no longer reports. If there are several, this is the first.',
+        'An unresponsive worker that holds a task of this Workflow. If there are several, this is the first.',
       ),
     pausedQueue: objectName()
       .exactOptional()
@@ -81,12 +81,12 @@ export const workflowStatusSchema = z
     unservedQueue: objectName()
       .exactOptional()
       .describe(
-        'A TaskQueue in which tasks of this Workflow wait for a worker. No WorkerPool serves the queue, and no worker has taken from it for 10 s.',
+        'A TaskQueue in which tasks of this Workflow wait for a worker. No WorkerPool serves the queue, and no ' + 'worker has consumed from it for 10 s.',
       ),
     stuckPool: objectName()
       .exactOptional()
       .describe(
-        'A WorkerPool whose pods are needed by waiting tasks of this Workflow. No worker has taken from their queue for 10 s, and no WorkerPool that serves it can run its pods. The condition Succeeded says why.',
+        'A WorkerPool whose pods are needed by waiting tasks of this Workflow. No worker has consumed from ' + 'their queue for 10 s, and no WorkerPool that serves it can run its pods. The condition Succeeded says ' + 'why.',
       ),
     step: z
       .string()
@@ -96,7 +96,7 @@ export const workflowStatusSchema = z
     startedAt: timestamp().exactOptional().describe('When the operator started the Workflow.'),
     finishedAt: timestamp()
       .exactOptional()
-      .describe('When the Workflow ended. It is removed when retryFailed begins a new round.'),
+      .describe('When the Workflow ended. It is removed when retryFailed restarts the run.'),
     failedHandler: z
       .string()
       .max(512)
@@ -112,7 +112,7 @@ export const workflowStatusSchema = z
     cost: statusCostSchema
       .exactOptional()
       .describe(
-        'The seconds of slots and GPUs that the run has used, in all rounds. It has only settled if no worker has recorded its tasks, or if it took or used less than a second; the PastWorkflow then has the numbers.',
+        'The worker slot and GPU seconds that the run has used, including retries. Only the field settled is ' + 'present if no worker has recorded its tasks, or if it took or used less than a second; the ' + 'PastWorkflow then has the numbers.',
       ),
     result: z
       .unknown()
@@ -133,23 +133,23 @@ export const workflowStatusSchema = z
       .string()
       .max(36)
       .exactOptional()
-      .describe("The UID of the run, if it began before this Workflow was made. Otherwise the run has the Workflow's."),
+      .describe("The UID of the run, if it began before this Workflow was created. Otherwise the run has the Workflow's " + "UID."),
     round: count()
       .exactOptional()
       .describe(
-        'The round of the run, counted from 0. retryFailed and a loss of data raise it. It is part of the task ids.',
+        'How often the run was restarted, by retryFailed or after a loss of data. This number is part of the ' + 'task ids.',
       ),
     retried: count()
       .exactOptional()
       .describe(
-        'The value of spec.retryFailed that the latest round answered. A greater value in spec asks for another round.',
+        'The value of spec.retryFailed that the operator last acted on. A greater value in spec requests ' + 'another retry.',
       ),
     rev: z
       .number()
       .int()
       .min(0)
       .exactOptional()
-      .describe("The run's revision when this status was written. Every change of the run raises it."),
+      .describe("The run's revision when this status was written. Every change of the run increments it."),
     steps: z
       .array(stepStatusSchema)
       .max(limits.statusSteps)
@@ -172,7 +172,7 @@ export const workflowStatusSchema = z
       ),
     lost: lostStatusSchema
       .exactOptional()
-      .describe('The cost of data losses in Redis so far. Absent if no data was lost.'),
+      .describe('The work that was repeated because Redis lost data. Absent if no data was lost.'),
     handlers: z
       .array(handlerStatusSchema)
       .max(limits.statusSteps)

@@ -49,26 +49,26 @@ export const runFields = {
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still run. May be changed, but goes back to false only if retryFailed is raised at the same time.',
+      'If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still ' + 'run. May be changed, but reset to false only if retryFailed is increased at the same time.',
     ),
   retryFailed: z
     .int('must be an integer')
     .min(0, 'must be 0 or more')
-    .max(maxRetryFailed, `may be ${maxRetryFailed} at most`)
+    .max(maxRetryFailed, `must be at most ${maxRetryFailed}`)
     .exactOptional()
     .describe(
-      'Raise this number after the run has ended to run its failed, lost and cancelled tasks again. May be changed, but never lowered.',
+      'Increase this number after the run has ended to run its failed, lost and cancelled tasks again. May be ' + 'changed, but never lowered.',
     ),
   retryItems: z
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, raising retryFailed also runs the items of maps again whose failure was allowed, and then all steps after them. That also works after Succeeded. May be changed.',
+      'If true, increasing retryFailed also reruns map items whose failure was tolerated, and then all steps ' + 'after them. That also works after Succeeded. May be changed.',
     ),
   maxParallel: z
     .int('must be an integer')
     .min(1, 'must be 1 or more')
-    .max(limits.canvasMembers, `may be ${limits.canvasMembers} at most`)
+    .max(limits.canvasMembers, `must be at most ${limits.canvasMembers}`)
     .exactOptional()
     .describe(
       'The maximum number of tasks of this run that are queued or running at the same time. The default is no limit.',
@@ -90,12 +90,12 @@ export const runFields = {
     .max(1_500_000, 'is longer than 1500000 characters')
     .exactOptional()
     .describe(
-      'The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ids and headers from it, and the other fields only show it. Remove it from a copy in which you change tasks.',
+      'The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ' + 'ids and headers from it; the other fields are only for display. Remove it from a copy in which you ' + 'change tasks.',
     ),
   template: usedTemplateSchema
     .exactOptional()
     .describe(
-      'Instead of an element: the WorkflowTemplate to run, and values for its parameters. Fields of the whole run may stand beside it, and win over those of the template.',
+      'Instead of an element: the WorkflowTemplate to run, and values for its parameters. Fields of the whole ' + 'run may also be set, and override those of the template.',
     ),
 } as const;
 

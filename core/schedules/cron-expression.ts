@@ -76,10 +76,10 @@ function isAny(text: string | undefined): boolean {
 }
 
 function fieldCountError(expression: string, fields: number): string {
-  if (/^(CRON_)?TZ=/.test(expression)) return 'names a time zone; write that in timeZone';
-  if (expression.startsWith('@every')) return 'is an interval; write that in every, such as every: 10m';
-  if (expression.startsWith('@')) return `is no shorthand; there are ${[...shorthands.keys()].join(', ')}`;
-  const seconds = fields > 5 ? '; for seconds use every' : '';
+  if (/^(CRON_)?TZ=/.test(expression)) return 'must not contain a time zone; set timeZone instead';
+  if (expression.startsWith('@every')) return 'is an interval; use the field every instead, such as every: 10m';
+  if (expression.startsWith('@')) return `is not a known shorthand; use one of ${[...shorthands.keys()].join(', ')}`;
+  const seconds = fields > 5 ? '; for an interval in seconds, use the field every' : '';
   return `needs five fields and has ${expression === '' ? 0 : fields}: minute, hour, day of the month, month, weekday${seconds}`;
 }
 

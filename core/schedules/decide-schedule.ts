@@ -65,7 +65,7 @@ function decideRuns(known: CronWorkflowStatus, facts: ScheduleFacts, timetable: 
   const nextRun = due.nextDueMs === undefined ? undefined : zonedText(due.nextDueMs, timetable.zone);
   const defaults = {
     status: { ...rest, ...defined({ nextRun, backfill }) },
-    state: facts.obstacle ?? { reason: 'Scheduled', message: 'the next run begins at its time' },
+    state: facts.obstacle ?? { reason: 'Scheduled', message: 'the next run starts at its scheduled time' },
     wakeAtMs: Math.min(due.nextDueMs ?? Infinity, due.expiresMs),
   } as const;
   const decision = { ...defaults, ...decideFirst(defaults.status, due, { ...facts, timetable }) };
@@ -102,7 +102,7 @@ function decideFirst(
 function overlapState(time: string, running: readonly Workflow[], overlap = 'Allow'): ScheduleState | undefined {
   const mayOverlap = overlap === 'Allow';
   if (running.length < (mayOverlap ? scheduleLimits.running : 1)) return undefined;
-  const message = `the run of ${time} waits for ${namesOf(running)} to end`;
+  const message = `the run scheduled for ${time} is waiting for ${namesOf(running)} to end`;
   return { reason: mayOverlap ? 'TooManyRunning' : 'Waiting', message };
 }
 

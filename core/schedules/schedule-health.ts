@@ -78,8 +78,8 @@ function maxPreviousDurationMs(beganMs: number, { lastSuccess, lastOutcome }: Cr
 
 function behindText({ metadata }: Workflow, skipped: number): string {
   const loss =
-    skipped === 0 ? 'a run waits' : `${pluralize(skipped, 'time')} ${skipped === 1 ? 'was' : 'were'} skipped`;
-  return `${loss}, because the run ${metadata.name}, begun at ${metadata.creationTimestamp}, has not ended`;
+    skipped === 0 ? 'a scheduled run is waiting' : `${pluralize(skipped, 'scheduled run')} ${skipped === 1 ? 'was' : 'were'} skipped`;
+  return `${loss}, because the run ${metadata.name}, started at ${metadata.creationTimestamp}, has not ended`;
 }
 
 function failingState({ state, status }: ScheduleDecision): Pick<ScheduleDecision, 'state'> {

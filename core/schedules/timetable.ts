@@ -66,13 +66,13 @@ function isAbbreviation(name: string): boolean {
 }
 
 function abbreviationError(name: string): string {
-  return `is ${JSON.stringify(name)}, and such abbreviations stand for several zones; write a name such as Europe/London or America/Chicago`;
+  return `is ${JSON.stringify(name)}, but time zone abbreviations are ambiguous; write a name such as Europe/London ` + 'or America/Chicago';
 }
 
 function unknownZoneError(name: string): string {
   const near = nearestWord(name, Intl.supportedValuesOf('timeZone'));
   const advice = near === undefined ? 'write a name such as Europe/Berlin or UTC' : `did you mean ${near}?`;
-  return `is ${JSON.stringify(name)}, which is no time zone; ${advice}`;
+  return `is ${JSON.stringify(name)}, which is not a known time zone; ${advice}`;
 }
 
 function readRule(text: string, { days, clockChanges }: Timing, zone: TimeZone): Result<CronRule, string> {
@@ -81,7 +81,7 @@ function readRule(text: string, { days, clockChanges }: Timing, zone: TimeZone):
   const line = parsed.value;
   if (line.hasTwoKindsOfDays && days === undefined)
     return fail(
-      'names days of the month and weekdays; say days: Both if a day must match both, as in Celery, or days: Either, as in cron',
+      'restricts both the day of the month and the weekday; set days: Both if a day must match both, as in ' + 'Celery, or days: Either, as in cron',
     );
   const isEither = line.hasTwoKindsOfDays && days === 'Either';
   if (!isEither && !hasDate(line)) return fail('never matches, because none of its months has such a day');

@@ -50,7 +50,7 @@ export function nativeRunOf(start: RunStart): NativeRun {
   const parent = { ...sender, rootId: rootIdOf(start) };
   const context = { nowMs, newId, origin, arityOf: () => undefined };
   const applied = applyWithChain(first, rest.toReversed().map(encodeSignature), { parent, args: [], context });
-  if (!applied.ok) throw new Error(`the canvas cannot be written as Celery's messages: ${applied.error.message}`);
+  if (!applied.ok) throw new Error(`the canvas cannot be encoded as Celery messages: ${applied.error.message}`);
   const drafts = applied.value.drafts.map((draft, at) => {
     const parentId = stages[0]?.tasks[at]?.task.sent?.parentId ?? canvas.sent?.parentId ?? null;
     return { ...draft, parentId };

@@ -6,21 +6,21 @@ export const aheadMetrics = {
   arpeggio_pool_pod_start_seconds: {
     type: 'Gauge',
     labels: ['namespace', 'pool'],
-    help: 'How long a pod usually takes until it can begin tasks, as `status.podStart` shows it. Absent until one was measured.',
+    help: 'Typical time that a new worker pod takes to become ready for tasks, as shown in `status.podStart`. Absent ' + 'until a pod start has been measured.',
   },
   arpeggio_pool_ahead_guesses_total: {
     type: 'Counter',
     labels: ['namespace', 'pool', 'outcome'],
-    help: 'How often `startAhead` had pods for expected work. `used`: work came. `unused`: the pods were given up.',
+    help: 'Number of predictions for which `startAhead` provided pods in advance. `used`: the expected work arrived. ' + '`unused`: it did not, and the pods were released.',
   },
   arpeggio_pool_ahead_saved_seconds_total: {
     type: 'Counter',
     labels: ['namespace', 'pool'],
-    help: 'Waiting for pods that `startAhead` saved: for each used guess, the part of the usual start time that was over when the work came.',
+    help: 'Time that tasks did not have to wait for a pod, because `startAhead` started it in advance. Each used ' + 'prediction adds the part of the typical pod start time that had elapsed when the work arrived.',
   },
   arpeggio_pool_ahead_wasted_seconds_total: {
     type: 'Counter',
     labels: ['namespace', 'pool'],
-    help: 'Time of pods that `startAhead` added: all of it for unused guesses, and the idle time before the work for used ones. Added up over all pods.',
+    help: 'Pod time wasted by starting pods in advance with `startAhead`, summed over all pods: all the time for ' + 'which they were held if the expected work never arrived, and otherwise their idle time until it arrived.',
   },
 } as const;

@@ -8,7 +8,7 @@ export const redisMetrics = {
   arpeggio_redis_memory_used_bytes: {
     type: 'Gauge',
     labels: ['namespace', 'connection', 'server'],
-    help: 'The memory of the whole server that counts towards its `maxmemory`. Read every 10 s.',
+    help: 'Memory used by the whole Redis server, as counted towards its `maxmemory`. Read every 10 s.',
   },
   arpeggio_redis_memory_limit_bytes: {
     type: 'Gauge',

@@ -19,9 +19,9 @@ function keepsFailing({ failing }: BeatEntry): boolean {
   return (failing?.runs ?? 0) >= minFailuresInRow;
 }
 
-/** Describes the failures of an entry: `failed 3 times in a row, last with KeyError('shop')`. */
+/** Describes the failures of an entry: `failed 3 times in a row, most recently with KeyError('shop')`. */
 export function describeBeatFailures({ runs, error }: BeatFailing): string {
-  return runs === 1 ? `failed with ${error}` : `failed ${runs} times in a row, last with ${error}`;
+  return runs === 1 ? `failed with ${error}` : `failed ${runs} times in a row, most recently with ${error}`;
 }
 
 /** Describes the first failing entry, for the condition of a beat that is sending. Undefined if no entry fails. */
@@ -31,20 +31,20 @@ export function failedEntriesText(beat: BeatStatus | undefined): string | undefi
   const { name, error, failing } = first;
   const text =
     error === undefined
-      ? `the task of ${name} keeps failing: ${failing?.error ?? ''}`
-      : `${name} could not be sent: ${error}`;
-  return others.length === 0 ? text : `${text}; status.beat has more entries that fail`;
+      ? `the task of entry ${name} keeps failing: ${failing?.error ?? ''}`
+      : `entry ${name} could not be sent: ${error}`;
+  return others.length === 0 ? text : `${text}; status.beat lists more failing entries`;
 }
 
 function entryTroubles(entry: BeatEntry, { metadata }: ObservedPool): readonly Trouble[] {
   const { name, task, error, failing } = entry;
-  const beat = `the beat of WorkerPool ${metadata.name}`;
+  const beat = `the Celery beat of WorkerPool ${metadata.name}`;
   if (error !== undefined) {
-    const sentence = `${beat} could not send ${name}: ${error}`;
+    const sentence = `${beat} could not send entry ${name}: ${error}`;
     return [troubleOf({ cause: 'BeatEntryFails', sentence, command: pluginCommand('beat', metadata) })];
   }
   if (failing === undefined) return [];
-  const sentence = `${beat} sends ${name}, and its task ${task} ${describeBeatFailures(failing)}`;
+  const sentence = `${beat} sends entry ${name}, but its task ${task} ${describeBeatFailures(failing)}`;
   const command = pluginCommand('tasks show', { ...metadata, name: shellQuote(failing.taskId) });
   return [troubleOf({ cause: 'BeatTaskFails', sentence, command })];
 }
@@ -54,17 +54,17 @@ function entryTroubles(entry: BeatEntry, { metadata }: ObservedPool): readonly T
  * starting is not a problem.
  */
 export function beatTroubles(pool: ObservedPool): readonly Trouble[] {
-  const subject = `the beat of WorkerPool ${pool.metadata.name}`;
+  const subject = `the Celery beat of WorkerPool ${pool.metadata.name}`;
   const command = pluginCommand('beat', pool.metadata);
   const ofEntries = failedEntries(pool.status?.beat).flatMap((entry) => entryTroubles(entry, pool));
   const { status, reason, message = '' } = conditionOf(pool, 'BeatSending') ?? {};
   if (reason === 'OldPodSends')
     return [
-      troubleOf({ cause: 'BeatNotReplaced', sentence: `${subject} has its old settings: ${message}`, command }),
+      troubleOf({ cause: 'BeatNotReplaced', sentence: `${subject} is still running with its old settings: ${message}`, command }),
       ...ofEntries,
     ];
   if (status === undefined || status === 'True' || reason === 'BeatStarting') return ofEntries;
-  const sentence = `${subject} ${status === 'False' ? 'does' : 'may'} not send: ${message}`;
+  const sentence = `${subject} ${status === 'False' ? 'is not' : 'may not be'} sending scheduled tasks: ${message}`;
   return [troubleOf({ cause: 'BeatNotSending', sentence, command }, rootCauseInMessage(message)), ...ofEntries];
 }
 
@@ -77,6 +77,6 @@ export function missedRuns({ metadata, status }: ObservedPool): readonly Trouble
     missed.reduce((sum, entry) => sum + entry.missed, 0),
     'run',
   );
-  const sentence = `the beat of WorkerPool ${metadata.name} has missed ${runs}, the latest of ${latest.name} at ${latest.lastMissedAt}`;
+  const sentence = `the Celery beat of WorkerPool ${metadata.name} has missed ${runs}, most recently for entry ${latest.name} ` + `at ${latest.lastMissedAt}`;
   return [{ ...troubleOf({ sentence, command: pluginCommand('beat', metadata) }), level: 'Warning' }];
 }

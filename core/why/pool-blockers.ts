@@ -36,7 +36,7 @@ export function poolBlockersOf(pool: ObservedPool, context: WhyContext, queue: O
 export function tooOldWorkers(pool: ObservedPool): readonly Cause[] {
   const [{ name }, ready] = [pool.metadata, conditionOf(pool, 'Ready')];
   if (ready?.reason !== 'WorkersTooOld') return [];
-  const sentence = `WorkerPool ${name} cannot run tasks by key: ${ready.message}`;
+  const sentence = `WorkerPool ${name} cannot run tasks with perKey or unique: ${ready.message}`;
   return [{ cause: 'PoolBroken', pool: name, sentence, command: describeCommand('workerpools', pool.metadata) }];
 }
 

@@ -26,7 +26,7 @@ export function queueCauseOf(queue: ObservedQueue, context: WhyContext): Cause {
   const closed = connectionTrouble(queue) ?? pausesOf(queue, context)[0];
   if (closed !== undefined) return closed;
   if (queue.spec.canvases !== undefined)
-    return canvasLimitCause(queue) ?? unknownCauseOf('no bound holds its canvases back');
+    return canvasLimitCause(queue) ?? unknownCauseOf("no limit is delaying the queue's canvases");
   const serving = poolsServing(queue, context);
   if (serving === undefined || serving.length === 0) return withoutPools(queue, context);
   const working = serving.filter((pool) => poolBlockerOf(pool, context, queue) === undefined);
@@ -81,7 +81,7 @@ function pausesOf(queue: ObservedQueue, context: WhyContext): readonly Cause[] {
 }
 
 /** The advice for a queue that no worker serves. */
-export const unservedQueueAdvice = 'make one whose spec.queues names it, or start a Celery worker for it';
+export const unservedQueueAdvice = 'create a WorkerPool that lists the queue in spec.queues, or start a Celery worker for the queue';
 
 /** Celery workers outside pools may serve a queue, so only a stalled queue counts as unserved. */
 function withoutPools(queue: ObservedQueue, context: WhyContext): Cause {
@@ -98,8 +98,8 @@ function withoutPools(queue: ObservedQueue, context: WhyContext): Cause {
     };
   }
   if (context.pools === undefined)
-    return keyLimitCause(queue, false) ?? inFlightLimitCause(queue) ?? unknownCauseOf('no WorkerPool can be seen');
-  return unknownCauseOf(`no WorkerPool serves TaskQueue ${name}, but a Celery worker outside of pools may`);
+    return keyLimitCause(queue, false) ?? inFlightLimitCause(queue) ?? unknownCauseOf('no information about the WorkerPools is available');
+  return unknownCauseOf(`no WorkerPool serves TaskQueue ${name}, but an external Celery worker may be consuming it`);
 }
 
 /** Returns the working pools on the queue's connection. */
@@ -123,7 +123,7 @@ function throughputCauseOf(queue: ObservedQueue, working: readonly ObservedPool[
   const full = working.flatMap((pool) => fullPoolCause(pool, context) ?? []);
   // A worker's slot stays busy while it tries to store a result.
   const busy = full.length === 0 ? undefined : (valueStoreProblem(queue) ?? full[0]);
-  return starting ?? busy ?? unknownCauseOf('its pools have not reported their slots');
+  return starting ?? busy ?? unknownCauseOf('the WorkerPools of the queue have not reported how many of their slots are busy');
 }
 
 function causeDespiteFreeSlot(queue: ObservedQueue, pool: ObservedPool): Cause {
@@ -134,7 +134,7 @@ function causeDespiteFreeSlot(queue: ObservedQueue, pool: ObservedPool): Cause {
     etaPermitsCause(queue) ??
     (rateOut === '0/m'
       ? unknownCauseOf(slotsFact)
-      : { cause: 'Backlog', sentence: `workers take ${rateOut}, and ${slotsFact}` })
+      : { cause: 'Backlog', sentence: `workers are consuming tasks at ${rateOut}, and ${slotsFact}` })
   );
 }
 

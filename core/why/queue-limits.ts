@@ -23,7 +23,7 @@ export function inFlightLimitCause({ metadata, spec: { maxInFlight }, status }: 
  */
 export function etaPermitsCause({ metadata, spec: { maxInFlight, etaWaitsIn } }: ObservedQueue): Cause | undefined {
   if (maxInFlight === undefined || etaWaitsIn !== 'Worker') return undefined;
-  const early = 'with etaWaitsIn: Worker, tasks that wait for a countdown or a retry count as well';
+  const early = 'with etaWaitsIn: Worker, tasks that are waiting for a countdown or a retry also count towards that limit';
   // Workers keep the messages that they already have, so the limit must be raised as well.
   const spec = { etaWaitsIn: 'Redis', maxInFlight: Math.min(maxInFlightCeiling, maxInFlight * 2) };
   return {
@@ -34,7 +34,7 @@ export function etaPermitsCause({ metadata, spec: { maxInFlight, etaWaitsIn } }:
 }
 
 function inFlightText(name: string, maxInFlight: number): string {
-  return `maxInFlight of TaskQueue ${name} lets ${pluralize(maxInFlight, 'task')} run at once`;
+  return `TaskQueue ${name} is limited to ${pluralize(maxInFlight, 'running task')} at a time (maxInFlight)`;
 }
 
 /**
@@ -57,7 +57,7 @@ export function rateLimitCause(
   if (!isAtRate(rateOut, intervalMs) && !hasFreeSlot && !pools.some(seesNoNeedToScale)) return undefined;
   return {
     cause: 'RateLimit',
-    sentence: `rateLimit of TaskQueue ${metadata.name} lets ${spec.rateLimit} begin; lift it only if the tasks may run faster`,
+    sentence: `TaskQueue ${metadata.name} is limited to a rate of ${spec.rateLimit} (rateLimit); remove the limit only ` + 'if it is safe to run the tasks faster',
     command: patchCommand('taskqueues', metadata, { rateLimit: null }),
   };
 }

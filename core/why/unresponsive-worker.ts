@@ -6,10 +6,10 @@ import type { Cause } from './why.ts';
 type UnresponsiveWorker = NonNullable<WorkflowStatus['silentWorker']>;
 
 export function describeUnresponsiveWorker({ path, pod, node, since, againAt }: UnresponsiveWorker): string {
-  const who = `${path} is with the worker in pod ${pod} on node ${node}, which has said nothing since ${since}`;
+  const who = `${path} is held by the worker in pod ${pod} on node ${node}, which has not responded since ${since}`;
   if (againAt === undefined)
-    return `${who}; its node counts as ready: if it stays so, delete the pod to run the task again`;
-  return `${who}, and its node does not answer: if neither does until ${againAt}, the task goes back to its queue then`;
+    return `${who}; the node is still reported as ready: if the worker does not recover, delete the pod to run the ` + 'task again';
+  return `${who}; the node is not responding either: unless one of them recovers by ${againAt}, the task is requeued ` + 'at that time';
 }
 
 /**

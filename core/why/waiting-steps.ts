@@ -54,7 +54,7 @@ function isMap({ taskId, progress, worker }: StepSummary): boolean {
 }
 
 export function sameCallCause(workflow: string): Cause {
-  return { cause: 'SameCall', sentence: `Workflow ${workflow} runs the same call, and the cache will have its result` };
+  return { cause: 'SameCall', sentence: `Workflow ${workflow} is already running the same call, and its cached result will be reused` };
 }
 
 function waitOf(row: StepSummary, context: WhyContext): Cause | undefined {
@@ -101,8 +101,8 @@ function inFlightOf({ status }: ObservedQueue): number {
 }
 
 function missingQueueCause({ queue }: StepSummary, { queues }: WhyContext): Cause {
-  if (queue === undefined) return unknownCauseOf('status does not name its queue');
+  if (queue === undefined) return unknownCauseOf("the run's status does not name the queue of the step");
   return unknownCauseOf(
-    queues === undefined ? `TaskQueue ${queue} was not read` : `there is no TaskQueue ${queue} any more`,
+    queues === undefined ? `TaskQueue ${queue} was not read` : `TaskQueue ${queue} no longer exists`,
   );
 }

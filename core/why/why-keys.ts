@@ -1,6 +1,6 @@
 // Part of `kubectl arpeggio why`: describes the busiest keys of a keyed queue, and warns when its rules do not work as
 // intended. That covers missing or unreadable keys, a reached `maxParked`, and possible deadlocks between tasks.
-import { keyText, numberText } from '../queue-contents/waiting/waiting-messages.ts';
+import { keyCell, numberText } from '../queue-contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '../resources/queue-contents/backlog.ts';
 import type { BusyKey, KeyCycle } from '../resources/queue-contents/parked.ts';
 import { editCommand, jsonPatchCommand } from './suggested-commands.ts';
@@ -18,14 +18,14 @@ export function keysText({ keys = 0, hasMoreKeys }: BacklogFields): string {
 }
 
 /**
- * Returns a text such as `of 3 keys, the busiest is key "acme" with 5,000 waiting and 2 running`, or undefined if no
+ * Returns a text such as `the busiest of 3 keys is "acme", with 5,000 tasks waiting and 2 running`, or undefined if no
  * task has a key.
  */
 export function busiestText(backlog: BacklogFields): string | undefined {
   const first = backlog.busiestKeys?.find(({ line }) => line === 'Key');
   if (first === undefined) return undefined;
-  const counts = `${numberText(first.waiting)} waiting and ${numberText(first.running)} running`;
-  return `of ${keysText(backlog)}, the busiest ${first.key === undefined ? 'has' : `is ${keyText(first)} with`} ${counts}`;
+  const counts = `${numberText(first.waiting)} task${first.waiting === 1 ? '' : 's'} waiting and ${numberText(first.running)} ` + 'running';
+  return `${backlog.keys === 1 ? 'the only key with tasks' : `the busiest of ${keysText(backlog)}`} ` + `${first.key === undefined ? 'has' : `is ${keyCell(first)}, with`} ${counts}`;
 }
 
 /**
@@ -40,7 +40,7 @@ export function keyRuleWarnings(queue: ObservedQueue, backlog: BacklogFields): r
     busiestKeys.reduce((sum, { line, waiting, running }) => sum + (line === wanted ? waiting + running : 0), 0);
   const warnings = (backlog.cycles ?? []).map((cycle) => whyCycle(cycle, metadata));
   if (beyondMaxParked !== undefined) {
-    const sentence = `maxParked of ${name} is reached, so ${tasksWait(beyondMaxParked)} in RabbitMQ, where keys take no turns; raise it if Redis has the memory`;
+    const sentence = `${name} has reached maxParked, its limit on tasks in per-key queues in Redis, so ` + `${tasksWait(beyondMaxParked)} in RabbitMQ without fairness between keys; raise maxParked if Redis has ` + 'enough memory';
     warnings.push({ cause: 'MaxParked', sentence, command });
   }
   if (tasksIn('Unreadable') > 0) {
@@ -58,9 +58,9 @@ export function keyRuleWarnings(queue: ObservedQueue, backlog: BacklogFields): r
 export function whyCycle({ rule, running, waiting }: KeyCycle, queue: ObservedQueue['metadata']): Why {
   const block =
     rule === 'PerKey'
-      ? `needs the permit of their key in TaskQueue ${queue.name}, which ${running} holds`
-      : `is an equal call in TaskQueue ${queue.name}, so it cannot end before ${running}`;
-  const sentence = `possible deadlock: task ${running} runs, and its descendant ${waiting} ${block}. If ${running} waits for that result, neither will end: use a chain or self.replace instead of waiting, or send the subtask to another queue`;
+      ? `has the same key in TaskQueue ${queue.name}, so it needs the concurrency permit that ${running} holds`
+      : `is a duplicate of it in TaskQueue ${queue.name}, so it cannot end before ${running} does`;
+  const sentence = `possible deadlock: task ${running} is running, and its subtask ${waiting} ${block}. If ${running} waits for ` + 'that result, neither will end: use a chain or self.replace instead of waiting, or send the subtask to ' + 'another queue';
   return { sentence };
 }
 
@@ -68,7 +68,7 @@ function wrongKeyPathWarnings(queue: ObservedQueue): readonly Why[] {
   const { metadata, spec } = queue;
   // With many such tasks, the status already says so.
   if (isKeyNotFound(queue) || missingKeyWarning(queue) !== undefined) return [];
-  const sentence = `no task in TaskQueue ${metadata.name} has a key at ${spec.perKey?.key ?? ''}, so no limit of perKey holds; check the path, and whether callers pass that argument by name or by position`;
+  const sentence = `no task in TaskQueue ${metadata.name} has a key at ${spec.perKey?.key ?? ''}, so the perKey limits have no ` + 'effect; check the path in perKey.key, and whether callers pass that argument by name or by position';
   return [{ sentence, command: editCommand('taskqueues', metadata) }];
 }
 
@@ -83,7 +83,7 @@ export function missingKeyWarning(queue: ObservedQueue): Why | undefined {
   const areMany = missingKey >= Math.max(MIN_MISSING_KEYS, keyed * MIN_MISSING_FRACTION);
   if (!areMany || effects.length === 0 || isKeyNotFound(queue)) return undefined;
   const counts = `${numberText(missingKey)} of ${numberText(keyed)} messages in TaskQueue ${metadata.name}`;
-  const sentence = `${counts} lacked their key, and so ${effects.join(' or ')}; if callers pass the argument both by name and by position, write alternatives such as kwargs.tenant | args[0]`;
+  const sentence = `${counts} had no value at the key path, and so ${effects.join(' or ')}; if callers pass the argument both ` + 'by name and by position, write alternatives such as kwargs.tenant | args[0]';
   return { sentence, command: editCommand('taskqueues', metadata) };
 }
 

@@ -17,7 +17,7 @@ export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
   const troubles = poolTroubles(pool, context);
   const { metadata, status } = pool;
   const notReconciled = {
-    sentence: `the operator has not looked at WorkerPool ${metadata.name} yet`,
+    sentence: `the operator has not reconciled WorkerPool ${metadata.name} yet`,
     command: doctorCommand(metadata),
   };
   const why =
@@ -54,7 +54,7 @@ function blockedByQueue(pool: ObservedPool, context: WhyContext): Why | undefine
   if (held === undefined) return undefined;
   const hasPods = (pool.status?.replicas ?? 0) > 0;
   const pods = hasPods ? describeWorkingPool(pool, context).sentence : `WorkerPool ${pool.metadata.name} has no pods`;
-  return withCause(`${pods}; ${held.waiting === 0 ? 'nothing is taken' : tasksWait(held.waiting)}`, held.cause);
+  return withCause(`${pods}; ${held.waiting === 0 ? 'no tasks are being consumed' : tasksWait(held.waiting)}`, held.cause);
 }
 
 /** Returns the pool's queues that have waiting tasks or are paused, with their causes. */
@@ -85,7 +85,7 @@ function describeWorkingPool(pool: ObservedPool, context: WhyContext): Why {
   const busy = slots === undefined ? '' : `, and ${slotsText(pool)}`;
   return (
     startingPodsCause(pool, context) ?? {
-      sentence: `WorkerPool ${name} works: ${pluralize(replicas, 'pod')} ready${busy}`,
+      sentence: `WorkerPool ${name} is running normally: ${pluralize(replicas, 'pod')} ready${busy}`,
     }
   );
 }

@@ -29,11 +29,11 @@ function describeHealthyQueue(queue: ObservedQueue, context: WhyContext): Why {
   const { metadata } = queue;
   if (queue.status?.conditions === undefined)
     return {
-      sentence: `the operator has not looked at TaskQueue ${metadata.name} yet`,
+      sentence: `the operator has not reconciled TaskQueue ${metadata.name} yet`,
       command: doctorCommand(metadata),
     };
   const waiting = waitingIn(queue);
-  if (waiting === undefined) return { sentence: `it is not known yet what waits in TaskQueue ${metadata.name}` };
+  if (waiting === undefined) return { sentence: `the number of waiting tasks in TaskQueue ${metadata.name} is not known yet` };
   return waiting === 0
     ? describeEmptyQueue(queue)
     : withBacklogWait(withCause(tasksWait(waiting), queueCauseOf(queue, context)), queue);
@@ -135,9 +135,9 @@ function lostMessages(queue: ObservedQueue): readonly Trouble[] {
 function describeEmptyQueue({ metadata, status = {} }: ObservedQueue): Why {
   const { inFlight = 0, scheduled = 0, dead = 0 } = status;
   const parts = [
-    `nothing waits in TaskQueue ${metadata.name}`,
-    ...(inFlight === 0 ? [] : [`${pluralize(inFlight, 'task')} at work`]),
-    ...(scheduled === 0 ? [] : [`${scheduled} for later`]),
+    `no tasks are waiting in TaskQueue ${metadata.name}`,
+    ...(inFlight === 0 ? [] : [`${pluralize(inFlight, 'task')} in flight`]),
+    ...(scheduled === 0 ? [] : [`${scheduled} scheduled for later`]),
     ...(dead === 0 ? [] : [pluralize(dead, 'dead letter')]),
   ];
   const command = dead === 0 ? {} : { command: `kubectl arpeggio dead list ${metadata.name} -n ${metadata.namespace}` };

@@ -53,7 +53,7 @@ function causeFromStatus(run: RunningWorkflow, context: WhyContext): Why | undef
     lacksContext && isRunBlocked(status) && !isBlockingCause(explainSteps(run, context))
       ? causeInMessage(message)
       : undefined;
-  return shown && withCause('its tasks wait', shown);
+  return shown && withCause("the run's tasks are waiting", shown);
 }
 
 /**
@@ -73,8 +73,8 @@ function explainTimer({ status: { nextDueAt, steps = [] } }: RunningWorkflow): W
   if (nextDueAt === undefined) return undefined;
   const next = steps.find(({ dueAt }) => dueAt === nextDueAt) ?? steps.find(({ dueAt }) => dueAt !== undefined);
   if (next?.lastError !== undefined)
-    return { sentence: `${stepNameOf(next)} is tried again at ${nextDueAt}, after it failed with ${next.lastError}` };
-  return { sentence: `${next === undefined ? 'the next task' : stepNameOf(next)} begins at ${nextDueAt}` };
+    return { sentence: `${stepNameOf(next)} failed with ${next.lastError} and will be retried at ${nextDueAt}` };
+  return { sentence: `${next === undefined ? 'the next task' : stepNameOf(next)} is due to start at ${nextDueAt}` };
 }
 
 function explainSteps(run: RunningWorkflow, context: WhyContext): Why | undefined {
@@ -108,7 +108,7 @@ function limitOfMap(all: readonly StepActivity[]): Wait | undefined {
   const limited = all.find(({ row }) => row.heldBack !== undefined);
   if (limited === undefined) return undefined;
   const { path, heldBack = 0 } = limited.row;
-  const sentence = `${path}.map.maxParallel holds back ${pluralize(heldBack, 'member')}`;
+  const sentence = `${path}.map.maxParallel is reached, so ${pluralize(heldBack, 'member')} of the map cannot start yet`;
   return { ...limited, cause: { cause: 'MaxParallel', sentence } };
 }
 
@@ -117,7 +117,7 @@ function limitOfRun({ workflow: { spec }, status }: RunningWorkflow, all: readon
   const { running = 0, held = 0 } = status;
   const limited = all.find(({ row }) => row.state === 'Held') ?? all.find(({ runs }) => runs);
   if (limit === undefined || held === 0 || running < limit || limited === undefined) return undefined;
-  const sentence = `spec.maxParallel lets ${pluralize(limit, 'task')} run at once`;
+  const sentence = `spec.maxParallel limits the run to ${pluralize(limit, 'task')} at a time`;
   return { ...limited, cause: { cause: 'MaxParallel', sentence } };
 }
 
@@ -135,8 +135,8 @@ function explainWait(prefix: string, { row, runs, cause }: Wait, { queues }: Why
  */
 function explainClaimed(row: StepSummary | undefined): Why | undefined {
   if (row === undefined) return undefined;
-  const sent = `${stepWithProgress(row)} was sent, and nothing waits in TaskQueue ${row.queue ?? ''}`;
-  return { sentence: `${sent}; no worker has reported yet that it runs` };
+  const sent = `${stepWithProgress(row)} was sent, and no tasks are waiting in TaskQueue ${row.queue ?? ''}`;
+  return { sentence: `${sent}; no worker has reported starting it yet` };
 }
 
 function storeTroubleOf(row: StepSummary, context: WhyContext): Cause | undefined {
@@ -145,12 +145,12 @@ function storeTroubleOf(row: StepSummary, context: WhyContext): Cause | undefine
 }
 
 function runningText(first: StepSummary, others: number, { stoppingPods = [] }: WhyContext): string {
-  if (others > 0) return `${stepWithProgress(first)} and ${pluralize(others, 'other step')} run`;
+  if (others > 0) return `${stepWithProgress(first)} and ${pluralize(others, 'other step')} are running`;
   const { worker, state } = first;
-  const again = state === 'Retrying' ? ', and its worker tries it again' : '';
-  if (worker === undefined) return `${stepWithProgress(first)} runs${again}`;
-  const stops = stoppingPods.includes(worker) ? ', which stops when the task has ended' : '';
-  return `${stepWithProgress(first)} runs in pod ${worker}${stops}${again}`;
+  const again = state === 'Retrying' ? ', and its worker is retrying it' : '';
+  if (worker === undefined) return `${stepWithProgress(first)} is running${again}`;
+  const stops = stoppingPods.includes(worker) ? ', which will shut down when the task has ended' : '';
+  return `${stepWithProgress(first)} is running in pod ${worker}${stops}${again}`;
 }
 
 function stepNameOf({ name, task, path }: Pick<StepSummary, 'name' | 'task' | 'path'>): string {

@@ -43,7 +43,7 @@ function blockedRun({ status }: ObservedSchedule, context: WhyContext): readonly
   const name = status?.active?.[0]?.workflow ?? '';
   const [run] = runsByName(context.runs ?? [], [name]);
   if (run === undefined || status?.state === 'Stuck' || runTroubles(run, context).length === 0) return [];
-  return [{ ...run.why, sentence: `its run ${name} is held up: ${run.why.sentence}` }];
+  return [{ ...run.why, sentence: `its run ${name} is blocked: ${run.why.sentence}` }];
 }
 
 /**
@@ -70,7 +70,7 @@ const minFailuresInRow = 2;
 /** Undefined unless the latest runs have all ended without success. */
 export function failingText({ failing: runs }: CronWorkflowStatus): string | undefined {
   if (runs === undefined || runs.runs < minFailuresInRow) return undefined;
-  return `the latest ${runs.runs} runs ended without success; the last one, ${runs.workflow}: ${runs.message}`;
+  return `the latest ${runs.runs} runs did not succeed; the last one was ${runs.workflow}: ${runs.message}`;
 }
 
 const causes: Readonly<Record<string, CauseName | undefined>> = {
@@ -85,7 +85,7 @@ function cannotStart(schedule: ObservedSchedule): readonly Trouble[] {
   const ready = conditionOf(schedule, 'Ready');
   if (ready?.status !== 'False') return [];
   const { reason, message } = ready;
-  const sentence = `CronWorkflow ${metadata.name} starts no run: ${message}`;
+  const sentence = `CronWorkflow ${metadata.name} cannot start runs: ${message}`;
   const why = { cause: causes[reason] ?? 'Unknown', sentence, command: startCommand(metadata, reason, message) };
   return [troubleOf(why, rootCauseInMessage(message))];
 }
@@ -135,7 +135,7 @@ function failing({ metadata, status = {} }: ObservedSchedule, { runs }: WhyConte
   const [run] = runsByName(runs ?? [], [name]);
   const command =
     run === undefined ? describeCommand('cronworkflows', metadata) : (run.why.command ?? whyCommandFor(name, metadata));
-  const sentence = `CronWorkflow ${metadata.name} fails: ${text}`;
+  const sentence = `CronWorkflow ${metadata.name} keeps failing: ${text}`;
   return [troubleOf({ cause: 'RunsFail', sentence, command }, failingRoot(metadata.name))];
 }
 
@@ -143,7 +143,7 @@ function failing({ metadata, status = {} }: ObservedSchedule, { runs }: WhyConte
 function missed({ metadata, status: { skips = [], lastRun } = {} }: ObservedSchedule): readonly Trouble[] {
   const [skip] = skips;
   if ((skip?.reason !== 'Missed' && skip?.reason !== 'TooLate') || skip.lastTime < (lastRun?.time ?? '')) return [];
-  const sentence = `CronWorkflow ${metadata.name} has skipped its run of ${skip.lastTime}. ${skipReasons[skip.reason as SkipReason]}`;
+  const sentence = `CronWorkflow ${metadata.name} skipped the run scheduled for ${skip.lastTime}. ` + `${skipReasons[skip.reason as SkipReason]}`;
   return [troubleOf({ cause: 'TimesSkipped', sentence, command: describeCommand('cronworkflows', metadata) })];
 }
 
@@ -152,7 +152,7 @@ function describeHealthySchedule(schedule: ObservedSchedule): Why {
   const ready = conditionOf(schedule, 'Ready');
   if (ready === undefined)
     return {
-      sentence: `the operator has not looked at CronWorkflow ${metadata.name} yet`,
+      sentence: `the operator has not reconciled CronWorkflow ${metadata.name} yet`,
       command: doctorCommand(metadata),
     };
   const { nextRun, behind, failing: failed } = status;
@@ -178,7 +178,7 @@ function describeHistory({
   return [
     ...(lastOutcome === undefined ? [] : [`its latest run ended as ${lastOutcome.state}${error}`]),
     ...skips.map(
-      ({ reason, count, lastTime }) => `${pluralize(count, 'time')} skipped as ${reason}, up to ${lastTime}`,
+      ({ reason, count, lastTime }) => `${pluralize(count, 'scheduled run')} skipped with reason ${reason}, the latest for ${lastTime}`,
     ),
     ...(lost === 0 ? [] : [`${pluralize(lost, 'run')} of its backfill failed`]),
   ];

@@ -15,12 +15,12 @@ export function whyTemplate(template: ObservedTemplate): Why {
   const { metadata } = template;
   if (conditionOf(template, 'Ready') === undefined)
     return {
-      sentence: `the operator has not looked at WorkflowTemplate ${metadata.name} yet`,
+      sentence: `the operator has not reconciled WorkflowTemplate ${metadata.name} yet`,
       command: doctorCommand(metadata),
     };
   return (
     combineSeriousTroubles(templateTroubles(template)) ?? {
-      sentence: `Workflows can be made from WorkflowTemplate ${metadata.name}`,
+      sentence: `WorkflowTemplate ${metadata.name} is valid, and Workflows can be created from it`,
     }
   );
 }

@@ -8,25 +8,25 @@ import type { Why } from './why.ts';
 
 const stateTexts: Readonly<Record<TaskAttemptState, string>> = {
   Scheduled: 'is scheduled',
-  Running: 'runs',
+  Running: 'is running',
   Succeeded: 'succeeded',
   Failed: 'failed',
   Retried: 'was retried',
   Lost: 'lost its worker',
   Revoked: 'was revoked',
   Rejected: 'was rejected',
-  Requeued: 'was put back',
-  Ignored: 'ended with Ignore',
+  Requeued: 'was requeued',
+  Ignored: 'raised Ignore',
   Replaced: 'replaced itself',
-  Merged: 'was merged',
-  Unknown: 'ended in an unknown way',
+  Merged: 'was merged as a duplicate',
+  Unknown: 'ended with an unknown outcome',
 };
 
 /** Describes the latest attempt of a task. */
 export function whyAttempt(attempt: TaskAttemptFields, namespace: string): Why {
   const { task, taskId, state, pod, endTime, error, mergedInto } = attempt;
   const where = `${pod === undefined ? '' : ` in pod ${pod}`}${endTime === undefined ? '' : ` at ${endTime}`}`;
-  const into = mergedInto === undefined ? '' : ` into ${mergedInto}, and got its outcome`;
+  const into = mergedInto === undefined ? '' : ` into ${mergedInto}, and received that task's result`;
   const sentence = [`${task} ${taskId} ${stateTexts[state]}${into}${where}`, error, adviceFor(attempt)]
     .filter((part) => part !== undefined)
     .join(': ');
@@ -46,4 +46,4 @@ export function whyResult(id: string, { state, error }: TaskResultFields): Why {
  * The explanation for a task that was not found. Stray queues are searched only in Redis, and not always all of them.
  */
 export const taskNotFoundText =
-  'it waits in no TaskQueue and has no result: it may be in a queue that has no TaskQueue and could not be searched, a worker may have fetched it, it runs outside the pools, or it ended too long ago';
+  'the task is not waiting in any TaskQueue and has no stored result: it may be in a queue that has no ' + 'TaskQueue and could not be searched, a worker may have prefetched it, it may be running on a worker outside ' + 'the pools, or it may have ended too long ago';

@@ -23,7 +23,7 @@ export function whyWorkflow(workflow: Workflow, around: WhyContext = {}): Why {
   const { status } = workflow;
   const condition = conditionOf(workflow, 'Succeeded');
   if (condition === undefined || status === undefined)
-    return { sentence: 'the operator has not begun it yet', command: doctorCommand(workflow.metadata) };
+    return { sentence: 'the operator has not started the run yet', command: doctorCommand(workflow.metadata) };
   if (isRetryRequested(workflow)) return { sentence: retryRequestedText, command: describeRun(workflow) };
   const input: ExplainInput = { workflow, status, message: withoutCommand(condition.message), around };
   const explain = explainers[condition.reason as WorkflowReason] as ((input: ExplainInput) => Why) | undefined;
@@ -49,7 +49,7 @@ function withCanvasLimit(why: Why, { workflow, status, around }: ExplainInput): 
 }
 
 /** The status still shows the earlier outcome, so only an Event can say that the new round is waiting. */
-const retryRequestedText = 'spec.retryFailed was raised: it runs again as soon as the operator has room for it';
+const retryRequestedText = 'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory';
 
 /** Whether the run has ended, and another round has been requested but has not begun. */
 export function isRetryRequested({ spec, status = {} }: Workflow): boolean {
@@ -80,7 +80,7 @@ const explainers: Readonly<Record<WorkflowReason, (input: ExplainInput) => Why>>
   Running: ({ workflow, status, message, around }) => whyRunning({ workflow, status, message }, around),
   Finalizing: explainFinalizing,
   Suspended: ({ workflow: { metadata }, status }) => ({
-    sentence: `it is suspended; ${status.done ?? 0} of ${pluralize(status.total ?? 0, 'task')} done`,
+    sentence: `the run is suspended; ${status.done ?? 0} of ${pluralize(status.total ?? 0, 'task')} done`,
     command: pluginCommand('resume', metadata),
   }),
   Cancelling: ({ message }) => ({ sentence: message }),
@@ -150,8 +150,8 @@ function explainQueueMoved({ message, around, workflow: { metadata } }: ExplainI
 /** Handlers wait for workers as steps do. */
 function explainFinalizing({ workflow, status, message, around }: ExplainInput): Why {
   const { cause } = stepActivitiesOf(status, around).find((each) => each.cause !== undefined) ?? {};
-  if (cause === undefined || cause.cause === 'Unknown') return { sentence: `its outcome is fixed: ${message}` };
-  return withCause('its outcome is fixed', whyRunning({ workflow, status, message }, around));
+  if (cause === undefined || cause.cause === 'Unknown') return { sentence: `the outcome of the run is already decided: ${message}` };
+  return withCause('the outcome of the run is already decided, and only its handlers remain', whyRunning({ workflow, status, message }, around));
 }
 
 function describeRun(workflow: Workflow): string {

@@ -78,7 +78,7 @@ function SignedIn({ session }: { readonly session: Session }) {
 function NoNamespacesNotice() {
   return (
     <Notice title="Your account sees no namespace">
-      <p>It may list nothing of Arpeggio, or nothing is there yet.</p>
+      <p>Either your account has no permission to list Arpeggio resources, or none exist yet.</p>
       <CopyCommand command="kubectl auth can-i list workflows.arpeggio.dev -n NAMESPACE" />
     </Notice>
   );

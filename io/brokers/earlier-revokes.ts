@@ -27,6 +27,6 @@ export async function queryEarlierRevokes(
     if (allReplies.length >= heard) return;
   }
   throw new BrokerUnavailable(
-    `the workers were asked ${maxQueries} times what was revoked, and never all answered in time`,
+    `the workers were queried ${maxQueries} times for their revoked tasks, but some did not reply in time`,
   );
 }

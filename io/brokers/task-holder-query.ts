@@ -41,8 +41,8 @@ export class TaskHolderQuery {
       // Negative if the broker reconnected during the query.
       const connectedMs = queriedAtMs - this.#connectedAtMs;
       if (!workers.ok || holders.size === ids.size || connectedMs >= settleMs) return { holders, workers };
-      const since = `the broker is connected for less than ${settleMs / 1_000} s`;
-      return { holders, workers: fail(`${since}, and workers may be on their way back`) };
+      const since = `the broker has been connected for less than ${settleMs / 1_000} s`;
+      return { holders, workers: fail(`${since}, and workers may still be reconnecting`) };
     } catch (error) {
       const refusal = refusalIn(error);
       if (refusal === undefined) throw error;

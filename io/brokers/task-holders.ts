@@ -77,8 +77,8 @@ function uptimesOf({ replies }: InspectReplies): ReadonlyMap<string, number> {
  * hold any task. So may workers that do not receive remote control.
  */
 function whyInconclusive({ heard, replies }: InspectReplies): string | undefined {
-  if (heard === 0) return 'no worker hears remote control at present';
+  if (heard === 0) return 'no worker is currently listening for remote control commands';
   const fewest = Math.min(...[...replies.values()].map((methodReplies) => methodReplies.length));
   if (fewest >= heard) return undefined;
-  return `${heard - fewest} of ${heard} workers do not answer: they are busy, stopped or cut off, or their accept_content lacks json`;
+  return `${heard - fewest} of ${heard} workers did not reply: they are busy, stopped or disconnected, or their ` + 'accept_content lacks json';
 }

@@ -95,7 +95,7 @@ export class LzmaDecoder {
   decode(from: number, size: number): void {
     const [model, properties] = [this.#model, this.#properties];
     if (model === undefined || properties === undefined)
-      throw new RangeError('the compressed data begins in the middle');
+      throw new RangeError('the compressed data has no initial state');
     const end = this.#position + size;
     const mask = (1 << properties.place) - 1;
     this.#range.begin(from);
@@ -173,7 +173,7 @@ export class LzmaDecoder {
   #copyMatch({ distances }: Model, length: number, end: number): void {
     const from = this.#position - distances[0] - 1;
     if (from < this.#dictionaryStart || this.#position + length > end)
-      throw new RangeError('the compressed data is broken');
+      throw new RangeError('the compressed data is corrupt');
     // Byte by byte, because a match may overlap its own output.
     for (let index = 0; index < length; index += 1)
       this.#output[this.#position + index] = this.#output[from + index] as number;

@@ -20,7 +20,7 @@ const checksumBytes = [0, 4, 4, 4, 8, 8, 8, 16, 16, 16, 32, 32, 32, 64, 64, 64];
  * without native code. Checksums are not verified: uncompressed messages have none either.
  */
 export function unxz(bytes: Buffer, { maxOutputLength }: { readonly maxOutputLength: number }): Buffer {
-  if (!bytes.subarray(0, magic.length).equals(magic)) throw new RangeError('this is not compressed by xz');
+  if (!bytes.subarray(0, magic.length).equals(magic)) throw new RangeError('the data is not in xz format');
   const chunks = chunksOf(bytes);
   // The chunk headers give the sizes, so oversized data is refused before any of it is decompressed.
   const size = chunks.reduce((sum, chunk) => sum + chunk.size, 0);
@@ -58,7 +58,7 @@ function blockHeaderBytes(bytes: Buffer, at: number): number {
   let filter = at + 2;
   const sizes = ((flags >> 6) & 1) + (flags >> 7);
   for (let passed = 0; passed < sizes; filter += 1) if (bytes.readUInt8(filter) < 0x80) passed += 1;
-  if ((flags & 3) !== 0 || bytes.readUInt8(filter) !== 0x21) throw new RangeError('only the filter LZMA2 can be read');
+  if ((flags & 3) !== 0 || bytes.readUInt8(filter) !== 0x21) throw new RangeError('only the LZMA2 filter is supported');
   return (bytes.readUInt8(at) + 1) * 4;
 }
 
@@ -77,6 +77,6 @@ function decodeChunk(decoder: LzmaDecoder, { control, from, size }: Chunk, bytes
 function propertiesOf(byte: number): { literalContext: number; literalPlace: number; place: number } {
   const [literalContext, rest] = [byte % 9, Math.floor(byte / 9)];
   const [literalPlace, place] = [rest % 5, Math.floor(rest / 5)];
-  if (literalContext + literalPlace > 4 || place > 4) throw new RangeError('the compressed data is broken');
+  if (literalContext + literalPlace > 4 || place > 4) throw new RangeError('the compressed data is corrupt');
   return { literalContext, literalPlace, place };
 }

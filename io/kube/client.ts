@@ -176,5 +176,5 @@ function asKubeError(request: KubeRequest, error: unknown): unknown {
   const code = (error as { code?: unknown } | undefined)?.code;
   const kind = typeof code === 'string' && timeoutCodes.has(code) ? 'TimedOut' : 'Unreachable';
   const reason = errorText(error);
-  return new KubeError(kind, `${describe(request)}: the API server did not answer: ${reason}`, { cause: error });
+  return new KubeError(kind, `${describe(request)}: the API server did not respond: ${reason}`, { cause: error });
 }

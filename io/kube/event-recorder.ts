@@ -131,7 +131,7 @@ export class EventRecorder {
     const { client, log } = this.#options;
     const writing = client.call(request).then(
       () => undefined,
-      (error: unknown) => log.debug({ reason: event.reason, err: error }, 'an event could not be written'),
+      (error: unknown) => log.debug({ reason: event.reason, err: error }, 'a Kubernetes Event could not be written'),
     );
     this.#writes.add(writing);
     this.#count(namespaceOf(event), 1);

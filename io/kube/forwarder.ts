@@ -49,7 +49,7 @@ export class Forwarder {
     } catch (error) {
       if (signal.aborted) throw error;
       const where = `${method} ${path.split('?')[0] ?? ''}`;
-      const text = `${where}: the API server did not answer: ${errorText(error)}`;
+      const text = `${where}: the API server did not respond: ${errorText(error)}`;
       throw new KubeError('Unreachable', text, { cause: error });
     }
   }

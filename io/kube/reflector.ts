@@ -195,7 +195,7 @@ export class Reflector<T extends KubeObject> {
   ): Promise<void> {
     const { log, scope } = this.#options;
     if (this.#unavailable.get(namespace) !== why)
-      log.warn({ resource: scope.resource.plural, namespace, why }, 'going on without a resource');
+      log.warn({ resource: scope.resource.plural, namespace, why }, 'a Kubernetes resource is unavailable; continuing without it');
     this.#unavailable.set(namespace, why);
     position.version = undefined;
     this.#notifyAll(this.#store.replace([], namespace));
@@ -264,8 +264,8 @@ export class Reflector<T extends KubeObject> {
     const retryAfterMs = isKubeError(error) ? (error.retryAfterMs ?? 0) : 0;
     const waitMs = Math.max(retryAfterMs, backoffMs(backoff, position.failures, this.#timers.chance()));
     const fields = { resource: scope.resource.plural, failures: position.failures, waitMs, err: error };
-    if (position.failures > 2) log.warn(fields, 'cannot follow a resource; trying again');
-    else log.debug(fields, 'a watch ended; opening the next');
+    if (position.failures > 2) log.warn(fields, 'cannot list or watch a Kubernetes resource; retrying');
+    else log.debug(fields, 'a watch ended; reopening it');
     await abortableSleep(this.#timers, waitMs, signal).catch(() => undefined);
   }
 
@@ -297,7 +297,7 @@ export class Reflector<T extends KubeObject> {
       try {
         listener(change);
       } catch (error) {
-        this.#options.log.error({ key: change.key, err: error }, 'a listener failed');
+        this.#options.log.error({ key: change.key, err: error }, 'a watch event handler failed');
       }
     }
   }
@@ -316,7 +316,7 @@ function asNew<T extends KubeObject>(object: T): Change<T> {
 function whyUnavailable({ kind, plural }: Resource, error: unknown): string | undefined {
   if (isKubeError(error, 'NotFound')) return `the cluster has no CRD for ${kind}: apply crds/${plural}.yaml`;
   if (!isKubeError(error, 'Forbidden')) return undefined;
-  return `the operator may not list and watch ${plural}: give it the role of this version's chart`;
+  return `the operator is not permitted to list and watch ${plural}: grant it the RBAC role from this version's Helm ` + 'chart';
 }
 
 function scopesOf(namespaces: readonly string[]): readonly (string | undefined)[] {

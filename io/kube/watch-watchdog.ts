@@ -15,7 +15,7 @@ export function startWatchdog(timers: Timers, inactivityMs: number): Watchdog {
   const check = (): void => {
     const remainingMs = resetAtMs + inactivityMs - timers.nowMs();
     if (remainingMs > 0) stop = timers.after(remainingMs, check);
-    else controller.abort(new Error(`the watch was silent for ${String(inactivityMs)} ms`));
+    else controller.abort(new Error(`the watch received no data for ${String(inactivityMs)} ms`));
   };
   let stop = timers.after(inactivityMs, check);
   return { signal: controller.signal, reset: () => void (resetAtMs = timers.nowMs()), stop: () => stop() };

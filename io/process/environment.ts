@@ -15,14 +15,14 @@ const objectName = /^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$/;
 export function parseName(env: Environment, name: string, fallback: string | undefined): string {
   const value = env[name] ?? fallback;
   if (value === undefined) throw new ConfigError(`${name} is not set; the Helm chart sets it`);
-  if (!objectName.test(value)) throw new ConfigError(`${name} is "${value}", which is no name of a Kubernetes object`);
+  if (!objectName.test(value)) throw new ConfigError(`${name} is "${value}", which is not a valid Kubernetes object name`);
   return value;
 }
 
 export function parseNames(env: Environment, name: string): readonly string[] {
   const names = parseList(env[name] ?? '', ',');
   const wrong = names.find((each) => !objectName.test(each));
-  if (wrong !== undefined) throw new ConfigError(`${name} holds "${wrong}", which is no name of a namespace`);
+  if (wrong !== undefined) throw new ConfigError(`${name} contains "${wrong}", which is not a valid namespace name`);
   return names;
 }
 
@@ -37,17 +37,17 @@ export function parseBoolean(env: Environment, name: string, fallback: boolean):
   const value = env[name];
   if (value === undefined) return fallback;
   if (value === 'true' || value === 'false') return value === 'true';
-  throw new ConfigError(`${name} is "${value}"; it is true or false`);
+  throw new ConfigError(`${name} is "${value}"; it must be true or false`);
 }
 
 export function parsePort(env: Environment, name: string, fallback: number): number {
   const value = Number(env[name] ?? fallback);
   if (Number.isInteger(value) && value >= 0 && value <= 65_535) return value;
-  throw new ConfigError(`${name} is "${String(env[name])}"; it is a port number, 0 for any free one`);
+  throw new ConfigError(`${name} is "${String(env[name])}"; it must be a port number, or 0 for any free port`);
 }
 
 export function parseLogLevel(env: Environment, name: string): LogLevel {
   const value = env[name] ?? 'info';
   if (value === 'debug' || value === 'info' || value === 'warn' || value === 'error') return value;
-  throw new ConfigError(`${name} is "${value}"; it is debug, info, warn or error`);
+  throw new ConfigError(`${name} is "${value}"; it must be debug, info, warn or error`);
 }

@@ -33,7 +33,7 @@ interface ErrorFields {
  * command, with arguments and passwords, and the API server quotes the values that it refuses.
  */
 export function describeError(error: unknown): ErrorFields {
-  if (!(error instanceof Error)) return { type: typeof error, message: 'something that is no error was thrown' };
+  if (!(error instanceof Error)) return { type: typeof error, message: 'a value that is not an Error was thrown' };
   const code = (error as { code?: unknown }).code;
   return {
     type: error.name,

@@ -21,10 +21,10 @@ export function configOrExit<T>(parse: (environment: NodeJS.ProcessEnv) => T): T
 export function logUnhandledErrors(log: Log): void {
   process.on('unhandledRejection', (error) => {
     // A single unhandled promise does not damage the state of other work, so the process goes on.
-    log.error({ err: error }, 'a failure that nobody handled');
+    log.error({ err: error }, 'unhandled promise rejection');
   });
   process.on('uncaughtException', (error) => {
-    log.error({ err: error }, 'a failure in an unknown state; ending');
+    log.error({ err: error }, 'uncaught exception; exiting');
     process.exit(1);
   });
 }

@@ -65,7 +65,7 @@ function chooseMaster(
   if (master === undefined) throw unknownMaster(name, monitored, failures);
   const address = { host: (master.get('ip') ?? '').toLowerCase(), port: Number(master.get('port')), epoch: latest };
   if (!/[so]_down/.test(master.get('flags') ?? '')) return address;
-  const message = `the Sentinels do not reach the master ${name} at ${address.host}:${address.port}, and choose another once most of them agree`;
+  const message = `the Sentinels cannot reach the master ${name} at ${address.host}:${address.port}, and will fail over once a ` + 'majority of them agree';
   throw new NoMaster('Unreachable', message);
 }
 
@@ -76,11 +76,11 @@ function unknownMaster(
 ): NoMaster {
   const [failure] = failures;
   if (monitored.length === 0 && failure !== undefined) {
-    return new NoMaster(failure.reason, `no Sentinel names the master ${name}: ${failure.message}`);
+    return new NoMaster(failure.reason, `no Sentinel returned the address of the master ${name}: ${failure.message}`);
   }
   const known = [...new Set(monitored.map((each) => each.get('name')))].join(', ');
-  const advice = known === '' ? 'they watch none at present' : `correct masterName, they watch ${known}`;
-  return new NoMaster('UnsupportedServer', `the Sentinels know no server named ${name}: ${advice}`);
+  const advice = known === '' ? 'they currently monitor no master' : `correct masterName; they monitor ${known}`;
+  return new NoMaster('UnsupportedServer', `the Sentinels have no master named ${name}: ${advice}`);
 }
 
 /** Uses the same command as Celery's client, so an account needs no additional permission. */
@@ -122,7 +122,7 @@ async function querySentinel(
 
 function failureOf({ host, port }: SentinelHost, { tls }: Sentinels, error: unknown): RedisFailure {
   if (/unknown command/i.test(errorText(error))) {
-    const message = `the server at ${host}:${port} is no Sentinel: write redis:// for a Redis, or the port of its Sentinel, 26379 as a rule`;
+    const message = `the server at ${host}:${port} is not a Sentinel: write redis:// for a Redis, or use the port of its ` + 'Sentinel, usually 26379';
     return { reason: 'UnsupportedServer', message };
   }
   return describeRedisFailure({ host, port, tls, db: 0, isSentinel: true }, error);

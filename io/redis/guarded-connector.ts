@@ -45,7 +45,7 @@ export function guardedLookup({
 
 function refusal(name: string, addresses: readonly LookupAddress[]): AddressNotAllowed {
   const found = addresses.map(({ address }) => address).join(', ');
-  return new AddressNotAllowed(`${name} leads to ${found === '' ? 'no address' : found}`);
+  return new AddressNotAllowed(`${name} resolves to ${found === '' ? 'no address' : found}`);
 }
 
 /** Returns an ioredis connector that refuses to connect to special addresses. */

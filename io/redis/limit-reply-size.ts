@@ -31,7 +31,7 @@ export function limitReplySize(client: Redis, maxBytes: number): void {
       if (client.commandQueue.peekFront() !== oldestCommand) resetCount();
       bytes += part.length;
       if (bytes <= maxBytes) return;
-      stream.destroy(new ReplyTooLong(`answers one question with more than ${maxBytes} bytes`));
+      stream.destroy(new ReplyTooLong(`the server sent a reply larger than ${maxBytes} bytes`));
     });
   });
 }

@@ -33,9 +33,9 @@ export class NoMaster extends Error {
 export type DescribedAddress = RedisAddress & { readonly isSentinel?: true };
 
 export const clusterModeMessage =
-  "runs as a Redis Cluster, which cannot keep Celery's keys together: use a server without cluster mode";
+  "runs as a Redis Cluster, which cannot store Celery's keys on one node: use a server without cluster mode";
 
-export const replicaMessage = 'is a replica, which takes no writes: name its master';
+export const replicaMessage = "is a read-only replica: use its master's address";
 
 /** The first rule that matches the error's code and message gives the text for users. */
 const rules: readonly FailureRule<DescribedAddress>[] = [
@@ -49,32 +49,32 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
     pattern: notPermitted,
     reason: 'NotPermitted',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} does not let this account do what is needed: ${serverMessage}`,
+      `${describeServer(address)} denies this account a required permission: ${serverMessage}`,
   },
   ...connectionFailureRules(describeServer),
   {
     pattern: /EPROTO|wrong version number|ERR_SSL/,
     reason: 'Unreachable',
     formatMessage: (address) =>
-      `${describeServer(address)} does not speak TLS: ${disableTlsAdvice(address)}, or correct the port`,
+      `${describeServer(address)} does not use TLS: ${disableTlsAdvice(address)}, or correct the port`,
   },
   {
     pattern: /ETIMEDOUT|timed out|EHOSTUNREACH|ENETUNREACH/,
     reason: 'Unreachable',
     formatMessage: (address) =>
-      `${describeServer(address)} does not answer${address.tls ? `, or does not speak TLS (then ${disableTlsAdvice(address)})` : ''}: check host and port, and the network policies between`,
+      `${describeServer(address)} does not ` + `respond${address.tls ? `, or does not use TLS (then ${disableTlsAdvice(address)})` : ''}: check host, ` + 'port and network policies',
   },
   {
     pattern: /ECONNRESET|EPIPE|Connection is closed/,
     reason: 'Unreachable',
     formatMessage: (address) =>
-      `${describeServer(address)} closes the connection instead of answering: ${address.tls ? '' : `where it speaks TLS, ${enableTlsAdvice(address)}; `}where it is a proxy that does not know all commands (Twemproxy, say), name the Redis behind it`,
+      `${describeServer(address)} closes the connection without replying: ` + `${address.tls ? '' : `if it requires TLS, ${enableTlsAdvice(address)}; `}if it is a proxy that does not ` + 'support all commands (such as Twemproxy), use the address of the Redis behind it',
   },
   {
     pattern: /\bCROSSSLOT\b|non local key|same (hash )?slot/i,
     reason: 'UnsupportedServer',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} spreads its keys over shards, which cannot keep Celery's keys together: use a server without cluster mode, or a database without clustering (it says: ${serverMessage})`,
+      `${describeServer(address)} is sharded, so it cannot store Celery's keys on one node: use a server ` + `without cluster mode, or a database without clustering (server reply: ${serverMessage})`,
   },
   {
     pattern: /undeclared key/i,
@@ -91,13 +91,13 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
     pattern: /un(known|supported) command|invalid request/i,
     reason: 'UnsupportedServer',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} does not know a command that is needed (it says: ${serverMessage}): where it is a proxy, name the Redis behind it`,
+      `${describeServer(address)} does not support a required command (server reply: ${serverMessage}): if it ` + 'is a proxy, use the address of the Redis behind it',
   },
   {
     pattern: /DB index is out of range|Only 0th database/,
     reason: 'UnsupportedServer',
     formatMessage: (address) =>
-      `${describeServer(address)} has no database ${String(address.db)}: choose a lower number, or raise databases there`,
+      `${describeServer(address)} has no database ${String(address.db)}: choose a lower number, or raise the ` + `server's databases setting`,
   },
   {
     pattern: /Unknown RESP type|Protocol error/,
@@ -114,19 +114,19 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
     pattern: /\bOOM\b/,
     reason: 'WritesRefused',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} is full and takes no writes: raise its maxmemory, or delete what nobody needs there (it says: ${serverMessage})`,
+      `${describeServer(address)} is full and rejects writes: raise its maxmemory, or delete unneeded keys ` + `(server reply: ${serverMessage})`,
   },
   {
     pattern: /MISCONF/,
     reason: 'WritesRefused',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} takes no writes, for it cannot save its data: is its disk full? (it says: ${serverMessage})`,
+      `${describeServer(address)} rejects writes because it cannot save its data: is its disk full? (server ` + `reply: ${serverMessage})`,
   },
   {
     pattern: /NOREPLICAS/,
     reason: 'WritesRefused',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} takes no writes while too few replicas follow it, as its min-replicas-to-write asks for (it says: ${serverMessage})`,
+      `${describeServer(address)} rejects writes because it has fewer connected replicas than ` + `min-replicas-to-write requires (server reply: ${serverMessage})`,
   },
   {
     pattern: /LOADING/,

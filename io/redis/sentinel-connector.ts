@@ -35,7 +35,7 @@ function closeStaleSockets(socket: Socket, { epoch }: MasterAddress, { hosts, ma
   const sentinels = JSON.stringify([master, hosts]);
   for (const each of openSockets) {
     if (each.sentinels === sentinels && each.epoch < epoch) {
-      each.socket.destroy(new Error(`the Sentinels name another master ${master}`));
+      each.socket.destroy(new Error(`the Sentinels report a new address for the master ${master}`));
     }
   }
   const entry = { socket, sentinels, epoch };
@@ -87,7 +87,7 @@ export function sentinelConnector(
     override check({ role }: { readonly role?: string }): boolean {
       if (role !== 'slave') return true;
       const { master } = currentOptions().sentinels;
-      const message = `the server that the Sentinels name as master ${master} is a replica: they are choosing another`;
+      const message = `the server that the Sentinels report as master ${master} is a replica: a failover is in progress`;
       this.#emit?.('error', new NoMaster('WritesRefused', message));
       return false;
     }
@@ -101,7 +101,7 @@ function connectToMaster(
   const { allowedHosts } = sentinels;
   const master = { host, port };
   if (allowedHosts !== undefined && !isAllowedHost(master, allowedHosts)) {
-    const message = `the Sentinels name ${master.host} as master ${sentinels.master}, which this operator may not reach: an administrator may add it to connections.allowedHosts of the Helm chart`;
+    const message = `the Sentinels report ${master.host} as master ${sentinels.master}, which this operator is not allowed to ` + 'connect to: an administrator may add it to connections.allowedHosts of the Helm chart';
     throw new NoMaster('HostNotAllowed', message);
   }
   const isGuarded = allowedHosts !== undefined && !isExplicitlyListedHost(master, allowedHosts);

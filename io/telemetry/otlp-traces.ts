@@ -54,7 +54,7 @@ export class OtlpTraces implements Tracing {
     setGlobalErrorHandler((error) => {
       if (performance.now() - warnedAtMs < WARN_INTERVAL_MS) return;
       warnedAtMs = performance.now();
-      log.warn({ err: error }, 'the collector takes no traces; they are dropped, and nothing else suffers');
+      log.warn({ err: error }, 'traces could not be exported to the OpenTelemetry collector and are dropped; nothing else is affected');
     });
     this.#processor = new BatchSpanProcessor({ exporter: exporterFor(log), maxQueueSize: MAX_QUEUED_SPANS });
   }
@@ -85,7 +85,7 @@ function exporterFor(log: OtlpTracesOptions['log']): JsonExporter | ProtobufExpo
   if (protocol !== 'http/protobuf')
     log.warn(
       { variable, protocol },
-      "traces are sent by http/protobuf instead; name the collector's port for HTTP, usually 4318",
+      "the configured OTLP protocol is not supported, so traces are sent with http/protobuf; use the " + "collector's HTTP port, usually 4318",
     );
   return new ProtobufExporter();
 }

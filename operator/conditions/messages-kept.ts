@@ -17,15 +17,15 @@ export function judgeMessagesKept(
   { connection, brokerName }: { readonly connection: string; readonly brokerName: string },
 ): Verdict {
   if (known.state === 'NotAsked') {
-    const message = `whether ${brokerName} drops messages of ${queueName} is not known: name its management API in the key management of connection ${connection}`;
+    const message = `cannot check whether ${brokerName} drops messages from queue ${queueName}: set the URL of its management ` + `API in the key management of the connection Secret ${connection}`;
     return verdict('Unknown', 'NoManagement', message);
   }
   if (known.state === 'Unavailable') {
-    const message = `whether ${brokerName} drops messages of ${queueName} is not known: ${known.message}`;
+    const message = `cannot check whether ${brokerName} drops messages from queue ${queueName}: ${known.message}`;
     return verdict('Unknown', 'ManagementUnavailable', message);
   }
   const { loss } = known.facts;
-  if (loss === undefined) return verdict('True', 'Kept', `${queueName} keeps its messages until a worker takes them`);
+  if (loss === undefined) return verdict('True', 'Kept', `queue ${queueName} retains its messages until a worker consumes them`);
   return verdict('False', loss.reason, `${queueName} ${loss.says}`);
 }
 

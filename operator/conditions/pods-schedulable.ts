@@ -12,12 +12,12 @@ export function judgePodsSchedulable(pods: readonly PodFacts[]): Verdict {
     const schedulerMessage = first.schedulerMessage ?? 'the scheduler gave no reason';
     const count = `${String(unschedulable.length)} of ${String(pods.length)} pods`;
     const advice = /persistentvolumeclaim/i.test(schedulerMessage)
-      ? 'See to that claim, or name another one in spec.volumes, or in the key values of the connection'
+      ? 'Fix that volume claim, or name another one in spec.volumes or in the key "values" of the connection Secret'
       : 'Add a node that fits, or change spec.accelerator, resources, nodeSelector or tolerations';
     return verdict(
       'False',
       'Unschedulable',
-      `${count} find no node: ${schedulerMessage.replace(/[.\s]+$/, '')}. ${advice}`,
+      `${count} cannot be scheduled: ${schedulerMessage.replace(/[.\s]+$/, '')}. ${advice}`,
     );
   }
   const gates = pods.flatMap(({ gate }) => gate ?? []);
@@ -28,13 +28,13 @@ export function judgePodsSchedulable(pods: readonly PodFacts[]): Verdict {
       `${String(gates.length)} of ${String(pods.length)} pods are held back by ${describeGate(gates[0])}`,
     );
   if (pods.length === 0) return verdict('True', 'NoPods', 'there are no pods');
-  return verdict('True', 'AllScheduled', 'every pod found a node');
+  return verdict('True', 'AllScheduled', 'all pods are scheduled');
 }
 
 function describeGate(gate: string): string {
   if (!gate.startsWith('kueue.x-k8s.io/'))
-    return `the scheduling gate ${gate}, until the program that set it removes it`;
-  return 'Kueue, until its queue admits them: kubectl describe workloads says which quota is missing';
+    return `the scheduling gate ${gate}, until the controller that set the gate removes it`;
+  return 'Kueue, until its queue admits them: kubectl describe workloads shows which quota is missing';
 }
 
 function verdict(status: 'True' | 'False', reason: PodsSchedulableReason, message: string): Verdict {

@@ -40,13 +40,13 @@ export function judgePoolReady(facts: PoolReadyFacts): Verdict {
   if (problem !== undefined) return verdict('False', problem.reason, problem.message);
   const { replicas, readyReplicas, isUpToDate, pods } = facts;
   if (facts.isPaused === true) return verdict('True', 'Paused', describePause(replicas));
-  if (replicas === 0) return verdict('True', 'ScaledToZero', 'there is no work, and no pod is wanted');
+  if (replicas === 0) return verdict('True', 'ScaledToZero', 'there is no work, so the pool is scaled to zero');
   if (readyReplicas >= replicas && isUpToDate)
     return verdict('True', 'Ready', replicas === 1 ? '1 pod is ready' : `${String(replicas)} pods are ready`);
   const message = `${String(readyReplicas)} of ${String(replicas)} pods are ready`;
   // Pods are added and removed with the load, so one ready pod is enough. Without any, the pool is not ready.
   if (readyReplicas > 0) {
-    const update = readyReplicas >= replicas ? '; new pods are replacing those with the settings of before' : '';
+    const update = readyReplicas >= replicas ? '; a rollout is replacing the pods that have the previous settings' : '';
     return verdict('True', 'Progressing', message + update);
   }
   const schedulingHint = pods.some(({ isUnscheduled }) => isUnscheduled) ? '; see the condition PodsSchedulable' : '';
@@ -54,33 +54,33 @@ export function judgePoolReady(facts: PoolReadyFacts): Verdict {
 }
 
 function describePause(replicas: number): string {
-  const pods = replicas === 0 ? 'there are no pods' : `${String(replicas)} pods finish what they run`;
-  return `${pods}, and no more tasks are taken until spec.paused is false or absent`;
+  const pods = replicas === 0 ? 'there are no pods' : `${pluralize(replicas, 'pod')} ${replicas === 1 ? 'is' : 'are'} finishing running tasks`;
+  return `${pods}, and the pool consumes no new tasks until spec.paused is false or absent`;
 }
 
 function podsAreRefused({ podsRefused }: PoolReadyFacts): PoolProblem | undefined {
   if (podsRefused === undefined) return undefined;
   return {
     reason: 'PodsRefused',
-    message: `pods cannot be made: ${podsRefused}. ${adviceForRefusedPods(podsRefused)}`,
+    message: `pods cannot be created: ${podsRefused}. ${adviceForRefusedPods(podsRefused)}`,
   };
 }
 
 /** Chooses advice from the API server's error, which names only those parts of a quota that the pod would exceed. */
 function adviceForRefusedPods(refusal: string): string {
   if (/requested: (\S+,)?(count\/)?pods=/.test(refusal))
-    return 'The quota limits the number of pods: have it raised, or end other pods of the namespace';
-  if (refusal.includes('must specify')) return 'Give in spec.resources what the quota demands';
+    return 'The quota limits the number of pods: have it raised, or remove other pods from the namespace';
+  if (refusal.includes('must specify')) return 'Set the requests and limits that the quota requires in spec.resources';
   if (/exceeded quota|(maximum|minimum) \S+ usage per|limit to request ratio/.test(refusal))
     return 'Change spec.resources or spec.accelerator, or have the quota or the limit changed';
-  return 'Change the pool as this demands, or have the rule changed';
+  return 'Change the pool to comply with the policy that rejected the pods, or have the policy changed';
 }
 
 function sideContainerFails({ pods, namespace }: PoolReadyFacts): PoolProblem | undefined {
   const pod = pods.find(({ failingContainer, isReady }) => failingContainer !== undefined && !isReady);
   if (pod?.failingContainer === undefined) return undefined;
   const { name, said } = pod.failingContainer;
-  const message = `the container ${name} of pod ${pod.name} does not get going: ${said}; see kubectl logs -n ${namespace} ${pod.name} -c ${name}`;
+  const message = `the container ${name} of pod ${pod.name} fails to start: ${said}; see kubectl logs -n ${namespace} ` + `${pod.name} -c ${name}`;
   return { reason: 'SideContainerFailing', message };
 }
 
@@ -106,7 +106,7 @@ function containerCannotBeCreated({ pods }: PoolReadyFacts): PoolProblem | undef
   const pod = pods.find(({ waitingReason = '' }) => createErrorReasons.has(waitingReason));
   if (pod === undefined) return undefined;
   const detail = pod.waitingMessage ?? pod.waitingReason ?? '';
-  return { reason: 'ContainerConfigError', message: `the container of pod ${pod.name} cannot be made: ${detail}` };
+  return { reason: 'ContainerConfigError', message: `the container of pod ${pod.name} cannot be created: ${detail}` };
 }
 
 function containerCrashes(facts: PoolReadyFacts): PoolProblem | undefined {
@@ -118,14 +118,14 @@ function containerCrashes(facts: PoolReadyFacts): PoolProblem | undefined {
   const { lastEnd, name, restarts } = pod;
   const times = pluralize(restarts, 'restart');
   if (lastEnd?.reason === 'OOMKilled') {
-    const message = `the worker in pod ${name} used more memory than it may and was killed (${times}): raise spec.resources.limits.memory or lower spec.concurrency`;
+    const message = `the worker in pod ${name} ran out of memory and was killed (${times}): raise spec.resources.limits.memory ` + 'or lower spec.concurrency';
     return { reason: 'ContainerCrashing', message };
   }
-  const ended = lastEnd === undefined ? 'ends again and again' : `ended with exit code ${String(lastEnd.exitCode)}`;
+  const ended = lastEnd === undefined ? 'keeps exiting' : `exited with code ${String(lastEnd.exitCode)}`;
   const last =
     lastEnd === undefined || lastEnd.message === ''
       ? ''
-      : `, saying: ${truncateText(crashMessageOf(lastEnd.message), 300)}`;
+      : `; its last output was: ${truncateText(crashMessageOf(lastEnd.message), 300)}`;
   const message = `the worker in pod ${name} ${ended}${last} (${times})${likelyCause(pod, facts)}; see kubectl logs -n ${namespace} ${name} --previous`;
   return { reason: 'ContainerCrashing', message };
 }
@@ -139,13 +139,13 @@ function workersAreTooOld({
   if (unsupportedQueue === undefined) return undefined;
   const advice =
     runtime === 'Celery'
-      ? 'Its pods are being replaced by ones with the new launcher, and finish their tasks first'
-      : `Build ${image} again FROM the worker image of 0.5.0 or later, or remove those fields from the TaskQueue`;
+      ? "The pool's pods are being replaced with up-to-date ones, and finish their running tasks first"
+      : `Rebuild ${image} FROM the worker image of 0.5.0 or later, or remove those fields from the TaskQueue`;
   const mismatch =
     keyRulesVersion === keyRulesVersions.first
-      ? 'has strictOrder, includeScheduled or alternative key paths, and the workers are of 0.4.0'
-      : 'has perKey or unique, and the workers are from before 0.4.0';
-  const message = `the queue ${unsupportedQueue} ${mismatch}, so they take nothing from it. ${advice}`;
+      ? 'uses strictOrder, includeScheduled or alternative key paths, which workers of version 0.4.0 do not support'
+      : 'uses perKey or unique, which workers older than version 0.4.0 do not support';
+  const message = `the queue ${unsupportedQueue} ${mismatch}, so this pool's workers consume no tasks from it. ${advice}`;
   return { reason: 'WorkersTooOld', message };
 }
 
@@ -158,7 +158,7 @@ function likelyCause({ lastEnd }: PodFacts, { runtime, hasLivenessProbe }: PoolR
   const advice = adviceForPermissionError(crashMessageOf(lastEnd?.message ?? ''), runtime);
   if (advice !== undefined) return `. ${advice}`;
   return lastEnd?.exitCode === 137 && lastEnd.message === ''
-    ? ". Kubernetes gave no reason; probably it lacked memory. Unless the pod's events name a failed probe, raise spec.resources.limits.memory or lower spec.concurrency"
+    ? ". Kubernetes gave no reason; the worker probably ran out of memory. Unless the pod's events name a failed " + "probe, raise spec.resources.limits.memory or lower spec.concurrency"
     : '';
 }
 

@@ -75,7 +75,7 @@ export function judgeRedisMemory(servers: readonly ServerMemory[], consumers: re
 function describe({ server, state }: ServerMemory, consumers: readonly MemoryConsumer[]): string {
   const { reason, limitBytes = 0, usedBytes = Infinity } = state;
   if (reason === 'NoMemoryLimit')
-    return 'has no maxmemory, so it is unknown when it will be full, and it is killed when it is: set maxmemory';
+    return 'has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory';
   if (reason === 'MemoryLimitUnknown')
     return "does not report its maxmemory, so it is unknown when it will be full: set an alert in the service's own monitoring";
   const limit = `its maxmemory of ${bytesText(limitBytes)}`;
@@ -94,9 +94,9 @@ function describe({ server, state }: ServerMemory, consumers: readonly MemoryCon
 function describeForecast(seconds: number | undefined): string {
   if (seconds === undefined) return '';
   if (seconds === Infinity) return ', and is not growing';
-  if (seconds < 90) return ', and at the current growth it is full in about a minute';
+  if (seconds < 90) return ', and at the current growth rate it will be full in about a minute';
   const [size, unit] = seconds < 5_400 ? [60, 'minutes'] : seconds < 172_800 ? [3_600, 'hours'] : [86_400, 'days'];
-  return `, and at the current growth it is full in about ${Math.round(seconds / size)} ${unit}`;
+  return `, and at the current growth rate it will be full in about ${Math.round(seconds / size)} ${unit}`;
 }
 
 function describeConsumers(largest: readonly MemoryConsumer[], usedBytes: number): string {
@@ -104,7 +104,7 @@ function describeConsumers(largest: readonly MemoryConsumer[], usedBytes: number
   const parts = largest.map(({ what, bytes }) => `${bytesText(bytes)} for ${what}`);
   const restBytes = usedBytes - totalBytes(largest);
   const rest = restBytes < usedBytes * MIN_CONSUMER_RATIO ? [] : [`${bytesText(restBytes)} for results and other data`];
-  return `It needs about ${[...parts, ...rest].join(', ')}. `;
+  return `It uses about ${[...parts, ...rest].join(', ')}. `;
 }
 
 function describeRemedies(largest: readonly MemoryConsumer[], usedBytes: number): string {

@@ -13,9 +13,9 @@ export interface ScalingFacts {
 const messages: Readonly<Record<ScalingLimit, (facts: ScalingFacts) => string>> = {
   WithinBounds: describeWithinLimits,
   TooManyReplicas: ({ spec }) =>
-    `the work asks for more than maxReplicas, which is ${formatReplicaLimit(spec, 'maxReplicas')}`,
+    `the load needs more pods than maxReplicas, which is ${formatReplicaLimit(spec, 'maxReplicas')}`,
   TooFewReplicas: ({ spec }) =>
-    `the work asks for fewer than minReplicas, which is ${formatReplicaLimit(spec, 'minReplicas')}`,
+    `the load needs fewer pods than minReplicas, which is ${formatReplicaLimit(spec, 'minReplicas')}`,
   NotAutoscaled: ({ verdict }) => `the number of pods is fixed at ${String(verdict.replicas)}`,
   UnknownDepth: ({ verdict }) =>
     `the depth of a queue is not known; the number of pods is held at ${String(verdict.replicas)}`,
@@ -36,10 +36,10 @@ export function judgeScalingLimited(facts: ScalingFacts): Verdict {
 }
 
 function describeWithinLimits({ verdict, waitsFor }: ScalingFacts): string {
-  if (waitsFor === 'BusyPods') return 'fewer pods would do; the others finish what they run, take nothing more and go';
-  if (waitsFor === 'Rollout') return 'fewer pods would do; the others go once none is being replaced any more';
-  if (verdict.reason === 'ScaleDownDelay') return 'fewer pods would do; the others go after scaleDownDelay';
-  return 'the number of pods is what the work asks for';
+  if (waitsFor === 'BusyPods') return 'the load needs fewer pods; the surplus pods accept no new tasks, and are removed when their running tasks ' + 'have finished';
+  if (waitsFor === 'Rollout') return 'the load needs fewer pods; the surplus pods are removed when the rollout has finished';
+  if (verdict.reason === 'ScaleDownDelay') return 'the load needs fewer pods; the surplus pods are removed after scaleDownDelay';
+  return 'the number of pods matches the load';
 }
 
 function formatReplicaLimit(spec: ScalingSpec, limitName: 'minReplicas' | 'maxReplicas'): string {

@@ -49,16 +49,16 @@ export function judgeTaskQueueReady(facts: TaskQueueFacts): Verdict | undefined 
   if (namesake !== undefined) {
     return notReady(
       'QueueNameTaken',
-      `TaskQueue ${namesake} is already called ${queueName} on the wire of connection ${connection}: give one of them another queueName`,
+      `TaskQueue ${namesake} already uses the broker queue ${queueName} of connection ${connection}: give one ` + 'of the two TaskQueues another queueName',
     );
   }
   if (routeConflict !== undefined) return notReady('RouteConflict', describeConflict(routeConflict));
   if (facts.intruder !== undefined) return notReady('TakenByWorkers', describeConflictingPool(facts.intruder));
   if (facts.isFull === true) {
-    const wait = 'tasks and Workflows that have messages for it wait until it takes them';
+    const wait = 'tasks and Workflows that send to it are blocked until it accepts messages again';
     return notReady(
       'QueueFull',
-      `${queueName} is full and refuses messages; ${wait}: add workers, or raise its x-max-length`,
+      `queue ${queueName} is full and rejects messages; ${wait}: add workers, or raise its x-max-length`,
     );
   }
   return judgeAcceptingQueue(facts);
@@ -69,7 +69,7 @@ function judgeAcceptingQueue(facts: TaskQueueFacts): Verdict {
   const { queueName, connection, keyRulesProblem } = facts;
   if (keyRulesProblem?.stopsTasks === true) return notReady(keyRulesProblem.reason, keyRulesProblem.message);
   if (facts.isPaused === true) {
-    const pause = `nothing is taken from ${queueName} of connection ${connection} until spec.paused is false or absent; what runs goes on`;
+    const pause = `no tasks are consumed from queue ${queueName} of connection ${connection} until spec.paused is false or ` + 'absent; running tasks continue';
     return withWarnings({ type: 'Ready', status: 'True', reason: 'Paused', message: pause }, facts);
   }
   return withWarnings(withArgumentMismatch(judgeUsableQueue(facts), facts), facts);
@@ -89,8 +89,8 @@ function withWarnings(verdict: Verdict, { warnings: others = [], keyRulesProblem
  */
 function withArgumentMismatch(verdict: Verdict, { queueName, difference }: TaskQueueFacts): Verdict {
   if (difference === undefined) return verdict;
-  const advice = `correct the TaskQueue, or delete ${queueName} in the broker when it is empty, and the operator makes it again`;
-  const message = `${verdict.message}. The queue keeps the arguments with which it was made: ${difference}; ${advice}`;
+  const advice = `correct the TaskQueue, or delete ${queueName} in the broker when it is empty, so that the operator ` + 'recreates it';
+  const message = `${verdict.message}. The broker queue keeps the arguments with which it was created, and they differ from ` + `the TaskQueue: ${difference}; ${advice}`;
   return { ...verdict, reason: verdict.reason === 'Ready' ? 'QueueArgumentsDiffer' : verdict.reason, message };
 }
 
@@ -98,17 +98,17 @@ function withArgumentMismatch(verdict: Verdict, { queueName, difference }: TaskQ
 function judgeUsableQueue(facts: TaskQueueFacts): Verdict {
   const { queueName, connection } = facts;
   if (facts.takesCanvases === true) {
-    const message = `each canvas in ${queueName} of connection ${connection} becomes a Workflow`;
+    const message = `the operator runs each canvas that is sent to queue ${queueName} of connection ${connection}`;
     return { type: 'Ready', status: 'True', reason: 'Ready', message };
   }
   const missingStoreWarning =
-    facts.lacksValueStore === true ? `; largeValues has no effect until ${connection} has the key values` : '';
+    facts.lacksValueStore === true ? `; largeValues has no effect until the connection Secret ${connection} has the key "values"` : '';
   const { ignoresWeight } = facts;
   const ignored =
     ignoresWeight === undefined
       ? ''
-      : `; weight has no effect in WorkerPool ${ignoresWeight.pool}: Celery takes from all queues of a ${ignoresWeight.brokerName}`;
-  const message = `tasks go to ${queueName} of connection ${connection}${missingStoreWarning}${ignored}`;
+      : `; weight has no effect in WorkerPool ${ignoresWeight.pool}, because on ${ignoresWeight.brokerName} ` + 'Celery consumes from all its queues at once';
+  const message = `tasks are sent to queue ${queueName} of connection ${connection}${missingStoreWarning}${ignored}`;
   return judgeProcessing(message, facts);
 }
 
@@ -118,11 +118,11 @@ function judgeProcessing(message: string, facts: TaskQueueFacts): Verdict {
   if (brokenPool !== undefined)
     return { type: 'Ready', status: 'True', reason: 'WorkerPoolStuck', message: `${message}; ${brokenPool}` };
   if (trouble !== undefined) {
-    const fullMessage = `${message}, and their large results nowhere: ${trouble}`;
+    const fullMessage = `${message}; their large results cannot be stored: ${trouble}`;
     return { type: 'Ready', status: 'True', reason: 'ValueStoreUnavailable', message: fullMessage };
   }
   if (!facts.isUnserved) return { type: 'Ready', status: 'True', reason: 'Ready', message };
-  const wait = 'messages wait that nobody has taken for 10 s, and no WorkerPool serves the queue (a Celery worker may)';
+  const wait = 'messages are waiting and none has been consumed for 10 s; no WorkerPool serves the queue (an external ' + 'Celery worker may)';
   return {
     type: 'Ready',
     status: 'True',
@@ -134,20 +134,20 @@ function judgeProcessing(message: string, facts: TaskQueueFacts): Verdict {
 /** The likely reason if messages wait although a Celery worker is idle: it reads other lists or another Redis. */
 function idleWorkerHint({ priorityLists, connection }: TaskQueueFacts): string {
   if (priorityLists.length === 0)
-    return `. If a Celery worker is there and idle, its broker_url or global_keyprefix is not that of connection ${connection}`;
+    return '. If an external Celery worker is running but idle, its broker_url or global_keyprefix does not match ' + `connection ${connection}`;
   // Quoted, since a separator usually consists of control characters.
   const lists = priorityLists.map((list) => JSON.stringify(list)).join(', ');
   const keys = `prioritySteps and prioritySeparator of connection ${connection}`;
-  return `. Messages with a priority lie in ${lists}: if a Celery worker is there and idle, set ${keys} as its priority_steps and sep`;
+  return `. Messages with a priority are in the Redis lists ${lists}: if an external Celery worker is running but ` + `idle, set ${keys} to match its priority_steps and sep`;
 }
 
 function describeConflict({ route, other, otherRoute }: RouteConflict): string {
-  const what = route === otherRoute ? route : `${route}, as ${otherRoute} there,`;
-  return `TaskQueue ${other.name} claims ${what} equally, so that such tasks wait: take the route from one of the two`;
+  const what = route === otherRoute ? route : `${route} (there written as ${otherRoute})`;
+  return `TaskQueue ${other.name} also has the route ${what} with equal precedence, so matching tasks cannot be ` + 'routed and have to wait: remove the route from one of the two';
 }
 
 function describeConflictingPool(pool: string): string {
-  return `its messages are canvases, and the workers of WorkerPool ${pool} would take them: remove the queue from the pool`;
+  return `this queue receives canvases for the operator, but the workers of WorkerPool ${pool} would consume them: ` + 'remove the queue from the pool';
 }
 
 function notReady(reason: TaskQueueReason, message: string): Verdict {

@@ -79,7 +79,7 @@ export class ConnectionSupervisor {
         await this.#openAndMonitor();
       } catch (error) {
         this.#failures += 1;
-        this.#options.log.warn({ ...this.ref, err: error }, 'a connection could not be looked after; trying again');
+        this.#options.log.warn({ ...this.ref, err: error }, 'opening or monitoring a connection failed; trying again');
       }
       if (this.#failures > 0) await this.#sleepUnlessAborted(this.#waitMs(), signal);
     }
@@ -169,7 +169,7 @@ export class ConnectionSupervisor {
       return false;
     } catch (error) {
       // An unreachable API server is no reason to close a working connection.
-      log.debug({ ...this.ref, err: error }, 'a connection Secret could not be read again');
+      log.debug({ ...this.ref, err: error }, 'could not check a connection Secret for changes; the connection stays open');
       return true;
     }
   }

@@ -75,7 +75,7 @@ function recordGroups({ ref, results: client, settings, namespaceUid: uid = '' }
   const store = { client, prefix, namespaceUid, connection: ref.name };
   return [
     { what: 'the logs of tasks', keys: logKeys.map((key) => prefix + key.replace('{namespace}', ref.namespace)) },
-    { what: 'the record of attempts', keys: [prefix + attemptEventListKey] },
+    { what: 'task events from workers', keys: [prefix + attemptEventListKey] },
     { what: 'past runs', keys: Object.values(historyKeys(prefix, namespaceUid)) },
     { what: 'cached results', keys: Object.values(cacheKeys(prefix, namespaceUid)) },
     {

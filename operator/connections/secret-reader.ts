@@ -38,7 +38,7 @@ export async function readConnectionSecret(
   if (!secret.ok) return secret;
   const { type = 'Opaque', data = {}, metadata } = secret.value;
   if (type !== connectionSecretType) {
-    const message = `Secret ${ref.name} is of type ${type}; a connection is a Secret of type ${connectionSecretType}`;
+    const message = `Secret ${ref.name} is of type ${type}; a connection must be a Secret of type ${connectionSecretType}`;
     return fail({ reason: 'ConnectionInvalid', message });
   }
   const texts = Object.fromEntries(

@@ -85,8 +85,8 @@ export function runController(controller: Controller, options: ControllerOptions
       const fields = { controller: controller.name, key, failures, waitMs, err: error };
       // A conflict means that somebody changed the object first. The controller reads it again, so no warning is
       // needed.
-      if (isKubeError(error, 'Conflict')) log.debug(fields, 'the object changed meanwhile; looking again');
-      else log.warn(fields, 'a pass failed; trying again');
+      if (isKubeError(error, 'Conflict')) log.debug(fields, 'the object was modified concurrently; reconciling again');
+      else log.warn(fields, 'reconcile failed; trying again');
     },
   });
   return {

@@ -54,7 +54,7 @@ async function isAcquired({ lease, log }: LeaderElectionOptions): Promise<boolea
   try {
     return await lease.tryAcquire();
   } catch (error) {
-    log.warn({ err: error }, 'cannot read or take the lease; trying again');
+    log.warn({ err: error }, 'cannot read or acquire the leader election Lease; trying again');
     return false;
   }
 }
@@ -71,7 +71,7 @@ async function runTerm(options: TermOptions, signal: AbortSignal): Promise<void>
   const ended = new AbortController();
   const stop = (): void => term.abort(new Error('the operator is stopping'));
   const lose = (error: unknown): void => {
-    log.warn({ err: error }, 'the lease is lost');
+    log.warn({ err: error }, 'lost the leader election Lease');
     term.abort(error);
     ended.abort();
   };
@@ -87,7 +87,7 @@ async function runTerm(options: TermOptions, signal: AbortSignal): Promise<void>
     await lead(term.signal, () => expiry.isFresh);
   } finally {
     signal.removeEventListener('abort', stop);
-    term.abort(new Error('the term is over'));
+    term.abort(new Error('this operator is no longer the leader'));
     ended.abort();
     await renewing;
     await lease.release().catch((error: unknown) => log.warn({ err: error }, 'the lease could not be released'));
@@ -121,7 +121,7 @@ async function renewOnce({ lease, log, timers, expiry, lose }: Renewals): Promis
   const startedAtMs = timers.nowMs();
   try {
     if (await lease.renew()) expiry.renewed(startedAtMs);
-    else lose(new Error('another holder took the lease'));
+    else lose(new Error('another operator acquired the leader election Lease'));
   } catch (error) {
     if (isRetryable(error)) log.warn({ err: error }, 'the lease could not be renewed; trying again');
     else lose(error);

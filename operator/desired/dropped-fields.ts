@@ -16,7 +16,7 @@ const gatedFields: readonly {
 }[] = [
   {
     ...{ path: 'spec.resourceClaims', gate: 'DynamicResourceAllocation', onSince: '1.34' },
-    instead: 'ask for the device with spec.accelerator',
+    instead: 'request the device with spec.accelerator',
     isIn: ({ resourceClaims = [] }) => resourceClaims.length > 0,
   },
   {
@@ -26,7 +26,7 @@ const gatedFields: readonly {
   },
   {
     ...{ path: 'spec.sidecars', gate: 'SidecarContainers', onSince: '1.29' },
-    instead: 'run these programs apart from the pool',
+    instead: 'run these containers outside the pool',
     isIn: ({ initContainers = [] }) => initContainers.some(({ restartPolicy }) => restartPolicy === 'Always'),
   },
 ];
@@ -38,7 +38,7 @@ export function findDroppedFields(desired: WithPods, stored: WithPods | undefine
     .filter(({ isIn }) => isIn(desiredPod) && !isIn(storedPod))
     .map(
       ({ path, gate, onSince, instead }) =>
-        `the API server drops ${path}, and no pod runs without it: switch on the feature gate ${gate}, which is on by default since Kubernetes ${onSince}, or ${instead}`,
+        `the API server drops ${path} from the pod template, so the pool runs no pods: enable the feature gate ` + `${gate}, which is on by default since Kubernetes ${onSince}, or ${instead}`,
     );
   return texts.length === 0 ? undefined : { reason: 'FieldDropped', message: texts.join('. Also, ') };
 }

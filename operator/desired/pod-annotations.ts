@@ -19,8 +19,8 @@ export function findForbiddenAnnotation(
   );
   if (name === undefined) return undefined;
   const advice = reservedAnnotation.test(name)
-    ? 'the operator writes it itself: take it from spec.podAnnotations'
-    : 'take it from spec.podAnnotations, or have the administrator add it to allowedPodAnnotations of the Helm chart';
+    ? 'it is reserved for the operator; remove it from spec.podAnnotations'
+    : 'remove it from spec.podAnnotations, or have the administrator add it to allowedPodAnnotations of the Helm ' + 'chart';
   return { reason: 'AnnotationNotAllowed', message: `pods may not have the annotation ${name}: ${advice}` };
 }
 
@@ -34,8 +34,8 @@ export function findForbiddenLabel(
   const name = Object.keys(labels ?? {}).find((each) => reservedLabel.test(each) || !isAllowed(each, allowed));
   if (name === undefined) return undefined;
   const advice = reservedLabel.test(name)
-    ? 'the operator writes it itself: take it from spec.podLabels'
-    : 'take it from spec.podLabels, or have the administrator add it to allowedPodLabels of the Helm chart';
+    ? 'it is reserved for the operator; remove it from spec.podLabels'
+    : 'remove it from spec.podLabels, or have the administrator add it to allowedPodLabels of the Helm chart';
   return { reason: 'LabelNotAllowed', message: `pods may not have the label ${name}: ${advice}` };
 }
 

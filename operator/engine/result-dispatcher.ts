@@ -117,7 +117,7 @@ export class ResultDispatcher {
     } catch (error) {
       const message = errorText(error);
       if (!this.#isClosed)
-        this.#ports.log.warn({ error: message }, 'could not read the clock and the revisions of the store');
+        this.#ports.log.warn({ error: message }, 'could not read the server time and the revisions of runs from Redis');
     }
     await this.#sweep.run({ everything });
     for (const driver of drivers.values()) if (driver.run.view.state.cancelled !== '') driver.schedule();

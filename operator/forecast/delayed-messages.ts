@@ -47,7 +47,7 @@ export class DelayedMessages {
       const upcoming = await state.connection.broker.schedule.upcoming(queue, withinMs);
       known.expected = expectedOf(upcoming, ref, queue, nowMs());
     } catch (err) {
-      log.debug({ ...ref, queue, err }, 'the times of delayed messages could not be read; trying again');
+      log.debug({ ...ref, queue, err }, 'the due times of delayed messages could not be read; trying again');
     } finally {
       known.readAgainAtMs = nowMs() + pollIntervalMs;
     }

@@ -77,7 +77,7 @@ export class Forecasts {
     try {
       for (const pool of known.forecast.renew(pools)) this.onChange(keyOf(pool));
     } catch (err) {
-      log.warn({ namespace, err }, 'the expected work could not be computed; trying again');
+      log.warn({ namespace, err }, 'the load forecast for startAhead could not be computed; trying again');
     }
   }
 }

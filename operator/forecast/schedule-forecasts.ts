@@ -113,7 +113,7 @@ export class ScheduleForecasts {
       cache && cacheOutlooksOf(initialViewOf(next), cache, (step) => queues[step]?.name),
     ])
       .then(set)
-      .catch((err: unknown) => log.warn({ ...home, err }, 'the work of a schedule could not be foreseen'));
+      .catch((err: unknown) => log.warn({ ...home, err }, "the load forecast for a CronWorkflow's next run could not be computed"));
   }
 
   #nextRunOf(schedule: CronWorkflow): NextRun | undefined {

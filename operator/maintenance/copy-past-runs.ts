@@ -38,10 +38,10 @@ export function copyTo(postgres: Postgres, { connections, config, log, nowMs, te
         droppedAtMs = nowMs();
         await dropOld(postgres, nowMs() - config.history.maxAgeMs, term);
       }
-      if (isUnavailable) log.info({}, 'PostgreSQL takes past runs again');
+      if (isUnavailable) log.info({}, 'copying the run history to PostgreSQL works again');
       isUnavailable = false;
     } catch (error) {
-      if (!isUnavailable) log.warn({ why: errorText(error) }, 'PostgreSQL does not take past runs; they wait in Redis');
+      if (!isUnavailable) log.warn({ why: errorText(error) }, 'could not copy the run history to PostgreSQL; the records stay in Redis for now');
       isUnavailable = true;
     }
   };

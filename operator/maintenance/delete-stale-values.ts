@@ -74,7 +74,7 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
     usersAtMs = nowMs();
     await cached.dropStaleUsers(folders.filter(isCacheFolder), staleAmong);
   };
-  const message = 'large values that nobody needs could not be deleted; trying again in some minutes';
+  const message = 'unused large values could not be deleted; trying again in a few minutes';
   runWithin(debounceMs);
   return {
     run: async () => {

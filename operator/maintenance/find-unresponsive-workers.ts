@@ -51,7 +51,7 @@ export const findUnresponsiveWorkers: Job = (deps) => ({
       watches.set(uid, watch);
       if (nowMs - watch.sinceMs < reportAfterMs || nowMs - watch.lookedAtMs < checkIntervalMs) return;
       watch.lookedAtMs = nowMs;
-      const message = 'could not find out about a silent worker; trying again';
+      const message = 'could not check an unresponsive worker; trying again';
       void scope.attempt({ message, about: podLocationOf(pod) }, async () => {
         if (await examine(pod, watch, scope, deps)) report();
       });
@@ -103,7 +103,7 @@ async function examine(
   if (atMs !== undefined && atMs <= timers.nowMs()) {
     await broker.recordContainerEnds(uid, containerEndsOf(pod, true));
     const messages = await broker.requeueFromUnresponsive(uid);
-    log.warn({ ...who, messages }, 'handed back what a worker held that vanished with its node');
+    log.warn({ ...who, messages }, 'requeued the tasks of a worker whose node was lost');
     return false;
   }
   // Older launchers stop renewing the lease while they finish their tasks. The kubelet kills a terminating pod in any

@@ -11,7 +11,7 @@ const intervalMs = 3_600_000;
 const gatherMs = 1_000;
 const dayMs = 86_400_000;
 const expiryWarning =
-  'these dead letters have no TaskQueue on this connection, and will expire unless another connection has it; create it again to keep, send or drop them';
+  'this queue has dead letters but no TaskQueue on this connection, so they will expire unless another ' + 'connection has the TaskQueue; recreate the TaskQueue to keep, resend or drop them';
 
 export const keepKeysAlive: Job = ({ ports: { renewKeys }, reflectors, log, nowMs }, scopesIn) => {
   if (renewKeys === undefined) return undefined;
@@ -51,7 +51,7 @@ export const keepKeysAlive: Job = ({ ports: { renewKeys }, reflectors, log, nowM
         run,
         runsImmediately: true,
         everyMs: 60_000,
-        failure: { message: 'keys could not be renewed; trying again' },
+        failure: { message: 'the expiry of Redis keys could not be renewed; trying again' },
       };
     },
   };

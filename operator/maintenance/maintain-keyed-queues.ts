@@ -28,8 +28,8 @@ const QUEUE_CONCURRENCY = 8;
 const FAILURE_THRESHOLD = 5;
 
 const failures = {
-  tend: 'the messages of a queue with perKey or unique could not be sorted or returned; trying again',
-  dropRules: { message: 'the rules of a queue without a TaskQueue could not be removed; trying again', key: 'rules' },
+  tend: 'could not move the messages of a queue with perKey or unique into or out of its per-key queues; trying again',
+  dropRules: { message: "could not remove a deleted TaskQueue's settings from Redis; trying again", key: 'rules' },
 } as const;
 
 /** Maintains the keyed queues of each connection, and removes the rules that no TaskQueue needs any more. */

@@ -3,7 +3,7 @@
 import { unservedTaskQueues } from '../observed/unserved-queues.ts';
 import type { Job } from './job.ts';
 
-const message = 'messages could not be moved to where Celery workers take them';
+const message = 'could not move messages with a priority to the Redis lists that the Celery workers consume';
 
 /**
  * If a queue is stalled, moves its priority messages to the lists that its Celery workers read. The messages may have
@@ -17,7 +17,7 @@ export const readdressStalled: Job = ({ stalled, reflectors, log }) => ({
         if (stalled.isStalled(onWire) !== true || unservedTaskQueues(reflectors, onWire).length === 0) continue;
         void attempt({ key: queue, message, about: { queue } }, async () => {
           const moved = await broker.readdress(queue);
-          log.info({ ...ref, queue, moved }, 'messages with a priority were moved to where Celery workers take them');
+          log.info({ ...ref, queue, moved }, 'moved messages with a priority to the Redis lists that the Celery workers consume');
         });
       }
     },

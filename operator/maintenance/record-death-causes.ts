@@ -33,7 +33,7 @@ export const recordDeathCauses: Job = (deps, scopesIn) => {
       return {
         run,
         runsImmediately: pods.size > 0,
-        failure: { message: 'could not note why a worker died; trying again' },
+        failure: { message: 'could not record why a worker died; trying again' },
       };
     },
   };

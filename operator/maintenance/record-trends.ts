@@ -24,7 +24,7 @@ export const recordTrends: Job = (deps) => ({
     let recording: { readonly minute: number; readonly gathered: MinuteSamples } | undefined;
     const store = (minute: number, gathered: MinuteSamples): Promise<void> => {
       const samples = new Map([...gathered].map(([uid, each]) => [uid, aggregateSamples(each.samples, each.measures)]));
-      const message = 'a minute of the charts could not be stored';
+      const message = "could not store one minute of data for the dashboard's charts";
       return scope.attempt({ message }, () => trends.add({ minute, samples }));
     };
     return {

@@ -4,8 +4,8 @@ import { wireNameOf } from '../observed/task-queues.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 
 const failures = {
-  release: { message: 'due messages could not go to their queues; trying again' },
-  turn: { message: 'the schedule of a queue could not be turned on or off; trying again', key: 'turn' },
+  release: { message: 'could not move delayed messages that are due to their queues; trying again' },
+  turn: { message: "could not enable or disable holding a queue's delayed messages in Redis; trying again", key: 'turn' },
 } as const;
 
 /**

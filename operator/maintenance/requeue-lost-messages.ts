@@ -98,12 +98,12 @@ function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, dep
 
 /** Requeues the messages of a dead worker. After a failure, later readings find the remaining messages. */
 function retire({ uid, end, upTo }: DeadWorker, { connection, attempt }: JobScope, deps: JobDeps): Promise<void> {
-  const message = 'could not return the tasks of a worker that is gone; trying again';
+  const message = 'could not requeue the tasks of a terminated worker; trying again';
   return attempt({ key: uid, level: 'warn', message, about: { podUid: uid } }, async () => {
     const moved = await connection.broker.retire(uid, end, upTo);
     const worker = deps.reflectors.pods.group(podUidGroup(uid))[0]?.metadata.name;
     const fields = { ...connection.ref, ...defined({ worker }), podUid: uid, workerEnd: end, messages: moved };
-    if (moved > 0) deps.log.info(fields, 'returned the tasks of a worker that is gone to their queue');
+    if (moved > 0) deps.log.info(fields, 'requeued the tasks of a terminated worker');
   });
 }
 

@@ -21,7 +21,7 @@ const checkIntervalMs = 5_000;
 export const stopTasksOfDeletedNamespaces: Job = (deps) => ({
   onConnection: ({ connection, attempt }) => {
     const { reflectors, timers } = deps;
-    const message = 'could not stop what runs in a namespace that goes; trying again';
+    const message = 'could not stop the running tasks of a namespace that is being deleted; trying again';
     let checkedAtMs = -Infinity;
     return {
       see: ({ reading }) => {

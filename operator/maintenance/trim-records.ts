@@ -15,7 +15,7 @@ export const trimRecords: Job = ({ config: { recordsMaxAgeMs: maxAgeMs }, nowMs 
       const place = { client, prefix, namespaceUid: runOwnerOf(connection), connection: ref.name };
       return {
         everyMs: 15_000,
-        failure: { message: 'records beyond records.maxAge could not be deleted; trying again' },
+        failure: { message: 'records older than records.maxAge could not be deleted; trying again' },
         run: async () => {
           await new TaskLogStore(client, prefix, ref.namespace).deleteOlderThan(maxAgeMs);
           await forgetRunNames(place, nowMs() - Math.max(maxAgeMs, tombstoneSeconds * 1_000));

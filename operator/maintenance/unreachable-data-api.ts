@@ -13,7 +13,7 @@ const UNREACHABLE_GRACE_MS = 30_000;
 /** Checks the registration periodically. The data API registers itself again when it is back. */
 export const unregisterLostDataApi: Job = (deps) => ({
   everyMs: 15_000,
-  failure: { message: 'no look at the data API was possible' },
+  failure: { message: "could not check the data API's APIService" },
   run: async () => {
     await removeUnreachable(deps, UNREACHABLE_GRACE_MS).catch((error: unknown) => {
       // An installation without the data API does not permit the operator to read the APIService.
@@ -38,7 +38,7 @@ export async function removeUnreachable(
   });
   log.warn(
     { why: unreachable.why },
-    'the API server cannot reach the data API: its registration was removed until it is back, so that namespaces can be deleted',
+    'the API server cannot reach the data API; its APIService was deleted until it is reachable again, so that ' + 'it does not block the deletion of namespaces',
   );
   return true;
 }

@@ -36,7 +36,7 @@ export const watchRedisMemory: Job = ({ depths, timers, ports: { readMemory }, r
       reported = { servers, atMs: timers.nowMs() };
       hadDepths = reading !== undefined;
     };
-    const failure = { message: 'the memory of Redis could not be read; trying again' };
+    const failure = { message: 'the memory usage of Redis could not be read; trying again' };
     return { run, failure, everyMs: POLL_INTERVAL_MS, runsImmediately: true };
   },
 });

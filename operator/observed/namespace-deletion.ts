@@ -30,8 +30,8 @@ export async function mayBeTerminating(client: KubeClient, namespace: string, lo
     return found?.metadata.deletionTimestamp !== undefined;
   } catch (error) {
     if (!isKubeError(error, 'Forbidden')) throw error;
-    const advice = 'give the account of the data API the right to get namespaces';
-    log.warn({ namespace }, `nothing of the namespace is shown, as Kubernetes may be deleting it: ${advice}`);
+    const advice = "grant the data API's ServiceAccount permission to get namespaces";
+    log.warn({ namespace }, 'the data API serves no data for this namespace, because it cannot check whether the namespace is being ' + `deleted: ${advice}`);
     return true;
   }
 }

@@ -63,7 +63,7 @@ function describeContainerFailure(
   isWorkerWaiting: boolean,
 ): string | undefined {
   const failure =
-    lastEnd === undefined || lastEnd.exitCode === 0 ? undefined : `it ended with exit code ${lastEnd.exitCode}`;
+    lastEnd === undefined || lastEnd.exitCode === 0 ? undefined : `it exited with code ${lastEnd.exitCode}`;
   if (!normalWaitingReasons.has(waitingReason)) return failure ?? waitingMessage ?? waitingReason;
   return isWorkerWaiting && restarts > 1 ? failure : undefined;
 }

@@ -47,14 +47,14 @@ export function resolvePoolQueues(
   const found = pool.spec.queues.map((name) => ({ name, queue: findQueue(name) }));
   const missing = found.filter(({ queue }) => queue === undefined).map(({ name }) => name);
   if (missing.length > 0) {
-    const message = `there is no TaskQueue ${missing.join(', ')} in this namespace: create it, or take it from spec.queues`;
+    const message = `there is no TaskQueue ${missing.join(', ')} in this namespace: create it, or remove it from spec.queues`;
     return fail({ reason: 'QueueNotFound', message });
   }
   const queues = found.flatMap(({ queue }) => queue ?? []);
   const connections = [...new Set(queues.map(({ spec }) => spec.connection))];
   const [name = '', ...others] = connections;
   if (others.length > 0) {
-    const message = `the queues use the connections ${connections.join(', ')}, and a pool can serve one only: make a pool for each`;
+    const message = `the pool's queues use different connections (${connections.join(', ')}), but a pool can use only one: ` + 'create a pool for each connection';
     return fail({ reason: 'QueuesWithDifferentConnections', message });
   }
   const synchronousQueues = queues.filter(({ spec }) => spec.inFlightRecord === 'Synchronous').map(wireNameOf);

@@ -92,8 +92,8 @@ class PartitionHolder {
     this.#trackIdle(owned, demand);
     const leaving = this.#leaving(new Set(owned), demand);
     if (leaving.length > 0) {
-      log.info({ namespaces: leaving }, 'handing namespaces over');
-      return this.#work.end(new Error('namespaces are handed over'));
+      log.info({ namespaces: leaving }, 'handing namespaces over to other operator replicas');
+      return this.#work.end(new Error('namespaces are being handed over to other operator replicas'));
     }
     // An operator whose process was suspended may have a long outdated copy of the Lease.
     if (isCertain()) this.#work.workIn(owned);
@@ -102,7 +102,7 @@ class PartitionHolder {
       await (next === lease.partitions ? this.#pollLater() : this.#change(next));
       this.#isFailing = false;
     } catch (error) {
-      if (!this.#isFailing) log.warn({ err: error }, 'cannot read or change the shares in the lease; trying again');
+      if (!this.#isFailing) log.warn({ err: error }, 'cannot read or update the assignment of namespaces in the Lease; trying again');
       this.#isFailing = true;
       await this.#sleep(leaseTimes.retryIntervalMs);
     }
@@ -155,7 +155,7 @@ class PartitionHolder {
     const { lease, log, timers } = this.#options;
     const { deadHolders: gone } = lease;
     if (await lease.change(next)) {
-      if (gone.length > 0) log.warn({ operators: gone }, 'operators are silent; their namespaces go to the others');
+      if (gone.length > 0) log.warn({ operators: gone }, 'operator replicas stopped renewing the Lease; their namespaces are reassigned to the other replicas');
       return;
     }
     await this.#sleep(timers.chance() * 20);

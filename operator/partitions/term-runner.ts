@@ -31,7 +31,7 @@ export class TermRunner {
   workIn(namespaces: readonly string[]): void {
     const { share, log, runTerm } = this.#options;
     const gained = namespaces.filter((namespace) => !share.has(namespace));
-    if (gained.length > 0) log.info({ namespaces: gained }, 'working in namespaces');
+    if (gained.length > 0) log.info({ namespaces: gained }, 'became the leader for namespaces');
     if (gained.length > 0 || namespaces.length !== share.namespaces.size) share.set(namespaces);
     if (this.#term !== undefined) return;
     const ending = new AbortController();

@@ -145,7 +145,7 @@ export class CanvasStarter {
       await connection.broker.publish(entries).catch((error: unknown) => {
         log.warn(
           { queue, error: errorText(error) },
-          'could not send the first tasks of canvases; the engine will try again',
+          'could not send the first tasks of canvases; the operator will try again',
         );
       });
     };

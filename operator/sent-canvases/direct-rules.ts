@@ -77,7 +77,7 @@ export class DirectRules {
     const isStored = await this.#store(state, ports).then(
       () => true,
       (error: unknown) => {
-        log.debug({ taskQueue: key, error: errorText(error) }, 'could not store the rule for direct sending');
+        log.debug({ taskQueue: key, error: errorText(error) }, 'could not store the rule that allows clients to send small canvases directly to workers');
         return false;
       },
     );

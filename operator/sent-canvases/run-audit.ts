@@ -249,6 +249,6 @@ export class RunAudit {
 
   #warn(error: unknown): void {
     const fields = { ...this.scope.connection.ref, error: errorText(error) };
-    if (!this.#isClosed) this.scope.log.warn(fields, 'could not hand a worker-driven run to the engine; trying again');
+    if (!this.#isClosed) this.scope.log.warn(fields, 'the operator could not take over a canvas that its workers were driving; trying again');
   }
 }

@@ -56,7 +56,7 @@ export async function takeOver(name: string, scope: AuditScope, change: RunChang
   const translated = translateRecord(read, readingContextOf(scope));
   if (translated === undefined) {
     const fields = { ...scope.connection.ref, workflow: name };
-    scope.log.warn(fields, 'deleted the record of a canvas that cannot be read; its tasks go on as in Celery');
+    scope.log.warn(fields, 'deleted the unreadable record of a canvas; its tasks continue as in plain Celery, without the operator');
     await records.remove(name);
     return true;
   }

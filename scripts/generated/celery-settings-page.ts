@@ -10,16 +10,16 @@ const head = `<!-- Made by npm run generate from core/celery/settings; do not ed
 
 # Celery's settings in a pool
 
-What a [Celery pool](../operate/celery-pools.md) does with each setting of Celery ${celeryReleases.oldest} to ${celeryReleases.newest}, and with each option of \`celery worker\`. The same holds
+This page lists what a [Celery pool](../operate/celery-pools.md) does with each setting of Celery ${celeryReleases.oldest} to ${celeryReleases.newest}, and with each option of \`celery worker\`. The same applies
 under a setting's old name (\`CELERY_ACKS_LATE\`), with Django's prefix (\`CELERY_TASK_ACKS_LATE\`), and after \`--\` in \`celery.args\`.
 
-The pool's condition [\`SettingsSafe\`](../look-up/troubleshooting-settings.md), the log of its pods and \`kubectl arpeggio init\` name what concerns your app. They show no values.
+The pool's condition [\`SettingsSafe\`](../look-up/troubleshooting-settings.md), the log of its pods and \`kubectl arpeggio init\` report the following for your app, without the settings' values:
 
-- **Replaced settings**, unless the app has Celery's default, the pool's value or an address on \`localhost\`. \`task_acks_late = False\` is named if the app writes it.
-- **Unknown settings**: those that look like Celery's and are not on this page. They stay as they are.
-- **A release of Celery after ${celeryReleases.newest}.** The pool runs it if it has all that the launcher needs.
+- **Replaced settings**, unless the app has Celery's default, the pool's value or an address on \`localhost\`. \`task_acks_late = False\` is reported if the app sets it explicitly.
+- **Unknown settings**: those that look like Celery's and are not on this page. They are left unchanged.
+- **A release of Celery after ${celeryReleases.newest}.** The pool runs it if it has all the APIs that the launcher needs.
 
-None of the three makes the condition \`False\`. No setting keeps a pool from running.`;
+None of the three makes the condition \`False\`. No setting prevents a pool from running.`;
 
 /** Returns the page as Markdown. */
 export function buildCelerySettingsPage(): string {
@@ -31,9 +31,9 @@ export function buildCelerySettingsPage(): string {
     '## Settings that work as in Celery',
     ...unchangedSections('Setting', appSettings),
     '## Options of the worker',
-    'Write options into `celery.args`. The API server refuses these:',
+    'Put options in `celery.args`. The API server rejects these:',
     buildTable(['Option', 'Instead'], refusals),
-    'If one reaches the worker in another way, as in `-EB` or `CELERY_WORKER_BEAT`, `SettingsSafe` is `OptionRefused`. No queue is purged.',
+    'If one of them reaches the worker in another way, as in `-EB` or `CELERY_WORKER_BEAT`, `SettingsSafe` has ' + 'the reason `OptionRefused`. No queue is purged.',
     replacedTable('Option', workerOptions),
     'The others work as in Celery:',
     ...unchangedSections('Option', workerOptions),
@@ -50,7 +50,7 @@ function unchangedSections(title: string, rows: readonly SettingVerdict[]): read
   const all = rows.filter(({ verdict }) => verdict === 'Works');
   const withNotes = all.flatMap((row) => (row.note === undefined ? [] : [[namesOf(row), row.note]]));
   const plain = all.filter(({ note }) => note === undefined).map((row) => `- ${namesOf(row)}`);
-  return [buildTable([title, 'Mind'], withNotes), plain.join('\n')];
+  return [buildTable([title, 'Note'], withNotes), plain.join('\n')];
 }
 
 /** Formats the names in a row. For keys of a dictionary setting, the dictionary is named once. */

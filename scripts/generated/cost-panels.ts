@@ -6,15 +6,15 @@ export function costPanels(namespaceMatcher: string) {
   const hoursOf = (counter: string, labels: string): string =>
     `sum by (${labels}) (increase(arpeggio_cost_${counter}_seconds_total{${namespaceMatcher}}[1h])) / 3600`;
   const panel = (title: string, expression: string, legend: string) =>
-    ({ title, description: 'Hours in the last hour.', unit: 'short', queries: [[expression, legend]] }) as const;
+    ({ title, description: 'Hours used during the last hour.', unit: 'short', queries: [[expression, legend]] }) as const;
   return [
     panel(
-      'GPU hours of each namespace, by who used them',
+      'GPU hours by namespace and state',
       hoursOf('gpu', 'namespace, state'),
       '{{namespace}} {{state}}',
     ),
     panel(
-      'Slot hours of each namespace, by who used them',
+      'Worker slot hours by namespace and state',
       hoursOf('slot', 'namespace, state'),
       '{{namespace}} {{state}}',
     ),

@@ -53,13 +53,13 @@ export function buildGeneratedFiles(): ReadonlyMap<string, string> {
 
 function crdYaml(kind: ResourceKind): string {
   const violations = findStructuralViolations(buildObjectSchema(kind), kind);
-  if (violations.length > 0) throw new Error(`no API server takes this schema: ${violations.join('; ')}`);
+  if (violations.length > 0) throw new Error(`the API server would reject this schema: ${violations.join('; ')}`);
   return dump(buildCustomResourceDefinition(kind), { noRefs: true, lineWidth: -1 });
 }
 
 /** The CRD as a template of the chart: installed and upgraded with the chart, and kept when the chart is removed. */
 function buildChartCopy(yaml: string): string {
-  if (yaml.includes('{{')) throw new Error('a description holds {{, which Helm would take for its own');
+  if (yaml.includes('{{')) throw new Error('a description contains {{, which Helm would interpret as a template action');
   return `{{- if .Values.crds.install }}\n${header}${withMetadata(yaml, chartMetadata)}{{- end }}\n`;
 }
 

@@ -25,7 +25,7 @@ const waiting = deduplicated(`arpeggio_queue_messages{${namespaceMatcher}, state
 const workflows = deduplicated(`arpeggio_workflows{${namespaceMatcher}}`, 'state');
 
 /** A namespace may have hundreds of task names. */
-const topTasksDescription = 'The ten task names with the highest values, whoever sent the tasks.';
+const topTasksDescription = 'The ten task names with the highest values, including tasks that are not part of a Workflow.';
 const byTask = '{{namespace}}/{{task}}';
 
 function attemptRate(matchers = ''): string {
@@ -45,9 +45,9 @@ function meanRun(offset = ''): string {
 
 export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
   Tasks: [
-    { title: 'Attempts that end', description: topTasksDescription, unit: 'ops', queries: [[attemptRate(), byTask]] },
+    { title: 'Finished task attempts', description: topTasksDescription, unit: 'ops', queries: [[attemptRate(), byTask]] },
     {
-      title: 'Attempts that fail or are lost',
+      title: 'Failed or lost task attempts',
       description: topTasksDescription,
       unit: 'ops',
       queries: [[attemptRate(', outcome=~"failed|lost"'), byTask]],
@@ -59,19 +59,19 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
       queries: [[attemptRate(', outcome="retried"'), byTask]],
     },
     {
-      title: 'Waiting time, 95 of 100 attempts',
+      title: 'Task wait time, p95',
       description: topTasksDescription,
       unit: 's',
       queries: [[attemptP95('arpeggio_task_attempt_wait_seconds'), byTask]],
     },
     {
-      title: 'Running time, 95 of 100 attempts',
+      title: 'Task run time, p95',
       description: topTasksDescription,
       unit: 's',
       queries: [[attemptP95('arpeggio_task_attempt_run_seconds'), byTask]],
     },
     {
-      title: 'Running time compared with a day before',
+      title: 'Task run time compared with a day earlier',
       description: `The average of the last hour, divided by that of the same hour a day before. ${topTasksDescription}`,
       unit: 'percentunit',
       queries: [[`topk(10, ${meanRun()} / ${meanRun(' offset 1d')})`, byTask]],
@@ -79,8 +79,8 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
   ],
   Queues: [
     {
-      title: 'Tasks that wait',
-      description: 'In the broker, and those that the operator keeps until workers are near.',
+      title: 'Waiting tasks',
+      description: 'Tasks in the broker, plus those that the operator holds back until the queue has capacity.',
       unit: 'short',
       queries: [[`sum by (namespace, queue) (${waiting})`, '{{namespace}}/{{queue}}']],
     },
@@ -95,14 +95,14 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
       ],
     },
     {
-      title: 'Tasks of Workflows that end, by outcome',
+      title: 'Finished Workflow tasks, by outcome',
       unit: 'ops',
       queries: [
         [`sum by (outcome) (rate(arpeggio_tasks_total{${namespaceMatcher}}[$__rate_interval]))`, '{{outcome}}'],
       ],
     },
     {
-      title: 'From sent to ended, 95 of 100 tasks',
+      title: 'Task latency from publish to finish, p95',
       unit: 's',
       queries: [
         [
@@ -122,8 +122,8 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
       ],
     },
     {
-      title: 'Memory of Redis, as a share of its maxmemory',
-      description: 'At 100 % clients cannot send tasks. A Redis without maxmemory has no line.',
+      title: 'Redis memory usage, relative to maxmemory',
+      description: 'At 100 % clients cannot send tasks. A Redis without maxmemory is not shown.',
       unit: 'percentunit',
       queries: [
         [
@@ -135,8 +135,8 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
   ],
   Pools: [
     {
-      title: 'Pools at their limit',
-      description: '1 while the work asks for more pods than autoscaling.maxReplicas allows.',
+      title: 'Pools at maxReplicas',
+      description: '1 while the load needs more pods than autoscaling.maxReplicas allows.',
       unit: 'short',
       queries: [[deduplicated(`arpeggio_pool_at_limit{${namespaceMatcher}}`, 'pool'), '{{namespace}}/{{pool}}']],
     },
@@ -150,12 +150,12 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
         ],
         [
           deduplicated(`arpeggio_pool_replicas{${namespaceMatcher}, kind="desired"}`, 'pool'),
-          '{{namespace}}/{{pool}} wanted',
+          '{{namespace}}/{{pool}} desired',
         ],
       ],
     },
     {
-      title: 'Busy part of the slots',
+      title: 'Worker slot utilization',
       unit: 'percentunit',
       queries: [
         [
@@ -165,7 +165,7 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
       ],
     },
     {
-      title: 'How long a task runs, on average',
+      title: 'Average task run time',
       unit: 's',
       queries: [
         [
@@ -175,8 +175,8 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
       ],
     },
     {
-      title: 'Busy part of the time of GPUs',
-      description: 'Since the pool began to count.',
+      title: 'GPU time spent running tasks',
+      description: 'Cumulative since the pool started measuring.',
       unit: 'percentunit',
       queries: [
         [
@@ -188,12 +188,12 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
   ],
   Workflows: [
     {
-      title: 'Workflows that exist, by state',
+      title: 'Workflows by state',
       unit: 'short',
       queries: [[`sum by (state) (${workflows})`, '{{state}}']],
     },
     {
-      title: 'From begin to end, 95 of 100 Workflows',
+      title: 'Workflow duration, p95',
       unit: 's',
       queries: [
         [
@@ -206,7 +206,7 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
   Cost: costPanels(namespaceMatcher),
   'The operator': [
     {
-      title: 'How late it is with everything',
+      title: 'Event loop lag, p99',
       unit: 's',
       queries: [['nodejs_eventloop_lag_p99_seconds and on (instance) arpeggio_leader', '{{instance}}']],
     },
@@ -223,7 +223,7 @@ export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
       ],
     },
     {
-      title: 'Objects that wait for the operator',
+      title: 'Objects queued for reconciliation',
       unit: 'short',
       queries: [['sum by (controller) (arpeggio_workqueue_depth{state="waiting"})', '{{controller}}']],
     },

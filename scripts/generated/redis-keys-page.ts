@@ -3,14 +3,14 @@ import { keyFamilies } from '#core/redis-keys/key-families.ts';
 import type { KeyFamily } from '#core/redis-keys/key-family.ts';
 import { buildTable } from './markdown-table.ts';
 
-const introduction = `Every key that Arpeggio and Celery write to Redis. [Sizing Redis](../operate/redis-sizing.md) has their sizes, and the settings that shorten their lives.
+const introduction = `This page lists every key that Arpeggio and Celery write to Redis. [Sizing Redis](../operate/redis-sizing.md) has their sizes, and the settings that shorten their lifetimes.
 
-Results, runs and records are below the connection's \`resultKeyPrefix\`, queues and workers below its \`keyPrefix\`. With RabbitMQ the latter are in the Redis of
-\`results\`, below \`arp:amqp:<vhost>:\`. \`<uid>\` is the UID of a run, \`<run48>\` the 48 bits that its task ids share, and \`<shard>\` one of 256. \`<namespace>\` is
+Keys of results, runs and records start with the connection's \`resultKeyPrefix\`, and those of queues and workers with its \`keyPrefix\`. With RabbitMQ the latter are in the Redis of
+\`results\`, under \`arp:amqp:<vhost>:\`. \`<uid>\` is the UID of a run, \`<run48>\` the 48 bits that its task ids share, and \`<shard>\` one of 256. \`<namespace>\` is
 the UID of a namespace, or its name in logs and trends.
 
 The operator deletes keys only while it can reach the connection. If the connection's Secret or namespace is deleted first, the keys of ended runs expire after
-seven days, while live runs, waiting messages and the rules of queues stay. Every hour it renews the keys that last for 90 days.
+seven days, while live runs, waiting messages and the rules of queues remain. Every hour the operator renews the keys that last for 90 days.
 On a server with an eviction policy it removes their expiry instead, because Redis may evict a key that has one.`;
 
 export function buildRedisKeysPage(): string {

@@ -60,7 +60,7 @@ export function buildReferencePage(): string {
     [
       '<!-- Made by npm run generate from core/resources; do not edit. -->',
       '# Reference',
-      'Every field of every resource, the connection Secret, and every reason a condition may have. `kubectl explain workflow.spec` shows the same. An element in another has the fields of spec itself, and `name`, `when`, `onFailure` and `dependsOn` ([workflows.md](../write/workflows.md)); a task in `link`, `linkError` and `finally` has those from `task` to `waitLimit`.',
+      'Every field of every resource, the connection Secret, and every reason a condition may have. `kubectl ' + 'explain workflow.spec` shows the same descriptions. A nested element has the same fields as the spec, ' + 'plus `name`, `when`, `onFailure` and `dependsOn` ([workflows.md](../write/workflows.md)); a task in ' + '`link`, `linkError` and `finally` has the fields from `task` to `waitLimit`.',
       ...resourceKinds.flatMap(buildKindSections),
       buildConnectionSection(),
       '## Reasons',
@@ -102,7 +102,7 @@ function buildFieldTable(schema: OpenApiSchema, prefix: string, withRules: boole
     : [];
   return rules.length === 0
     ? table
-    : `${table}\n\nThe API server refuses what breaks these rules:\n\n${rules.join('\n')}`;
+    : `${table}\n\nThe API server rejects objects that violate these rules:\n\n${rules.join('\n')}`;
 }
 
 function describeFields(schema: OpenApiSchema, prefix: string): string[][] {

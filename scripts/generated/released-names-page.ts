@@ -13,12 +13,12 @@ const introduction = `<!-- New names are added by npm run generate; a name leave
 
 # Names that stay
 
-Programs, files and scripts of users hold these names, so a name that has been released stays and keeps its meaning.
-\`npm run generate\` adds what is new. \`npm run check\` fails when the product no longer has a name that stands here: bring it
-back, beside the new one if there is one. To give a name up all the same, delete its line here, and say in CHANGELOG.md what
+Users' programs, files and scripts depend on these names, so a released name stays and keeps its meaning.
+\`npm run generate\` adds new names. \`npm run check\` fails when the product no longer has a name that is listed here: restore
+it, alongside its replacement if there is one. To remove a name anyway, delete its line here, and state in CHANGELOG.md what
 to use instead.
 
-An element within another has the fields of spec as well, which are not told again.
+A nested element also has the fields of spec, which are not repeated here.
 `;
 
 /** Builds the page from the names that it already lists, plus the new ones. */

@@ -24,9 +24,9 @@ export function openBroker({ canvasQueue = 'workflows', ...keys }: BrokerOptions
   const given = Object.entries(keys).filter(([, value]) => value !== undefined);
   const [nonStringKey] = given.find(([, value]) => typeof value !== 'string') ?? [];
   if (nonStringKey !== undefined)
-    throw new TypeError(`the options of the client: key ${nonStringKey} is no text; give a string`);
+    throw new TypeError(`invalid client options: key ${nonStringKey} must be a string`);
   const connection = parseConnection(Object.fromEntries(given));
-  if (!connection.ok) throw new TypeError(`the options of the client: ${connection.error.message}`);
+  if (!connection.ok) throw new TypeError(`invalid client options: ${connection.error.message}`);
   return new BrokerTransport(connection.value, canvasQueue);
 }
 
@@ -78,7 +78,7 @@ class BrokerTransport implements Transport {
     if (await this.#sender.publish(message)) return;
     throw new Error(
       message.isForOperator
-        ? `no TaskQueue takes canvases from the queue ${message.queue} of this broker; create one with canvases: {}, or correct canvasQueue. Only a single task with the option queue needs none`
+        ? `no TaskQueue accepts canvases on the queue ${message.queue} of this broker; create one with canvases: ` + '{}, or correct canvasQueue. Only a single task with the option queue can be sent without one'
         : `RabbitMQ has no queue ${message.queue}; create a TaskQueue for it, or correct the option queue`,
     );
   }

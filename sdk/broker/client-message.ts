@@ -91,7 +91,7 @@ function runDraft(
   // The operator does not parse a longer message, so it could not report the error under the id.
   if (argsText.length > limits.sentCanvasBytes)
     throw new TypeError(
-      `the canvas is more than ${limits.sentCanvasBytes / 2 ** 20} MiB long as JSON; pass addresses of large values`,
+      `the canvas is larger than ${limits.sentCanvasBytes / 2 ** 20} MiB as JSON; store large values elsewhere ` + 'and pass references to them',
     );
   const [kwargs, last] = [encodeNamed(run), finallyText(what, servesHighestFirst)];
   if (last !== undefined) kwargs.set('finally', last);

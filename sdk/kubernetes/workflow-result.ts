@@ -36,7 +36,7 @@ async function readEnded(id: string, status: WorkflowStatus, readStored: ReadTas
   if ((state !== 'Succeeded' && state !== 'Failed') || resultTaskId === undefined) return fromStatus;
   // Prefer the stored result: status has the value as the API server keeps it, with sorted keys and no traceback.
   const stored = await readStored(resultTaskId);
-  const why = `status does not show it, and the data API gives this account no result ${resultTaskId}; allow it to get taskresults, or read that id by the broker`;
+  const why = `it is not in the Workflow's status, and the data API returned no result ${resultTaskId} for this account; ` + 'allow the account to get taskresults, or read that id through the broker';
   const exact = stored === undefined ? { state: 'SUCCESS', unavailable: why } : readTask(stored);
   const isInStatus = state === 'Failed' || 'result' in status;
   return isInStatus && !isBetter(exact, fromStatus) ? fromStatus : { ...exact, children: fromStatus.children };
@@ -63,6 +63,6 @@ export function readTask({ state, result, error, traceback, bytes }: TaskResultF
   }
   // The data API truncates a long result, which is then not valid JSON.
   if (result !== undefined && isPythonJson(result)) return { state, valueText: result as JsonText, children: [] };
-  const unavailable = `it has ${bytes} bytes, which is too long for the Kubernetes API; read it by the broker`;
+  const unavailable = `it is ${bytes} bytes, which is too large for the Kubernetes API; read it through the broker`;
   return { state, unavailable, children: [] };
 }

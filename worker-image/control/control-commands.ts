@@ -35,7 +35,7 @@ export const revokeUnique: ControlCommand = (request, worker, { consumer: { surv
   };
   for (const id of ids)
     revokeForAll(id).catch((error: unknown) =>
-      log.warn({ taskId: id, error: errorText(error) }, 'a unique call could not be revoked'),
+      log.warn({ taskId: id, error: errorText(error) }, 'a deduplicated (unique) call could not be revoked'),
     );
   return { ok: `tasks ${ids.join(', ')} are being revoked for all callers` };
 };
@@ -65,5 +65,5 @@ export const shutdown: ControlCommand = (_request, _worker, { onShutDown }) => {
  * instead.
  */
 export function poolManagedCommand(field: string): ControlCommand {
-  return () => ({ error: `the WorkerPool decides this for all of its workers: change ${field} there` });
+  return () => ({ error: `the WorkerPool controls this setting for all of its workers: change ${field} in the WorkerPool` });
 }

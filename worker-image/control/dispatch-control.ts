@@ -71,6 +71,6 @@ export async function serveRemoteControl(worker: ControlledWorker, ports: Contro
       return command === undefined ? { error: unknownMethodError(request.method) } : command(request, worker, ports);
     });
   } catch (error) {
-    log.warn({ error: (error as Error).message }, 'this worker hears no remote control, and so of no revoked task');
+    log.warn({ error: (error as Error).message }, 'this worker cannot receive remote control commands, so it will not be notified of revoked tasks');
   }
 }

@@ -35,7 +35,7 @@ export const scheduled: ControlCommand = ({ arguments: args }, worker) => {
   return worker
     .listScheduled()
     .then((texts) => [...held, ...texts.flatMap((text) => entryOf(text))])
-    .catch((error: unknown) => ({ error: `the schedule cannot be read: ${errorText(error)}` }));
+    .catch((error: unknown) => ({ error: `the scheduled tasks cannot be read: ${errorText(error)}` }));
 };
 
 /** For each of the given ids that this worker knows: whether the task is active or scheduled, and its details. */

@@ -42,7 +42,7 @@ export class LeaseManager implements LeaseTracker, Heartbeat {
     this.#worker.on('message', (message: FromLeaseThread) => {
       if (message.kind === 'Begun') this.#started.resolve(undefined);
       else if (message.kind === 'Gone') events.onLost(message.tags);
-      else log.warn({ error: message.message }, 'the lease could not be renewed; trying again');
+      else log.warn({ error: message.message }, "the worker's lease in Redis could not be renewed; trying again");
     });
     this.#worker.on('error', (error: unknown) => this.#onThreadExit(events, errorText(error)));
     this.#worker.on('exit', (code) => this.#onThreadExit(events, `code ${code}`));

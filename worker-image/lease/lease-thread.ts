@@ -15,7 +15,7 @@ import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-me
 const RENEW_INTERVAL_MS = 2_000;
 
 const port = parentPort;
-if (port === null) throw new Error('lease-thread is started by the worker, not by itself');
+if (port === null) throw new Error('lease-thread must be started by the worker, and cannot be run directly');
 
 const {
   address,

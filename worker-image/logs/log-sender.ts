@@ -31,7 +31,7 @@ export class LogSender {
   add(log: StoredLog): void {
     this.#waiting.set(keyOf(log), log);
     if (this.#waiting.size > logLimits.waiting) {
-      this.#warn('too many logs wait for Redis');
+      this.#warn('too many task logs are waiting to be written to Redis');
       const logs = [...this.#waiting.values()];
       this.#done(logs.find(isDroppable) ?? logs[0] ?? log);
     }
@@ -76,7 +76,7 @@ export class LogSender {
   }
 
   #warn(error: string): void {
-    if (!this.#hasWarned) this.#ports.log.warn({ error }, 'logs of tasks could not be kept');
+    if (!this.#hasWarned) this.#ports.log.warn({ error }, 'task logs could not be stored');
     this.#hasWarned = true;
   }
 }

@@ -138,7 +138,7 @@ export class AttemptEventReporter {
       if (first !== undefined) this.#batches.recordLoss(first.lostSinceMs ?? first.atMs - eventTimes.batchMs);
       // The events are not retried, because results have the same information. The keys for the engine expire by
       // themselves.
-      if (!this.#hasWarned) this.#options.log.warn({ error: errorText(error) }, 'the record of attempts has a gap');
+      if (!this.#hasWarned) this.#options.log.warn({ error: errorText(error) }, 'attempt events could not be written to Redis; some task attempts will be missing from the history');
       this.#hasWarned = true;
     }
   }

@@ -28,10 +28,10 @@ export class BlockedThreads {
 
   add(slot: ThreadSlot): void {
     const { lastTask } = slot;
-    this.#log?.warn({ lastTask }, 'code that a task left running blocks its thread; the next call gets another one');
+    this.#log?.warn({ lastTask }, 'code that a finished task left running is blocking its thread; the next task will use another thread');
     const terminate = (): void => {
-      this.#log?.warn({ lastTask }, 'code that a task left running has blocked its thread for a minute, and is ended');
-      void slot.kill('it was blocked');
+      this.#log?.warn({ lastTask }, 'code that a finished task left running has blocked its thread for a minute; terminating the thread');
+      void slot.kill('the thread was blocked');
     };
     this.#timers.set(slot, setTimeout(terminate, GRACE_PERIOD_MS));
   }

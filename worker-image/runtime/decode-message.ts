@@ -21,9 +21,9 @@ export function decodeMessage(text: string): ReturnType<typeof decodeTaskMessage
   if (text.length <= maxCharacters || text.includes(workflowHeaderMarker, text.length - 64 * 1024)) {
     return decodeTaskMessage(text, inflate);
   }
-  const limitText = `more than the ${limits.messageBytes / 1024 ** 2} MiB that a worker reads`;
+  const limitText = `more than the worker's limit of ${limits.messageBytes / 1024 ** 2} MiB`;
   return malformed(
     'TooLarge',
-    `the message has ${text.length} characters, ${limitText}: pass the address of large things`,
+    `the message has ${text.length} characters, ${limitText}: store large arguments elsewhere and pass a ` + 'reference',
   );
 }

@@ -130,7 +130,7 @@ export class DelayBuffer {
   #dueLast(): Entry {
     let last: Entry | undefined;
     for (const entry of this.#entries.values()) if (last === undefined || entry.dueMs > last.dueMs) last = entry;
-    if (last === undefined) throw new Error('nothing is held');
+    if (last === undefined) throw new Error('the delay buffer is empty');
     return last;
   }
 }

@@ -37,7 +37,7 @@ export class InlineRunner implements CallRunner {
   run(call: TaskCall, support: CallSupport): Promise<Outcome> {
     const { promise, resolve } = Promise.withResolvers<Outcome>();
     // Nothing can stop code in this thread. The call ends here, and whatever its code still does is ignored.
-    support.onKill(() => resolve({ kind: 'Lost', message: 'its time was over' }));
+    support.onKill(() => resolve({ kind: 'Lost', message: 'the task was terminated' }));
     support.begin();
     const host: CallHost = {
       updateState: (state, metaText) => support.updateState(state, metaText),

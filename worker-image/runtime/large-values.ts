@@ -159,11 +159,11 @@ export class LargeValues {
   async #fetch(ownRun: string, { url, bytes }: ValueReference): Promise<Buffer> {
     const { values } = this.#ports;
     const what = `an argument of ${bytes} bytes is in ${url}`;
-    if (values === undefined) throw new Error(`${what}, and the connection of this worker has no key values`);
+    if (values === undefined) throw new Error(`${what}, but this worker's connection Secret has no value store (the key values)`);
     const digest = url.slice(-64);
     const run = isCacheFolder(folderOf(url)) ? folderOf(url) : ownRun;
     if (url !== `${values.url}/${run}/${digest}` || !/^[0-9a-f]{64}$/.test(digest))
-      throw new Error(`${what}, and the connection of this worker has its values in ${values.url}/${run}`);
+      throw new Error(`${what}, but this worker can read values only from ${values.url}/${run}`);
     return this.#withRetries(fetchRetryDelaysMs, async () => {
       const found = await values.get({ run, digest });
       if (found === undefined) throw new ValueStoreFailure(`${what}, and ${missingValueMessage}`, { isRefusal: true });
@@ -181,7 +181,7 @@ export class LargeValues {
         refusals += error instanceof ValueStoreFailure && error.isRefusal ? 1 : 0;
         const waitMs = pausesMs[tries];
         if (waitMs === undefined || refusals >= maxRefusals) throw error;
-        this.#ports.log.warn({ error: (error as Error).message }, 'the value store did not do its part; trying again');
+        this.#ports.log.warn({ error: (error as Error).message }, 'a request to the value store failed; trying again');
         await pause(this.#ports, waitMs);
       }
     }
@@ -203,8 +203,8 @@ function hasSuccessors({ embed }: TaskMessage): boolean {
 }
 
 function tooLargeMessage(bytes: number): string {
-  const limitText = `a task can have ${limits.largeValueBytes / 1024 ** 2} MiB`;
-  return `its result: ${bytes} bytes or more, and ${limitText}; store larger things yourself, and return their address`;
+  const limitText = `the limit for a task is ${limits.largeValueBytes / 1024 ** 2} MiB`;
+  return `the result is at least ${bytes} bytes, but ${limitText}; store larger data yourself, and return a reference ` + 'to it';
 }
 
 function runOf({ headers }: TaskMessage): string {

@@ -33,23 +33,23 @@ export function logTaskFailure(log: WorkerLog, { id, task, retries, headers }: T
 
 /** Logs an uncaught error that fails no task, with the task or module that it comes from. */
 export function logBackgroundError(log: WorkerLog, { request, ...raised }: BackgroundError): void {
-  const cause = 'a promise that nobody awaits was rejected, an error event had no listener, or a callback threw';
+  const cause = 'an unawaited promise was rejected, an error event had no listener, or a callback threw';
   if (request === undefined) {
-    log.error(errorFields(raised), `a task module left an error that nobody caught: ${cause}`);
+    log.error(errorFields(raised), `uncaught error in a task module: ${cause}`);
     return;
   }
   const { task, id: taskId, key } = request;
   const taskFields = { task, taskId, ...(key === undefined ? {} : { key }) };
   log.error(
     { ...taskFields, ...errorFields(raised) },
-    `after its end a task left an error that nobody caught: ${cause}`,
+    `uncaught error from a task that had already finished: ${cause}`,
   );
 }
 
 const fixedEntries = {
-  NotRegistered: { level: 'error', text: 'no module of this worker has a task of this name' },
-  Ignored: { level: 'info', text: 'a task raised Ignore: it leaves no result' },
-  Requeued: { level: 'info', text: 'a task raised Reject: its message is back in its queue' },
+  NotRegistered: { level: 'error', text: 'received an unregistered task: no module of this worker exports a task of this name' },
+  Ignored: { level: 'info', text: 'a task raised Ignore, so no result is stored' },
+  Requeued: { level: 'info', text: 'a task raised Reject, so its message was requeued' },
 } as const satisfies Partial<Record<Outcome['kind'], LogEntry>>;
 
 function hasFixedEntry(outcome: Outcome): outcome is Outcome & { readonly kind: keyof typeof fixedEntries } {
@@ -65,18 +65,18 @@ function logEntryOf(outcome: Outcome): LogEntry | undefined {
     case 'Failed':
       return { level: 'error', text: 'a task failed', fields: errorFields(outcome) };
     case 'Retried':
-      return { level: 'warn', text: 'a task failed and asks to run again', fields: errorFields(outcome) };
+      return { level: 'warn', text: 'a task failed and requested a retry', fields: errorFields(outcome) };
     case 'Lost':
       return { level: 'error', text: `a task was lost: ${outcome.told ?? outcome.message}` };
     case 'TimedOut':
       return {
         level: 'error',
-        text: `a task ran longer than its time limit of ${outcome.hardSeconds} s, and was ended`,
+        text: `a task ran longer than its time limit of ${outcome.hardSeconds} s, and was terminated`,
       };
     case 'Poisonous':
       return {
         level: 'error',
-        text: `a task is not run again here: ${formatWorkerCount(outcome.deaths)} died while they ran it and no other`,
+        text: `a task will not run again in this queue: ${formatWorkerCount(outcome.deaths)} died while running only ` + 'this task',
       };
   }
 }

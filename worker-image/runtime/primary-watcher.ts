@@ -138,6 +138,6 @@ export class PrimaryWatcher {
     const text = errorText(error);
     if (text === this.#lastError) return;
     this.#lastError = text;
-    this.#ports.log.warn({ taskId: call.id, error: text }, 'the state of a unique task could not be shared');
+    this.#ports.log.warn({ taskId: call.id, error: text }, 'the state of a deduplicated (unique) task could not be copied to its duplicates');
   }
 }

@@ -19,6 +19,6 @@ export class ProcessEnded extends Error {
 
 /** A task process has the same Node options as this one, and so the same heap limit. */
 function heapExhaustedOutcome(): Lost {
-  const cause = `${outOfMemoryCause(formatMemoryLimit(getHeapStatistics().heap_size_limit))} in the heap of JavaScript`;
+  const cause = `${outOfMemoryCause(formatMemoryLimit(getHeapStatistics().heap_size_limit))} in the JavaScript heap`;
   return { kind: 'Lost', message: `Worker exited prematurely: ${cause}`, isOutOfMemory: true, cause };
 }

@@ -53,11 +53,11 @@ type MakeOutcome = () => Promise<MergedOutcome | undefined>;
 
 async function report(call: AwaitingCall, makeOutcome: MakeOutcome, ports: ReportPorts): Promise<void> {
   const timeout = Promise.withResolvers<string>();
-  const stop = ports.after(REPORT_TIMEOUT_MS, () => timeout.resolve('the broker has not answered'));
+  const stop = ports.after(REPORT_TIMEOUT_MS, () => timeout.resolve('the broker did not respond'));
   const error = await Promise.race([errorOfReport(call, makeOutcome, ports), timeout.promise]);
   stop();
   if (error === undefined) return;
-  ports.log.warn({ taskId: call.id, error }, 'the end of a unique task was not reported; an equal call may run again');
+  ports.log.warn({ taskId: call.id, error }, 'the outcome of a deduplicated (unique) task could not be reported to the broker; a duplicate call may run ' + 'again');
 }
 
 async function errorOfReport(

@@ -16,7 +16,7 @@ export async function requeue(
     lease.released(deliveries.map(({ tag }) => tag));
   } catch (error) {
     const fields = { error: (error as Error).message };
-    log.warn(fields, 'could not hand messages back; trying again before more are taken');
+    log.warn(fields, 'could not requeue unstarted messages; trying again before fetching more');
   }
 }
 

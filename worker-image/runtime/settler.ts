@@ -84,12 +84,12 @@ export class Settler {
     const onlySent = { publications, results: [], deadLetters: [], tag: undefined };
     const wasSent = publications.length === 0 || (await tryUntilStored(this.#ports, () => this.#trySettle([onlySent])));
     if (!wasSent)
-      log.warn({}, 'a callback or next step could not be sent: its queue is no list; it is kept as a dead letter');
+      log.warn({}, 'a callback or next step could not be published, because the Redis key of its queue is not a list; it is ' + 'stored as a dead letter');
     const remainder = wasSent ? { ...settlement, publications: [] } : withoutPublications(settlement);
     const wasAccepted = await tryUntilStored(this.#ports, () => this.#trySettle([remainder]));
     if (!wasAccepted) {
       const fields = { keys: keysOf(remainder) };
-      log.error(fields, 'what a task left behind is refused: one of these keys is of another type; remove it');
+      log.error(fields, 'Redis rejects the writes for a finished task, because one of these keys has the wrong type; delete that ' + 'key');
       await tryUntilStored(this.#ports, () => consumer.settle([remainder]));
     }
     done();
@@ -122,7 +122,7 @@ function keysOf({ results, deadLetters }: Settlement): readonly string[] {
 
 /** The same settlement, with its publications as dead letters, for people to inspect. */
 function withoutPublications(settlement: Settlement): Settlement {
-  const message = 'the key of the queue in the broker holds something that is no list: remove or rename one of them';
+  const message = "the queue's key in Redis holds a value that is not a list: delete or rename that key, or rename the queue";
   const unsent = settlement.publications.map(({ queue, text }) => ({ queue, reason: 'NotSent', message, text }));
   return { ...settlement, publications: [], deadLetters: [...settlement.deadLetters, ...unsent] };
 }

@@ -89,7 +89,7 @@ export class TaskEvents {
       this.#waiting = [];
       if (error instanceof BrokerUnavailable && error.isForbidden) {
         this.#isEnabled = false;
-        log.warn({ error: error.message }, "this account may not publish Celery's events of tasks");
+        log.warn({ error: error.message }, 'the broker account is not permitted to publish Celery task events; they are now disabled');
       }
     }
     this.#isSending = false;

@@ -18,7 +18,7 @@ export async function waitUntilLoaded(worker: TaskChannel): Promise<readonly Tas
   const onMessage = (message: FromTaskThread): void => {
     if (message.kind === 'Left' || message.kind === 'Printed') return;
     if (message.kind === 'Ready') resolve(message.tasks);
-    else reject(new TasksUnusable(message.kind === 'Unusable' ? message.message : 'the thread spoke out of turn'));
+    else reject(new TasksUnusable(message.kind === 'Unusable' ? message.message : 'the task thread sent an unexpected message while loading the task modules'));
   };
   const onError = (error: unknown): void => {
     const why =
@@ -26,7 +26,7 @@ export async function waitUntilLoaded(worker: TaskChannel): Promise<readonly Tas
     reject(new TasksUnusable(why));
   };
   const onExit = (code: number): void => {
-    reject(new TasksUnusable(`a task module ended its thread with code ${code} while it was loaded`));
+    reject(new TasksUnusable(`a task module exited its thread with code ${code} while it was being loaded`));
   };
   const timeoutError = new TasksUnusable(`the task modules did not load within ${LOAD_TIMEOUT_MS} ms`);
   const timer = setTimeout(() => reject(timeoutError), LOAD_TIMEOUT_MS);

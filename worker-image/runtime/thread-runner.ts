@@ -11,7 +11,7 @@ import type { CallRunner, CallSupport } from './call-runner.ts';
 import { ThreadTerminator } from './thread-terminator.ts';
 import { ThreadSlot, type BatchEvents, type ThreadCall, type ThreadOptions } from './thread-slot.ts';
 
-const shutdownReason = 'the worker ends';
+const shutdownReason = 'the worker is shutting down';
 /** The delay before each retry. The modules have loaded before, so a failure may be transient. */
 const LOAD_RETRY_DELAYS_MS = [500, 2_000];
 /**
@@ -170,7 +170,7 @@ export class ThreadRunner implements CallRunner {
       await this.#openWithRetries();
     } catch (error) {
       const { name, message } = error as Error;
-      const noThread = `no ${this.#options.ownProcess === true ? 'process' : 'thread'} could be begun`;
+      const noThread = `no ${this.#options.ownProcess === true ? 'process' : 'thread'} could be started for the task`;
       const [batch = [], ...others] = this.#batchesOf(this.#waiting);
       this.#waiting = others.flat();
       for (const { end } of batch)
@@ -186,7 +186,7 @@ export class ThreadRunner implements CallRunner {
         await this.#open();
         return;
       } catch {
-        this.#options.log?.warn({}, 'a further thread could not load the task modules; trying again');
+        this.#options.log?.warn({}, 'an additional thread could not load the task modules; trying again');
       }
       await sleep(pauseMs);
       if (this.#waiting.length === 0) return;
@@ -211,7 +211,7 @@ export class ThreadRunner implements CallRunner {
    * call reports why.
    */
   async #replace(slot: ThreadSlot): Promise<void> {
-    void slot.kill('it is replaced by a new one');
+    void slot.kill('the thread is being replaced');
     this.#starting += 1;
     await this.#open().catch(() => undefined);
     this.#starting -= 1;

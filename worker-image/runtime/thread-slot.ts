@@ -221,7 +221,7 @@ export class ThreadSlot {
       if (this.#batch[0] !== first) return;
       this.#reclaimUnstarted();
       // If a later call has started, this one has ended, and the thread belongs to that call.
-      if (this.#batch[0] === first && this.#batch.length === 1) void this.kill('its time was over');
+      if (this.#batch[0] === first && this.#batch.length === 1) void this.kill('the task was terminated');
     });
   }
 
@@ -289,7 +289,7 @@ export class ThreadSlot {
   #end({ call, end }: ThreadCall, { outcome, goesOn, kibibytes, tookMs }: CallEnd): void {
     this.#kibibytes = kibibytes;
     this.#events?.onDuration(call.request.task, tookMs);
-    if (goesOn) this.#markDead('its call had failed and went on');
+    if (goesOn) this.#markDead('a task in this thread failed, but its code kept running');
     this.#batch.shift();
     this.#firstCallNumber += 1;
     end(outcome);

@@ -72,7 +72,7 @@ export class UnknownTasks {
       query.open ??= { fromMs, askedAtMs };
       if (known === undefined || known.atMs < query.open.askedAtMs) return;
       if (known.place === 'Elsewhere' && query.answer?.place !== known.place)
-        log.info(subject, 'this worker does not know a task; it goes back to its queue, for others may');
+        log.info(subject, 'a task is not registered in this worker; requeuing it, because other workers may have it');
       query.answer = { place: known.place, asOfMs: query.open.fromMs };
       query.open = undefined;
     } catch (error) {
@@ -80,7 +80,7 @@ export class UnknownTasks {
       // reconnect as well.
       query.open = undefined;
       if (isRefused(error)) query.answer = { place: 'Nowhere', asOfMs: fromMs };
-      log.debug({ ...subject, error: (error as Error).message }, 'could not ask where a task is known');
+      log.debug({ ...subject, error: (error as Error).message }, 'could not query the operator for other workers that have an unregistered task');
     } finally {
       query.isRequestPending = false;
     }

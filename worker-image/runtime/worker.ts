@@ -158,7 +158,7 @@ export class TaskWorker implements ControlledWorker {
     const isClean = await this.#processor.drain(graceMs);
     if (!isClean) {
       const ids = this.runs.running.map(({ message }) => message.id);
-      this.#ports.log.warn({ taskIds: ids }, 'the time to drain is over; what still runs goes back to its queue');
+      this.#ports.log.warn({ taskIds: ids }, 'the drain timeout has expired; tasks that are still running will be requeued');
     }
     return isClean;
   }
@@ -185,7 +185,7 @@ export class TaskWorker implements ControlledWorker {
         if (free > 0) await this.#claim(free);
         else await this.#untilSlotFree();
       } catch (error) {
-        log.warn({ error: (error as Error).message }, 'could not take messages; trying again');
+        log.warn({ error: (error as Error).message }, 'could not fetch messages from the broker; trying again');
         await pause(this.#ports, CLAIM_RETRY_MS);
       }
     }

@@ -56,8 +56,8 @@ function likelyOptionsIndexOf(
 
 function describeMismatch(names: readonly string[], parameters: readonly Parameter[], positionalCount: number): string {
   const twice = parameters.slice(0, positionalCount).find(({ name }) => name !== undefined && names.includes(name));
-  if (twice !== undefined) return `the argument ${twice.name} is given twice: by its place and by its name`;
+  if (twice !== undefined) return `the argument ${twice.name} is given twice: by position and by name`;
   const parameterNames = parameters.flatMap(({ name }) => name ?? []);
-  const list = parameterNames.length === 0 ? 'there are none' : `there are ${parameterNames.join(', ')}`;
-  return `no parameter is called ${names.join(' or ')}; ${list} (task({ parameters }) tells those of minified or wrapped code)`;
+  const list = parameterNames.length === 0 ? 'the task has no named parameters' : `the parameters are ${parameterNames.join(', ')}`;
+  return `no parameter is called ${names.join(' or ')}; ${list} (for minified or wrapped code, declare them with ` + 'task({ parameters }))';
 }

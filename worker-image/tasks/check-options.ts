@@ -19,12 +19,12 @@ const backoff: values.Check = (value) =>
 const rateLimit: values.Check = (value) =>
   (typeof value === 'string' || typeof value === 'number') && parseRateLimitMs(String(value)) !== undefined
     ? undefined
-    : "give how often the task may begin, such as '10/s', '5/m' or '100/h'";
+    : "give a rate such as '10/s', '5/m' or '100/h'";
 
 const priority: values.Check = (value) =>
   Number.isInteger(value) && values.isBetween(value, 0, 9)
     ? undefined
-    : 'give a whole number from 0 to 9, the most urgent';
+    : 'give a whole number from 0 to 9, where 9 is the most urgent';
 
 const checks: Readonly<Record<keyof TaskOptions, values.Check>> = {
   name: values.text,
@@ -81,7 +81,7 @@ export function validateTaskOptions(options: TaskOptions, task: string, warn: (t
 function conflictIn({ timeLimit, softTimeLimit, inline, ownProcess }: TaskOptions): string | undefined {
   if (inline === true && ownProcess === true) return 'inline and ownProcess are both true; give one of them';
   return timeLimit !== undefined && softTimeLimit !== undefined && softTimeLimit > timeLimit
-    ? `softTimeLimit is ${softTimeLimit}, which is after timeLimit, ${timeLimit}; give a shorter one`
+    ? `softTimeLimit is ${softTimeLimit}, which is greater than timeLimit, ${timeLimit}; give a shorter one`
     : undefined;
 }
 
@@ -89,7 +89,7 @@ function describeProblem(name: string, value: unknown): string | undefined {
   if (!Object.hasOwn(checks, name)) {
     const names = Object.keys(checks);
     const near = nearestWord(name, names);
-    return `there is no option ${name}; ${near === undefined ? `there are ${names.join(', ')}` : `write ${near}`}`;
+    return `there is no option ${name}; ${near === undefined ? `the options are ${names.join(', ')}` : `write ${near}`}`;
   }
   const advice = value === undefined ? undefined : checks[name as keyof TaskOptions](value);
   return advice === undefined ? undefined : `${name} is ${values.formatValue(value)}; ${advice}`;

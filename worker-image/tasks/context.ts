@@ -53,7 +53,7 @@ const findHeaders = (): TaskRequest['headers'] | undefined => currentRequest()?.
 /** The context of the task that calls this function, directly or through other functions. Throws outside a task. */
 export function current(): TaskContext {
   const context = currentOrigin.getStore()?.context?.();
-  if (context === undefined) throw new Error('current() has no task: it can only be called while one runs');
+  if (context === undefined) throw new Error('current() can only be called inside a running task');
   return context;
 }
 

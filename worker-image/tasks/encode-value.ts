@@ -89,7 +89,7 @@ function encodeMember(this: unknown, key: string, json: unknown): unknown {
       // A function within an object is a method, and is left out as JSON does. Anywhere else a value is expected, so a
       // function is an error.
       if (key !== '' && !Array.isArray(this)) return undefined;
-      throw new EncodeError(`${describeKey(key)} is a ${typeof value}, which no message can hold`);
+      throw new EncodeError(`${describeKey(key)} is a ${typeof value}, which cannot be serialized as JSON`);
     case 'object':
       return value === null ? null : encodeObject(key, value, json);
     default:
@@ -116,14 +116,14 @@ function encodeParts(key: string, value: object): unknown {
   const kind = Object.prototype.toString.call(value).slice('[object '.length, -1);
   const isVisibleToJson = kind === 'Object' || kind === 'Array' || types.isBoxedPrimitive(value);
   if (isVisibleToJson || Object.keys(value).length > 0) return value;
-  throw new EncodeError(`${describeKey(key)} is a ${kind}, of which a message would hold nothing; ${adviceFor(value)}`);
+  throw new EncodeError(`${describeKey(key)} is a ${kind}, which would be serialized as an empty object; ${adviceFor(value)}`);
 }
 
 function adviceFor(value: object): string {
   if (types.isPromise(value)) return 'await it';
   return Symbol.asyncIterator in value
     ? 'collect its items with await Array.fromAsync(…), as for the list of a step with stream'
-    : 'return what matters of it';
+    : 'return only the data that you need from it';
 }
 
 /** The range of Python's `datetime`. Python could not read a date outside it. */
@@ -134,7 +134,7 @@ function typedDate(key: string, date: Date): unknown {
   const ms = date.getTime();
   if (ms >= firstMs && ms < endMs) return { __type__: 'datetime', __value__: isoOf(ms) };
   throw new EncodeError(
-    `${describeKey(key)} is ${Number.isNaN(ms) ? 'no valid date' : 'a date that Python does not have'}`,
+    `${describeKey(key)} is ` + `${Number.isNaN(ms) ? 'an invalid date' : "a date outside the range of Python's datetime"}`,
   );
 }
 
@@ -158,7 +158,7 @@ function typedBytes(bytes: Uint8Array): unknown {
 function encodeMap(key: string, map: ReadonlyMap<unknown, unknown>): unknown {
   const entries = [...map].map(([name, value]): [string, unknown] => {
     if (typeof name === 'object' || typeof name === 'function')
-      throw new EncodeError(`${describeKey(key)} is a Map whose keys are objects, and those of JSON are text`);
+      throw new EncodeError(`${describeKey(key)} is a Map whose keys are objects, but JSON keys must be strings`);
     return [name as string, value];
   });
   return Object.fromEntries(entries);
@@ -185,6 +185,6 @@ function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const [first = '', ...others] = error.message.split('\n');
   const closing = others.at(-1)?.replace(/^[\s|-]*/, '');
-  if (first.includes('circular')) return `the value is within itself: ${closing ?? first}`;
-  return error instanceof RangeError ? 'the value is nested too deep, or within itself' : `${error.name}: ${first}`;
+  if (first.includes('circular')) return `the value has a circular reference: ${closing ?? first}`;
+  return error instanceof RangeError ? 'the value is nested too deeply, or has a circular reference' : `${error.name}: ${first}`;
 }

@@ -10,7 +10,7 @@ export function guardExit(shouldRefuse: (caller: TaskRequest) => boolean): void 
   process.exit = (...code) => {
     const caller = currentRequest();
     if (caller === undefined || !shouldRefuse(caller)) return exit(...code);
-    const message = 'process.exit was called after its task had ended, while another task runs';
+    const message = 'process.exit was called by a task that had already finished, while another task is running';
     throw Object.assign(new Error(message), { name: 'LateExit' });
   };
 }

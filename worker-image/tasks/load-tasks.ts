@@ -67,7 +67,7 @@ async function exportsOf(file: string): Promise<object> {
 
 function filesAt(path: string): readonly string[] {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) throw new TasksNotFound(`ARPEGGIO_TASKS: there is nothing at ${path}`);
+  if (found === undefined) throw new TasksNotFound(`ARPEGGIO_TASKS: ${path} does not exist`);
   if (found.isFile()) return [path];
   const files = search(path, 0);
   if (files.length > 0) return files;

@@ -16,7 +16,7 @@ export function assertRunnable(file: string): void {
   const advice = file.endsWith('.py')
     ? 'tasks in Python run on Celery workers'
     : 'give a task module that ends in .ts, .mts, .js or .mjs, or a folder of them';
-  throw new ModuleUnusable(`${file} is no TypeScript and no JavaScript; ${advice}`);
+  throw new ModuleUnusable(`${file} is neither TypeScript nor JavaScript; ${advice}`);
 }
 
 /** Explains an error that was thrown while a module was loaded, for the author of the module. */
@@ -48,7 +48,7 @@ function sourceLocationIn({ stack = '' }: Error): string | undefined {
 
 function adviceFor({ code }: NodeJS.ErrnoException): string {
   if (code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX')
-    return '; Node takes types away and turns nothing into code: write a constant object in place of an enum, assign parameter properties yourself, or give the JavaScript that a compiler made';
-  if (code === 'ERR_UNKNOWN_FILE_EXTENSION') return `; Node ${process.version} runs no TypeScript: use 22.18 or newer`;
+    return '; Node only strips types, and does not compile TypeScript syntax: write a constant object in place of an ' + 'enum, assign parameter properties yourself, or use compiled JavaScript';
+  if (code === 'ERR_UNKNOWN_FILE_EXTENSION') return `; Node ${process.version} cannot run TypeScript: use 22.18 or newer`;
   return '';
 }

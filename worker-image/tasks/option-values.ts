@@ -12,7 +12,7 @@ export const maxSeconds = 10_000 * 86_400;
 export const boolean: Check = (value) => (typeof value === 'boolean' ? undefined : 'give true or false');
 
 export const text: Check = (value) =>
-  typeof value === 'string' && value !== '' ? undefined : 'give text that is not empty, or leave it out';
+  typeof value === 'string' && value !== '' ? undefined : 'give a non-empty string, or leave it out';
 
 export const textList: Check = (value) =>
   Array.isArray(value) && value.every((each) => text(each) === undefined) ? undefined : 'give a list of names';

@@ -18,7 +18,7 @@ export interface PreparedCall extends TaskCall {
 }
 
 const noValueStore: RequestValues = () =>
-  Promise.resolve({ kind: 'Unavailable', message: 'this call has no value store' });
+  Promise.resolve({ kind: 'Unavailable', message: 'no value store is available to this call' });
 
 /** Whether the call may have references, iterators or a binary result. The messages of all these have this header. */
 export function needsPreparing({ request }: TaskCall): boolean {

@@ -19,7 +19,7 @@ const lifelineUrl = new URL(
 export function openProcessLink(): WorkerLink {
   const [mark, [settings]] = [process.env[processTreeVariable], process.argv.splice(2)];
   if (mark === undefined || settings === undefined)
-    throw new Error('task-thread is started by the worker, not by itself');
+    throw new Error('task-thread must be started by the worker, and cannot be run directly');
   const tree: ProcessTree = { leader: process.pid, mark };
   // The watchdog thread must not load what the user has Node preload, such as the agent of a tracer.
   new Worker(lifelineUrl, { workerData: tree, execArgv: [], env: {}, name: 'arpeggio-lifeline' }).unref();

@@ -5,10 +5,10 @@
 export type StopReason = 'SoftTimeLimitExceeded' | 'TimeLimitExceeded' | 'TaskRevoked' | 'MessageLost';
 
 const messages: Readonly<Record<StopReason, string>> = {
-  SoftTimeLimitExceeded: 'the soft time limit is over',
-  TimeLimitExceeded: 'the time limit is over',
+  SoftTimeLimitExceeded: 'the soft time limit was exceeded',
+  TimeLimitExceeded: 'the time limit was exceeded',
   TaskRevoked: 'the task was revoked',
-  MessageLost: 'the message is in the hands of another worker',
+  MessageLost: "this worker lost the task's message to another worker",
 };
 
 /**

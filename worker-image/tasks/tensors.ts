@@ -99,8 +99,8 @@ function jsonValueOf(tensor: Tensor, { as, descr }: Placeholder): unknown {
 function valueOf(tensor: Tensor, { as, descr }: Placeholder): unknown {
   if (as === undefined) return arrayOf(tensor);
   if (as === 'numpy') {
-    const what = `an argument has a NumPy array of the type ${JSON.stringify(descr)}, which JavaScript does not have`;
-    throw new ValueUnavailable(`${what}; let its task convert it with astype() or tolist()`);
+    const what = `an argument has a NumPy array of the type ${JSON.stringify(descr)}, which JavaScript does not support`;
+    throw new ValueUnavailable(`${what}; convert it with astype() or tolist() in the task that returns it`);
   }
   const { buffer } = new Uint8Array(tensor.data);
   if (as === 'Buffer') return Buffer.from(buffer);

@@ -189,7 +189,7 @@ function distributeItems(
     if (from === undefined) return [references.length === 1 ? fieldOf(value, field) : copyOf(fieldOf(value, field))];
     const list = value as ArrayLike<unknown> | null;
     if (list === null || !(from + count <= list.length))
-      throw new ValueUnavailable(`${url} holds no list of ${from + count} items`);
+      throw new ValueUnavailable(`${url} does not contain a list of at least ${from + count} items`);
     return Array.from({ length: count }, (_, nth) => {
       const [item, isTaken] = [fieldOf(list[from + nth], field), taken.has(from + nth)];
       taken.add(from + nth);

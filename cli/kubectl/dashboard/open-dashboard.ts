@@ -48,10 +48,10 @@ async function tokenOf(call: Invocation): Promise<string> {
   const { credentials, actsAs } = call.cluster;
   const userToken = await credentials.token();
   if (userToken !== undefined && actsAs !== undefined)
-    call.terminal.err(`warning: a browser cannot impersonate ${actsAs}, so the dashboard has your own rights\n`);
+    call.terminal.err(`warning: a browser cannot impersonate ${actsAs}, so the dashboard uses your own permissions\n`);
   if (userToken !== undefined) return userToken;
   throw new Unusable(
-    'your kubeconfig has a certificate, with which no browser can sign in: --serviceaccount NAME signs in as that account of the namespace',
+    'your kubeconfig uses a client certificate, but the dashboard needs a token: pass --serviceaccount NAME to ' + 'sign in as a ServiceAccount of the namespace',
   );
 }
 

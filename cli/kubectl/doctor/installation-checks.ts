@@ -16,17 +16,17 @@ export async function checkApiServer({ cluster }: Invocation): Promise<CheckOutc
   const { gitVersion = '' } = JSON.parse(text) as { readonly gitVersion?: string };
   return {
     state: 'Good',
-    sentence: `Kubernetes ${gitVersion} answers${cluster.context && ` (context ${cluster.context})`}`,
+    sentence: `Kubernetes ${gitVersion} is reachable${cluster.context && ` (context ${cluster.context})`}`,
   };
 }
 
 export async function checkCrds({ cluster }: Invocation): Promise<CheckOutcome> {
   try {
     await cluster.client.call({ method: 'GET', path: '/apis/arpeggio.dev/v1alpha1' });
-    return { state: 'Good', sentence: 'Workflow, TaskQueue and WorkerPool are known' };
+    return { state: 'Good', sentence: 'the CRDs for Workflow, TaskQueue and WorkerPool are installed' };
   } catch (error) {
     if (!isKubeError(error, 'NotFound')) throw error;
-    const sentence = 'the cluster does not know Workflows: Arpeggio is not installed; a clone of it has the command';
+    const sentence = 'the cluster has no Workflow CRD: Arpeggio is not installed; install it from a clone of its repository';
     return { state: 'Bad', sentence, command: 'npm run deploy -- REGISTRY' };
   }
 }
@@ -49,7 +49,7 @@ export async function checkOperator(call: Invocation): Promise<CheckOutcome> {
     return { state: 'Good', sentence: `${ready.length} of ${objects.length} pods are ready in namespace ${namespace}` };
   const [first] = objects;
   if (first === undefined) {
-    const sentence = `there is no pod of the operator in namespace ${namespace}`;
+    const sentence = `there is no operator pod in namespace ${namespace}`;
     if (isAssumed) return { state: 'Unknown', sentence: `${sentence}; ${installNamespaceHint}` };
     return { state: 'Bad', sentence, command: `kubectl describe deployments -n ${namespace} -l ${operatorLabels}` };
   }
@@ -61,10 +61,10 @@ export async function checkOperator(call: Invocation): Promise<CheckOutcome> {
 export async function checkDataApi({ cluster }: Invocation): Promise<CheckOutcome> {
   try {
     await cluster.client.call({ method: 'GET', path: `/apis/${dataApiGroupVersion}` });
-    return { state: 'Good', sentence: 'shows results, dead letters and each task of a run' };
+    return { state: 'Good', sentence: 'is available and serves results, dead letters and the tasks of each run' };
   } catch (error) {
     if (!isKubeError(error)) throw error;
-    const sentence = 'does not answer, so results, dead letters and tracebacks are not shown';
+    const sentence = 'is not responding, so results, dead letters and tracebacks cannot be shown';
     return { state: 'Bad', sentence, command: `kubectl get apiservice ${dataApiRegistration}` };
   }
 }
@@ -95,8 +95,8 @@ export async function checkPermissions({ cluster }: Invocation): Promise<CheckOu
   if (missing.length === 0)
     return {
       state: 'Good',
-      sentence: `you may submit and steer runs, and read their logs and results, in namespace ${namespace}`,
+      sentence: `you may submit and control runs, and read their logs and results, in namespace ${namespace}`,
     };
-  const sentence = `in namespace ${namespace} you may not ${missing.join(', nor ')}; the role edit has these rights`;
+  const sentence = `in namespace ${namespace} you may not ${missing.join(', nor ')}; the ClusterRole "edit" grants these ` + 'permissions';
   return { state: 'Unknown', sentence };
 }

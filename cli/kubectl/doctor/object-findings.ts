@@ -94,7 +94,7 @@ function truncateFailures(all: readonly Found[]): readonly Found[] {
   const more = others.reduce((sum, { sufferers }) => sum + 1 + sufferers.length, 0);
   const why = {
     ...first.why,
-    sentence: `${first.why.sentence}; besides, ${pluralize(more, 'run')} failed with other errors`,
+    sentence: `${first.why.sentence}; in addition, ${pluralize(more, 'run')} failed with other errors`,
   };
   return [...all.slice(0, all.indexOf(first)), { ...first, why }];
 }

@@ -49,7 +49,7 @@ function findingsOfDeaths(
     group.slice(0, 1).map(({ task, metadata: { namespace }, examples: [latest], error, lastSeenTime }) => ({
       about: `task/${task}${isAllNamespaces ? ` in ${namespace}` : ''}`,
       state: 'Note' as const,
-      sentence: `died ${ageText(lastSeenTime, nowMs)} ago: ${latest?.error ?? error}`,
+      sentence: `its process or pod died ${ageText(lastSeenTime, nowMs)} ago: ${latest?.error ?? error}`,
       command: `kubectl arpeggio tasks failures --task ${shellQuote(task)} -n ${namespace}`,
     })),
   );

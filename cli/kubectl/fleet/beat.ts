@@ -55,7 +55,7 @@ const columns: readonly Column<Row>[] = [
 ];
 
 function beatWarnings({ spec, status = {} }: Pool): readonly string[] {
-  if (spec.celery?.beat === undefined) return ['it has no celery.beat'];
+  if (spec.celery?.beat === undefined) return ['celery.beat is not set'];
   const { entries = [], entryCount } = status.beat ?? {};
   return [
     ...conditionWarnings(
@@ -74,7 +74,7 @@ function conditionWarnings(
   condition: { readonly reason: string; readonly message: string } | undefined,
   entryCount: number | undefined,
 ): readonly string[] {
-  if (condition === undefined) return ['the operator has not reported on its beat yet'];
+  if (condition === undefined) return ["the operator has not reported the status of this pool's Celery beat yet"];
   if (condition.reason !== 'Sending') return [condition.message];
-  return entryCount === 0 ? ['the schedule has no entries'] : [];
+  return entryCount === 0 ? ['the Celery beat schedule has no entries'] : [];
 }

@@ -25,7 +25,7 @@ const filterFields = ['task', 'workflow'] as const;
 export async function handleCache(call: Invocation): Promise<number> {
   const [action = 'list'] = call.words;
   if (action !== 'list' && action !== 'clear')
-    throw new Unusable(`cache ${action} is nothing; there are cache list and cache clear`);
+    throw new Unusable(`unknown command "cache ${action}"; use cache list or cache clear`);
   await (action === 'list' ? list(call) : clear(call));
   return pluginExitCodes.Succeeded;
 }
@@ -75,7 +75,7 @@ async function clear(call: Invocation): Promise<void> {
   if (isSet(call, 'allNamespaces')) throw new Unusable('-A is only for cache list; name one namespace with -n');
   if (textOption(call, 'output') !== undefined) throw new Unusable('-o is only for cache list');
   if (isSet(call, 'all') === (fieldSelector !== ''))
-    throw new Unusable('choose by --task or --workflow, or give --all; cache list shows the entries');
+    throw new Unusable('select the entries to clear with --task or --workflow, or pass --all; cache list shows the entries');
   let [count, after] = [0, ''];
   do {
     const [path, query] = [collectionPath(resource, namespace), { fieldSelector, continue: after }];

@@ -27,11 +27,11 @@ export async function handleDeadLetters(call: Invocation): Promise<number> {
     case 'list':
       return listDeadLetters(call, names);
     case 'send':
-      return applyToSelected(call, names, { done: 'is sent again', act: resend });
+      return applyToSelected(call, names, { done: 'was sent again', act: resend });
     case 'drop':
-      return applyToSelected(call, names, { done: 'is dropped', act: drop });
+      return applyToSelected(call, names, { done: 'was dropped', act: drop });
     default:
-      throw new Unusable(`dead ${action} is nothing; there are dead list, dead send and dead drop`);
+      throw new Unusable(`unknown command "dead ${action}"; use dead list, dead send or dead drop`);
   }
 }
 
@@ -110,9 +110,9 @@ async function selectDeadLetters(call: Invocation, names: readonly string[]): Pr
   const hasFilter =
     isSet(call, 'all') || ['queue', ...filterFields].some((option) => textOption(call, option) !== undefined);
   if (names.length > 0 && hasFilter)
-    throw new Unusable('give names, or choose by --queue, --task, --task-id, --reason or --all, not both');
+    throw new Unusable('specify either the names of dead letters or a filter (--queue, --task, --task-id, --reason or --all), not ' + 'both');
   if (names.length > 0) return names.map((name) => ({ namespace, name }));
-  if (!hasFilter) throw new Unusable('give names, --queue, --task, --task-id, --reason or --all; dead list shows them');
+  if (!hasFilter) throw new Unusable('specify the names of dead letters, or --queue, --task, --task-id, --reason or --all; dead list shows them');
   const letters = await readDeadLetters(call, []);
   return letters.map(({ metadata }) => ({ namespace, name: metadata.name }));
 }

@@ -8,14 +8,14 @@ import type { Subcommand } from '../subcommand.ts';
 export const fleetCommands: readonly Subcommand[] = [
   {
     usage: 'queues [names...]',
-    summary: 'show how much waits in each queue, for how long, and why',
+    summary: 'show how many tasks are waiting in each queue, for how long, and why',
     options: [outputFlag],
     names: 'queue',
     load: async () => (await import('./queues.ts')).showQueues,
   },
   {
     usage: 'keys [queues...]',
-    summary: 'show the busiest keys of queues with perKey, and how many calls unique has merged',
+    summary: 'show the busiest keys of queues with perKey, and how many duplicate calls unique has merged',
     options: [outputFlag],
     names: 'queue',
     load: async () => (await import('./keys.ts')).showKeys,
@@ -29,20 +29,20 @@ export const fleetCommands: readonly Subcommand[] = [
   },
   {
     usage: 'beat [pools...]',
-    summary: 'show the entries of celery beat: last run, next run, and what was missed',
+    summary: 'show the entries of celery beat: last run, next run, and missed runs',
     options: [outputFlag],
     names: 'pool',
     load: async () => (await import('./beat.ts')).showBeat,
   },
   {
     usage: 'dead [action] [names...]',
-    summary: 'failed and unreadable messages that are kept: dead list [queues], dead send [names], dead drop [names]',
+    summary: 'manage dead letters (failed or unreadable messages): dead list [queues], dead send [names], dead drop ' + '[names]',
     options: [
-      ['--queue <name>', 'only those of this queue'],
-      ['--task <name>', 'only those of this task'],
-      ['--task-id <id>', 'only those with this task id'],
-      ['--reason <word>', 'only those with this reason, such as Failed or Poison'],
-      ['--all', 'send or drop all of the namespace'],
+      ['--queue <name>', 'only dead letters of this queue'],
+      ['--task <name>', 'only dead letters of this task'],
+      ['--task-id <id>', 'only dead letters with this task id'],
+      ['--reason <word>', 'only dead letters with this reason, such as Failed or Poison'],
+      ['--all', 'send or drop all dead letters in the namespace'],
       outputFlag,
     ],
     load: async () => (await import('./dead-letters.ts')).handleDeadLetters,
@@ -50,21 +50,21 @@ export const fleetCommands: readonly Subcommand[] = [
   {
     usage: 'unschedule [queues...]',
     summary:
-      'before Arpeggio is removed: return scheduled and parked messages to their queues, and remove perKey and unique; default: all queues',
+      'prepare to uninstall Arpeggio: return scheduled messages and those in per-key queues to their broker ' + 'queues, and remove perKey and unique; default: all queues',
     options: [],
     names: 'queue',
     load: async () => (await import('./unschedule.ts')).unschedule,
   },
   {
     usage: 'top',
-    summary: 'the busiest pools, the fullest queues and the runs under way, on one screen',
+    summary: 'show the busiest pools, the fullest queues and the active runs on one screen',
     options: [],
     load: async () => (await import('./top.ts')).showTop,
   },
   {
     usage: 'doctor',
     summary:
-      'check the installation, your rights, and the queues, pools, schedules, templates and waiting runs of the namespace',
+      'check the installation, your permissions, and the queues, pools, schedules, templates and waiting runs ' + 'of the namespace',
     options: [installNamespaceFlag, outputFlag],
     load: async () => (await import('../doctor/doctor.ts')).runDoctor,
   },
@@ -73,7 +73,7 @@ export const fleetCommands: readonly Subcommand[] = [
     summary: 'open the dashboard in a browser, signed in with your token',
     options: [
       ['--serviceaccount <name>', 'sign in as this ServiceAccount of the namespace, for an hour'],
-      ['--print', 'print the address with the token and open no browser'],
+      ['--print', 'print the URL with the token instead of opening a browser'],
       installNamespaceFlag,
     ],
     load: async () => (await import('../dashboard/open-dashboard.ts')).openDashboard,

@@ -59,7 +59,7 @@ function canvasQueueYaml(connection: string | undefined, taken: readonly string[
   const install = `arpeggio_celery.install(app${name === defaultCanvasQueue ? '' : `, queue='${name}'`})`;
   const comments = [
     `After ${install}, the app sends its chains, groups and chords here.`,
-    'A run gets a Workflow when its tasks have run for workflowAfter, when it fails, or when it is asked for.',
+    'A run gets a Workflow object when its tasks have run for workflowAfter, when it fails, or on request.',
   ];
   return formatObjectYaml('TaskQueue', name, [
     { comments, fields: { connection, canvases: { workflowAfter: '10s' } } },
@@ -100,7 +100,7 @@ function queueComments({
   readonly isServed: boolean;
 }): string[] {
   const dead =
-    'CHOOSE: this queue gets the dead letters of another one, so no pool serves it. To run them, add it to a pool.';
+    'CHOOSE: this queue receives the dead letters of another queue, so no pool consumes it. To run them, add ' + 'it to a pool.';
   const transient =
     'CHOOSE: the app declares this queue as transient, and the operator creates a durable one. On RabbitMQ, make it durable in the app.';
   return [...(isServed ? [] : [dead]), ...(queue?.isTransient === true ? [transient] : [])];
@@ -123,7 +123,7 @@ function headComments(app: AppDescription, options: Options): readonly string[] 
   const doubts = Map.groupBy(Object.entries(app.tasks), ([, { doubt }]) => doubt);
   return [
     `The Celery app ${options.app} of ${options.pod.image}. Tasks: ${Object.keys(app.tasks).length}. Queues: ${app.queues.length}.`,
-    'Queues that only calls name, as in apply_async(queue=…), cannot be found. Add a TaskQueue for each.',
+    'init cannot detect queues that are named only in calls, as in apply_async(queue=…). Add a TaskQueue for ' + 'each.',
     ...connectionComments(app, options),
     ...[...describeUnsafeSettings(app.settings), ...noticesOf(app.settings)].map(
       ({ sentence }) => `NOTE: ${sentence}.`,
@@ -134,7 +134,7 @@ function headComments(app: AppDescription, options: Options): readonly string[] 
         .slice(0, 5)
         .map(([name]) => name)
         .join(', ')}${tasks.length > 5 ? ` and ${tasks.length - 5} more` : ''}`;
-      return doubt === undefined ? [] : [`CHOOSE: ${names} may go to further queues, because ${doubt}.`];
+      return doubt === undefined ? [] : [`CHOOSE: ${names} may also be routed to other queues, because ${doubt}.`];
     }),
   ];
 }
@@ -145,12 +145,12 @@ function connectionComments(app: AppDescription, { connection, namespace, isAppl
   return [
     isApplied
       ? `The queues use the connection in the Secret ${connection}. The app's clients must send to its broker.`
-      : `The queues need the Secret ${connection} in namespace ${namespace}, of type arpeggio.dev/connection. Its key broker is the URL to which the app's clients send, and its key results is the URL of a Redis: the app's own, if it keeps results in one.`,
+      : `The queues need the Secret ${connection} in namespace ${namespace}, of type arpeggio.dev/connection. ` + `Its key "broker" is the URL to which the app's clients send tasks, and its key "results" is the URL of ` + `a Redis: the app's result backend, if that is a Redis.`,
     ...prefixes.map(
       (key) => `CHOOSE: the app has a global_keyprefix, so that Secret needs the key ${key}: ${app[key]}`,
     ),
     ...(isKnown
       ? []
-      : [`CHOOSE: the app's broker is ${app.broker}, and pools need Redis or RabbitMQ. Point its clients there.`]),
+      : [`CHOOSE: the app's broker is ${app.broker}, but pools need Redis or RabbitMQ. Point the app's clients to ` + 'one of those.']),
   ];
 }

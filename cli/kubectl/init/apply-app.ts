@@ -40,7 +40,7 @@ export async function assertCanApply({ cluster }: Invocation, { connection }: In
   );
   if (!isAbsent) return;
   throw new Unusable(
-    `nothing is applied: namespace ${namespace} has no connection (the Secret ${connection}); name a namespace that has one with -n, or make one: docs/operate/connections.md`,
+    `nothing was applied: namespace ${namespace} has no connection (the Secret ${connection}); select a ` + 'namespace that has one with -n, or create one: docs/operate/connections.md',
   );
 }
 
@@ -55,7 +55,7 @@ export async function applyApp(call: Invocation, found: InspectedApp, options: I
   await assertNoConflicts(call, objects, options.name);
   for (const object of objects) {
     await applyObject(client, resourceOf(object), object);
-    call.terminal.out(`${titleOf(object)} is applied\n`);
+    call.terminal.out(`${titleOf(object)} applied\n`);
   }
   // The comments above the first object are about the app as a whole.
   call.terminal.err(text.slice(0, text.search(/^apiVersion:/m)));
@@ -76,7 +76,7 @@ async function assertNoConflicts({ cluster }: Invocation, objects: readonly Kube
   }
   if (conflicts.length === 0) return;
   throw new Unusable(
-    `nothing is applied: namespace ${namespace} has ${conflicts.join(', ')} already, and not from init --apply for ${pool}; name another namespace with -n, or leave out --apply and edit what is printed`,
+    `nothing was applied: namespace ${namespace} already has ${conflicts.join(', ')}, which init --apply did ` + `not create for pool ${pool}; select another namespace with -n, or omit --apply and edit the printed ` + 'manifests',
   );
 }
 
@@ -91,8 +91,8 @@ function nextSteps(call: Invocation, { app }: InspectedApp): readonly string[] {
     command: `kubectl arpeggio call ${words} -n ${call.cluster.namespace}`,
   });
   return [
-    ...(app.hasSchedule ? ['NOTE: the app has a schedule, which this pool does not send.'] : []),
-    'Without --apply, init prints these objects, with comments on what you may want to choose.',
+    ...(app.hasSchedule ? ['NOTE: the app has a Celery beat schedule, but this pool does not run beat.'] : []),
+    'Without --apply, init prints these objects, with comments on the settings that you may want to change.',
     ...(names.length === 0 ? ['NOTE: the app has no tasks; check --app.'] : [sentence, `Try: ${command}`]),
   ];
 }
@@ -101,7 +101,7 @@ function sampleCallText({ task, parameters, args, kwargs }: NonNullable<Inspecte
   const named = Object.keys(kwargs).length === 0 ? [] : ['--kwargs', JSON.stringify(kwargs)];
   return {
     words: [task, '--args', JSON.stringify(args), ...named].map(shellQuote).join(' '),
-    hint: parameters.length === 0 ? '' : ` ${task} needs ${parameters.join(', ')}: put in values of your own.`,
+    hint: parameters.length === 0 ? '' : ` ${task} requires ${parameters.join(', ')}: replace the sample values with your own.`,
   };
 }
 

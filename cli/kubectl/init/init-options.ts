@@ -34,9 +34,9 @@ export function readInitOptions(call: Arguments): InitOptions {
   const [image, ...others] = call.words;
   const app = textOption(call, 'app');
   if (image === undefined || others.length > 0 || app === undefined)
-    throw new Unusable('give one image and its app as after celery -A: kubectl arpeggio init shop:1 --app shop');
+    throw new Unusable('specify one image, and its Celery app as passed to celery -A: kubectl arpeggio init shop:1 --app shop');
   if (!/^[^ /-][^ /]*$/.test(app) || app.endsWith('.py'))
-    throw new Unusable(`--app ${app} is no Celery app; write it as after celery -A: proj, or proj.celery:app`);
+    throw new Unusable(`--app ${app} is not a valid Celery app name; write it as for celery -A: proj, or proj.celery:app`);
   return {
     app,
     name: poolNameOf(textOption(call, 'name'), app),
@@ -52,14 +52,14 @@ export function readInitOptions(call: Arguments): InitOptions {
 function timeoutOf(timeout = '10m'): number {
   const timeoutMs = parseDurationMs(timeout);
   if (timeoutMs === undefined || timeoutMs <= 0)
-    throw new Unusable(`--timeout ${timeout} is no duration; write 90s or 10m`);
+    throw new Unusable(`--timeout ${timeout} is not a valid duration; write 90s or 10m`);
   return timeoutMs;
 }
 
 function poolNameOf(given: string | undefined, app: string): string {
   if (given === undefined) return taskQueueName(app.split(/[.:]/)[0]?.slice(0, 30) ?? '', '') ?? 'workers';
   if (/^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$/.test(given)) return given;
-  throw new Unusable(`--name ${given} is no name of a pool; write at most 40 small letters, digits and -`);
+  throw new Unusable(`--name ${given} is not a valid pool name; use at most 40 lowercase letters, digits and -`);
 }
 
 function podFieldsOf(call: Arguments, image: string): PodFields {
@@ -80,7 +80,7 @@ function podFieldsOf(call: Arguments, image: string): PodFields {
   };
   const [issue] = workerPoolSpecSchema.safeParse({ queues: ['default'], ...fields }).error?.issues ?? [];
   if (issue === undefined) return fields;
-  throw new Unusable(`the options give a pool whose spec.${issue.path.join('.')} is refused: ${issue.message}`);
+  throw new Unusable(`these options would produce a WorkerPool with an invalid spec.${issue.path.join('.')}: ${issue.message}`);
 }
 
 function variableOf(text: string): { name: string; value: string } {

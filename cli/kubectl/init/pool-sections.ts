@@ -25,16 +25,16 @@ const pools: Readonly<Record<string, string>> = {
   solo: 'solo',
 };
 const separatePoolsComment =
-  'CHOOSE: queues that need other nodes or another size belong in pools of their own: --pool-per-queue.';
+  'CHOOSE: queues that need different nodes or pod sizes belong in separate pools: use --pool-per-queue.';
 const defaultConcurrency = 2;
 const defaultMaxReplicas = 4;
 // These comments ask the user about what the image does not reveal: how its worker is started, and what the app's
 // clients do.
 const workerOptionsComment =
-  'CHOOSE: the options of your celery worker are not known here. If it has -P gevent, eventlet, threads or solo, write that as pool into celery. Without it, the pool runs prefork.';
+  'CHOOSE: init cannot detect the options of your celery worker command. If it uses -P gevent, eventlet, ' + 'threads or solo, set celery.pool to that value. The default is prefork.';
 const customStartComment =
-  'CHOOSE: if a program of the app starts your worker, and not celery -A, app must name a module that prepares the same.';
-const workerPingComment = 'If the app looks for a worker before it sends a task (inspect, ping), add minReplicas: 1.';
+  'CHOOSE: a pool imports the app as celery -A does. If you start your worker with another command, such as ' + 'nautobot-server, set celery.app to a module that does the same initialization.';
+const workerPingComment = 'If the app checks that a worker is running before it sends a task (inspect, ping), add minReplicas: 1.';
 
 /** Returns the spec of a pool that serves these TaskQueues. */
 export function poolSections(
@@ -66,7 +66,7 @@ export function poolSections(
     envSection(options, kept.includes('ResultBackend')),
     {
       comments: [
-        'CHOOSE: how many tasks one pod runs at once, and how many pods there may be. Without work there is none.',
+        'CHOOSE: how many tasks one pod runs at once, and the maximum number of pods. An idle pool scales to ' + 'zero.',
         workerPingComment,
       ],
       fields: {
@@ -74,7 +74,7 @@ export function poolSections(
         autoscaling: { maxReplicas: defaultMaxReplicas },
       },
     },
-    { comments: ['CHOOSE: what one pod needs, such as', 'resources: { requests: { cpu: 500m, memory: 512Mi } }'] },
+    { comments: ['CHOOSE: the resources that one pod needs, such as', 'resources: { requests: { cpu: 500m, memory: 512Mi } }'] },
     {
       comments:
         app.gpuModules.length === 0
@@ -94,7 +94,7 @@ function commandOf({ app, python, usesEntrypoint }: InspectedApp): readonly stri
 }
 
 const keepComments = {
-  ResultBackend: "ResultBackend: results stay in the app's own store, where its clients look for them.",
+  ResultBackend: "ResultBackend: results stay in the app's own result backend, where its clients read them.",
   Entrypoint: "Entrypoint: the image's ENTRYPOINT, if it has one, runs before each worker.",
   Home: "Home: Python finds its packages through the image's HOME.",
 } as const;
@@ -108,7 +108,7 @@ export function keepValuesOf({ app, usesEntrypoint }: InspectedApp): readonly (k
 function entrypointComments({ entrypointFailure }: InspectedApp): readonly string[] {
   if (entrypointFailure === undefined) return [];
   return [
-    `CHOOSE: the image's ENTRYPOINT did not hand over to Python (${entrypointFailure}), so the pool skips it. If the workers need it, give it what it lacks or end it with exec "$@", and run init again.`,
+    `CHOOSE: the image's ENTRYPOINT did not start Python (${entrypointFailure}), so the pool skips it. If the ` + 'workers need the ENTRYPOINT, provide the settings that it is missing or end it with exec "$@", and run ' + 'init again.',
   ];
 }
 

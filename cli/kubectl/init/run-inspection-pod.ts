@@ -46,7 +46,7 @@ export async function runInspectionPod(
   const name = { namespace, name: `arpeggio-init-${randomBytes(4).toString('hex')}` };
   const remove = (): Promise<unknown> =>
     deleteObject(client, resources.pods, name).catch(() => {
-      call.terminal.err(`warning: a pod may be left: kubectl delete pod -n ${namespace} ${name.name}\n`);
+      call.terminal.err(`warning: the temporary pod may still exist; delete it with: kubectl delete pod -n ${namespace} ` + `${name.name}\n`);
     });
   try {
     await createObject(client, resources.pods, buildInspectionPod(options, start, name));
@@ -54,7 +54,7 @@ export async function runInspectionPod(
     // The pod may have been created even though the response was lost.
     if (isKubeError(error, 'TimedOut') || isKubeError(error, 'Unreachable')) await remove();
     if (isKubeError(error, 'NotFound'))
-      throw new Unusable(`there is no namespace ${namespace}; create it, or name another with -n`);
+      throw new Unusable(`there is no namespace ${namespace}; create it, or select another with -n`);
     throw error;
   }
   return waitForResult(call, name, options).finally(remove);
@@ -76,9 +76,9 @@ async function waitForResult(
     if (state.running !== undefined)
       entrypointDeadlineMs = Math.min(entrypointDeadlineMs, deadlineMs, Date.now() + entrypointTimeoutMs);
     if (Date.now() >= entrypointDeadlineMs && !hasLauncherStarted(log))
-      return { is: 'NotBegun', says: 'it did not start Python', log };
+      return { is: 'NotBegun', says: 'Python did not start in time', log };
     if (Date.now() >= deadlineMs) {
-      const says = `no answer within ${formatDuration(timeoutMs)}: ${explainDelay(pod)}; --timeout gives it more time`;
+      const says = `the app could not be inspected within ${formatDuration(timeoutMs)}: ${explainDelay(pod)}; increase ` + '--timeout to wait longer';
       return { is: 'Failed', says, log };
     }
     await wait(checkIntervalMs, undefined, { signal: call.signal });
@@ -90,17 +90,17 @@ function stateOf(pod: Pod | undefined): ContainerState {
 }
 
 function podFailureOf(pod: Pod | undefined): InspectionResult | undefined {
-  if (pod === undefined) return { is: 'Failed', says: 'somebody deleted the pod; try again' };
+  if (pod === undefined) return { is: 'Failed', says: 'the temporary pod that inspects the app was deleted; try again' };
   const { phase, message = 'no reason is given' } = pod.status ?? {};
   return phase === 'Failed' ? { is: 'Failed', says: `the pod failed: ${message}` } : undefined;
 }
 
 function explainDelay(pod: Pod | undefined): string {
-  if (stateOf(pod).running !== undefined) return 'the app is still being imported, and may wait for a server';
+  if (stateOf(pod).running !== undefined) return 'the app is still being imported, and may be waiting for a server';
   const [first] = pod?.status?.conditions?.filter(({ status, message }) => status === 'False' && message) ?? [];
   const hint =
     stateOf(pod).waiting === undefined ? first?.message : 'its image is being pulled, or a volume is missing';
-  return `the pod has not started (${hint ?? 'no node has taken it'})`;
+  return `the pod has not started (${hint ?? 'it has not been scheduled to a node'})`;
 }
 
 async function logOf({ cluster, signal }: Invocation, name: ObjectName): Promise<readonly string[]> {

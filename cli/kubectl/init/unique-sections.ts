@@ -10,13 +10,13 @@ const maxUniqueEntries = 100;
 
 const differences: Readonly<Record<TaskLock['library'], string>> = {
   'celery-once':
-    'To take celery-once out of a task, remove base=QueueOnce and once=. A repeated call then gets the outcome of the one that runs, and no AlreadyQueued or REJECTED. Without a key, 7 and "7" then differ.',
+    'To remove celery-once from a task, remove base=QueueOnce and once=. A duplicate call then gets the result ' + 'of the call that runs, instead of AlreadyQueued or REJECTED. If the unique entry has no key, the ' + 'arguments 7 and "7" then count as different.',
   'celery-singleton':
-    'To take celery-singleton out of a task, remove base=Singleton, unique_on and its other options. A repeated call then has an id of its own with the outcome of the one that runs, and raises no DuplicateTaskError. Its revoke ends only that call: use revoke_unique to stop the run. With a key, 7 and "7" are then equal.',
+    'To remove celery-singleton from a task, remove base=Singleton, unique_on and its other options. A ' + 'duplicate call then has its own task id, gets the result of the call that runs, and raises no ' + 'DuplicateTaskError. Revoking a duplicate ends only that call: use revoke_unique to stop the running task. ' + 'If the unique entry has a key, the arguments 7 and "7" then count as equal.',
 };
 
 const commonDifferences =
-  'Unlike a lock, unique never expires, however long a call waits or runs, and it holds within one queue. Calls whose own headers differ, such as a tenant, run one after the other instead of being merged. 1 equals 1.0, a call whose key is None is not merged, and one that the running task sends itself runs afterwards.';
+  'Unlike a lock, unique never expires, however long a call waits or runs, and it applies only within one ' + 'queue. Calls whose custom headers differ, such as a tenant, run one after the other instead of being ' + 'merged. The arguments 1 and 1.0 count as equal, a call whose key is None is not merged, and a call that the ' + 'running task itself sends runs after that task.';
 
 /** Returns the comments that apply to all locks of the app. */
 export function lockComments({ locks, tasks }: AppDescription): readonly string[] {
@@ -24,10 +24,10 @@ export function lockComments({ locks, tasks }: AppDescription): readonly string[
   if (libraries.length === 0) return [];
   const unrouted = Object.keys(locks).filter((task) => tasks[task]?.queue === undefined);
   return [
-    `NOTE: the app uses ${libraries.join(' and ')}, whose locks go on working in a pool. unique of a TaskQueue can replace them: it leaves no lock behind a killed worker, and also holds for send_task. Turn it on first, and then take the lock out: docs/celery/locks.md`,
+    `NOTE: the app uses ${libraries.join(' and ')}, whose locks continue to work in a pool. The deduplication ` + 'of a TaskQueue (spec.unique) can replace them: it leaves no stale lock when a worker is killed, and also ' + 'applies to send_task. Enable it first, and then remove the lock: docs/celery/locks.md',
     ...libraries.map((library) => differences[library]),
     commonDifferences,
-    ...(unrouted.length === 0 ? [] : [`No unique is suggested for ${unrouted.join(', ')}, whose queue is not known.`]),
+    ...(unrouted.length === 0 ? [] : [`No unique entry is suggested for ${unrouted.join(', ')}, whose queue is not known.`]),
   ];
 }
 
@@ -43,10 +43,10 @@ export function uniqueSections(queue: string | undefined, { locks, tasks }: AppD
   const [unique, further] = [entries.slice(0, maxUniqueEntries), entries.slice(maxUniqueEntries)];
   const comments = [
     ...found.flatMap(({ entry, remarks }) => (entry === undefined ? remarks.map((remark) => `NOTE: ${remark}.`) : [])),
-    ...(further.length === 0 ? [] : [`NOTE: ${further.length} more tasks need their locks, or another queue.`]),
+    ...(further.length === 0 ? [] : [`NOTE: the unique list of this queue is full, so ${further.length} more tasks must keep their locks or ` + 'move to another queue.']),
     ...(unique.length === 0
       ? []
-      : ['CHOOSE: unique can replace the locks of these tasks. Turn it on once only pools serve this queue.']),
+      : ['CHOOSE: deduplication with unique can replace the locks of these tasks. Enable it when all workers of ' + 'this queue run in WorkerPools.']),
     ...found.flatMap(({ entry, remarks }) => (entry === undefined ? [] : remarks.map((remark) => `${remark}.`))),
   ];
   return found.length === 0 ? [] : [{ comments, suggested: unique.length === 0 ? {} : { unique } }];

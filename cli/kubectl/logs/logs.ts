@@ -80,7 +80,7 @@ function failureFingerprintOf({ status = {} }: Workflow): string {
 function warnIfPartial({ terminal }: Invocation, { isPartial }: LogSelection): void {
   if (isPartial)
     terminal.err(
-      'warning: some tasks may be missing: the data API has not listed them, and the status has only a part\n',
+      "warning: some tasks may be missing: the data API did not list them all, and the Workflow's status lists " + "only some\n",
     );
 }
 

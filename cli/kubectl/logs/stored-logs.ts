@@ -82,7 +82,7 @@ export async function storedLogsOf(
     .slice(maxIdsPerRequest)
     .filter((id) => failed !== undefined || decodeTaskId(id) === undefined).length;
   if (omitted > 0)
-    call.terminal.err(`warning: the kept logs of ${omitted} more tasks are left out; tasks show ID has each\n`);
+    call.terminal.err(`warning: the stored logs of ${omitted} more tasks are omitted; kubectl arpeggio tasks show ID prints the ` + 'log of one task\n');
   const found = await readStoredLogs(call, namespace, selectors);
   return { ...found, logs: found.logs.filter(({ taskId }) => isSelected(taskId)) };
 }
@@ -97,5 +97,5 @@ export function printStoredLog({ terminal }: Invocation, log: TaskLogFields, pat
 export function formatStoredLogsError(trouble: KubeError): string {
   const why =
     trouble.code === 'NotFound' ? 'the data API is not installed, or is too old' : formatCommandError(trouble);
-  return `kept logs cannot be read: ${why ?? ''}`;
+  return `the stored logs cannot be read: ${why ?? ''}`;
 }

@@ -59,7 +59,7 @@ async function assertHasQueue({ cluster: { client, namespace } }: Invocation): P
 function specOf(call: Invocation): object {
   const [task, ...others] = call.words;
   if (task === undefined || others.length > 0)
-    throw new Unusable("give one task, and its arguments as JSON: kubectl arpeggio call tasks.add --args '[2, 3]'");
+    throw new Unusable("specify one task, and its arguments as JSON: kubectl arpeggio call tasks.add --args '[2, 3]'");
   return { task, args: jsonOption(call, 'args'), kwargs: jsonOption(call, 'kwargs') };
 }
 

@@ -58,8 +58,8 @@ async function requestChange(
     if (!isCanvasRun(seen) || isDone(seen)) return seen;
     await pause(pollIntervalMs, undefined, { signal: call.signal }).catch(() => undefined);
   }
-  const what = 'promote' in spec ? 'its Workflow' : 'the change';
+  const what = 'promote' in spec ? 'created its Workflow' : 'applied the change';
   throw new Unusable(
-    `${run.metadata.name}: ${what} has not come yet, and may still; kubectl arpeggio doctor checks the operator, whose log names a refusal of the API server`,
+    `${run.metadata.name}: the operator has not ${what} yet, but may still do so; check the operator with ` + 'kubectl arpeggio doctor, and its log for requests that the API server rejected',
   );
 }

@@ -38,9 +38,9 @@ export async function retryRuns(call: Invocation): Promise<number> {
     );
     if (next.deadline === null)
       throw new Unusable(
-        `the deadline of ${name} counts from its beginning and has passed, so it would end at once; --deadline none removes it, and a longer one replaces it`,
+        `the deadline of ${name} is measured from its first start and has passed, so a retry would end ` + 'immediately; remove it with --deadline none, or pass a longer --deadline',
       );
-    const said = withItems ? 'runs its failed items again, and the steps after them' : 'runs again what failed';
+    const said = withItems ? 'is retrying its failed items, and the steps after them' : 'is retrying its failed tasks';
     return { said, spec: { ...next, ...deadlinePatch } };
   });
 }
@@ -50,17 +50,17 @@ function assertRetryable(workflow: Workflow, withItems: boolean): void {
   const { state = '', failed = 0 } = workflow.status ?? {};
   const hasAllowedFailures = state === 'Succeeded' && failed > 0;
   if (hasAllowedFailures && !withItems)
-    throw new Unusable(`${name} is Succeeded, with failures that were allowed; --items runs those within maps again`);
+    throw new Unusable(`${name} has succeeded, although some tasks failed (their failure was allowed); pass --items to retry the ` + 'failed items of its maps');
   const again = `kubectl arpeggio resubmit ${name} -n ${namespace} runs all of it again`;
   if (nonRetryableStates.has(state) && !hasAllowedFailures)
-    throw new Unusable(`${name} is ${state}: nothing of it can run again; ${again}`);
+    throw new Unusable(`${name} is ${state}, so it has no tasks to retry; ${again}`);
   if (!hasEnded(workflow)) throw new Unusable(`${name} has not ended; retry it when it has, or cancel it first`);
 }
 
 export async function cancelRuns(call: Invocation): Promise<number> {
   return changeRuns(call, (workflow) => {
     assertNotEnded(workflow);
-    return { said: 'is cancelled: what runs is asked to stop, and finally still runs', spec: { cancel: true } };
+    return { said: 'is being cancelled: running tasks are asked to stop, and its finally steps still run', spec: { cancel: true } };
   });
 }
 
@@ -111,7 +111,7 @@ export async function suspendObjects(call: Invocation): Promise<number> {
 export async function resumeObjects(call: Invocation): Promise<number> {
   const other = call.words.find((word) => parseObjectReference(word).kind !== 'workflow');
   if (other !== undefined && hasWaitFlag(call))
-    throw new Unusable(`${other} has no end to wait for; --watch, --wait and --logs go only with runs`);
+    throw new Unusable(`${other} is not a run; --watch, --wait and --logs can only be used with runs`);
   await setSuspended(call, false);
   return waitForEach(
     call,
@@ -123,7 +123,7 @@ async function setSuspended(call: Invocation, isSuspended: boolean): Promise<num
   const found: { readonly kind: Kind; readonly object: KubeObject }[] = [];
   for (const word of requireNames(call)) {
     const { kind, name } = parseObjectReference(word);
-    if (kind === 'template') throw new Unusable(`${word}: a template does not run; name a run or a schedule of it`);
+    if (kind === 'template') throw new Unusable(`${word}: a template cannot be suspended or resumed; specify a run or a schedule that uses it`);
     const object = await findObject<KubeObject>(call, kind, name);
     if (kind === 'workflow') assertNotEnded(object as Workflow & KubeObject);
     found.push({ kind, object });
@@ -132,7 +132,7 @@ async function setSuspended(call: Invocation, isSuspended: boolean): Promise<num
     const [field, done] = ['queue', 'pool'].includes(kind) ? ['paused', 'paused'] : ['suspend', 'suspended'];
     if (kind === 'workflow') await setRunSuspended(call, object as Workflow & KubeObject, isSuspended);
     else await patchSpec(call.cluster.client, kinds[kind], object, { [field]: isSuspended ? true : null });
-    const said = isSuspended ? `is ${done}: what runs already goes on` : 'goes on';
+    const said = isSuspended ? `is ${done}: tasks that are already running continue` : 'is resumed';
     call.terminal.out(`${kind === 'workflow' ? '' : `${kind} `}${object.metadata.name} ${said}\n`);
   }
   return pluginExitCodes.Succeeded;
@@ -147,7 +147,7 @@ async function setRunSuspended(call: Invocation, run: Workflow, isSuspended: boo
 export async function promoteRuns(call: Invocation): Promise<number> {
   const runs: Workflow[] = [];
   for (const name of requireNames(call)) runs.push(await findWorkflow(call, name));
-  for (const run of runs) call.terminal.out(`${(await ensurePromoted(call, run)).metadata.name} has a Workflow\n`);
+  for (const run of runs) call.terminal.out(`${(await ensurePromoted(call, run)).metadata.name} now has a Workflow object\n`);
   return pluginExitCodes.Succeeded;
 }
 
@@ -176,13 +176,13 @@ export function parseObjectReference(word: string): { readonly kind: Kind; reado
   const kind = prefixes.get(word.slice(0, slash).split('.')[0]?.replace(/s$/, '').toLowerCase() ?? '');
   if (kind === undefined)
     throw new Unusable(
-      `${word}: give a Workflow by its name, or queue/NAME, pool/NAME, schedule/NAME or template/NAME`,
+      `${word}: unknown kind; specify the name of a Workflow, or queue/NAME, pool/NAME, schedule/NAME or ` + 'template/NAME',
     );
   return { kind, name: word.slice(slash + 1) };
 }
 
 function requireNames({ words }: Invocation): readonly string[] {
-  if (words.length === 0) throw new Unusable('give at least one name; kubectl arpeggio get lists them');
+  if (words.length === 0) throw new Unusable('specify at least one name; kubectl arpeggio get lists the runs');
   return words;
 }
 

@@ -38,10 +38,10 @@ export async function pullRun(call: Invocation): Promise<number> {
   const text = serializePulledRun({ workflow: { apiVersion, kind: 'Workflow', metadata, spec }, results });
   const path = textOption(call, 'filename') ?? `${name}.run.json`;
   write(call, path, text);
-  const again = absent === 0 ? '' : `; ${absent} more run again, because their results are gone or too large`;
-  call.terminal.err(`${path} has the spec of ${name}, and ${pluralize(results.length, 'result')}${again}\n`);
-  if (isTruncated) call.terminal.err(`these are the first ones; tasks behind them run again, whatever they returned\n`);
-  call.terminal.err(`arpeggio run --from ${path} --tasks MODULE goes on from there\n`);
+  const again = absent === 0 ? '' : `; ${absent} more tasks will run again, because their results have expired or are too large`;
+  call.terminal.err(`saved the spec of ${name} and ${pluralize(results.length, 'result')} to ${path}${again}\n`);
+  if (isTruncated) call.terminal.err('only the first results were saved; the remaining tasks will run again, even if they succeeded\n');
+  call.terminal.err(`to continue the run locally: arpeggio run --from ${path} --tasks MODULE\n`);
   return pluginExitCodes.Succeeded;
 }
 
@@ -58,7 +58,7 @@ function write({ terminal }: Invocation, path: string, text: string): void {
     writeFileSync(file, text);
     closeSync(file);
   } catch (error) {
-    throw new Unusable(`${path} cannot be written: ${(error as Error).message}; -f names another file`);
+    throw new Unusable(`${path} cannot be written: ${(error as Error).message}; choose another file with -f`);
   }
 }
 

@@ -60,7 +60,7 @@ function detailsOf(shown: ObservedElement, skipCause: string | undefined): reado
     describeCacheUse(shown),
     shown.waitsFor === undefined ? stateExplanations[shown.state]?.(shown) : undefined,
     shown.state === 'Skipped' ? skipCause : undefined,
-    error ?? (lastError === undefined ? undefined : `after ${lastError}`),
+    error ?? (lastError === undefined ? undefined : `last error: ${lastError}`),
   ];
   return texts.filter((text) => text !== undefined).map(plainLine);
 }
@@ -77,14 +77,14 @@ const inPod = ({ worker }: ObservedElement): string | undefined =>
 
 /** Explains each state to a user who sees it for the first time. */
 const stateExplanations: Readonly<Record<string, (shown: ObservedElement) => string | undefined>> = {
-  Queued: ({ queue }) => `waits for a worker${queue === undefined ? '' : ` in queue ${queue}`}`,
-  Held: () => 'due, and not sent yet',
+  Queued: ({ queue }) => `waiting for a worker${queue === undefined ? '' : ` in queue ${queue}`}`,
+  Held: () => 'ready to run, but not yet sent to its queue',
   Scheduled: ({ dueAt }) => (dueAt === undefined ? undefined : `due at ${dueAt}`),
   Running: inPod,
   Retrying: inPod,
   Failed: inPod,
   Lost: inPod,
-  PassedOver: () => 'its condition was false, or a task ended its chain',
+  PassedOver: () => 'its condition was false, or an earlier task ended the chain',
 };
 
 /** Summarises the states of collapsed elements, as in `188 Succeeded, 4 Waiting`. */

@@ -61,7 +61,7 @@ function summaryParts({ status = {} }: Workflow, nowMs: number): readonly string
   return [
     ...(progress === undefined ? [] : [`${detailedProgress ?? progress} tasks`]),
     ...(failed === 0 ? [] : [`${failed} failed`]),
-    ...(lost === undefined ? [] : ['Redis lost data of it']),
+    ...(lost === undefined ? [] : ['Redis lost data of this run']),
     ...(took === undefined ? [] : [took]),
     ...(expectedEnd === undefined || status.finishedAt !== undefined ? [] : [formatTimeRemaining(expectedEnd, nowMs)]),
   ];
@@ -70,7 +70,7 @@ function summaryParts({ status = {} }: Workflow, nowMs: number): readonly string
 /** Formats the remaining time, which is estimated from earlier runs with the same steps. */
 function formatTimeRemaining(expectedEnd: string, nowMs: number): string {
   const remainingMs = Date.parse(expectedEnd) - nowMs;
-  return remainingMs <= 0 ? 'takes longer than usual' : `ends in about ${formatDuration(remainingMs)}`;
+  return remainingMs <= 0 ? 'taking longer than usual' : `ends in about ${formatDuration(remainingMs)}`;
 }
 
 /** Formats how long the run took, or has taken so far. */

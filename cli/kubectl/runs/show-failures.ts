@@ -46,7 +46,7 @@ async function rowsOfTasks(call: Invocation, workflow: Workflow): Promise<readon
   const { metadata, status } = workflow;
   if (isListed || status?.failures?.some(({ task }) => task !== undefined) !== true) return pages.flat();
   throw new Unusable(
-    `the data API lists no tasks of ${metadata.name}, which Redis keeps for seven days; status.failures has the first ones`,
+    `the data API lists no tasks for ${metadata.name} (Redis keeps them for seven days); the first failures ` + `are in the Workflow's status.failures`,
   );
 }
 

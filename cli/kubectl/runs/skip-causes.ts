@@ -14,7 +14,7 @@ export function skipCauses(graph: GraphElement, seen: ObservedElements): Readonl
   return causes;
 }
 
-const passedOver = 'an element around it was passed over';
+const passedOver = 'an enclosing step was skipped (PassedOver)';
 
 /**
  * The default explanation. The status has no row for a chain, group or chord that was passed over, so that is the only
@@ -22,24 +22,24 @@ const passedOver = 'an element around it was passed over';
  */
 function causeInRun(seen: ObservedElements): string {
   const states = new Set([...seen.values()].map(({ state }) => state));
-  if (states.has('Cancelled')) return 'something that it needs failed or was cancelled';
+  if (states.has('Cancelled')) return 'a step that it depends on failed or was cancelled';
   return ['Failed', 'Lost', 'Continued'].some((state) => states.has(state))
-    ? 'something that it needs failed'
+    ? 'a step that it depends on failed'
     : passedOver;
 }
 
 const abortExplanations = [
-  ['TooManyFailures', 'more failed than maxFailures allows'],
-  ['ResultTooLarge', 'the results around it were too large already'],
+  ['TooManyFailures', 'more members failed than maxFailures allows'],
+  ['ResultTooLarge', 'the results of the enclosing step were already too large'],
 ] as const;
 
 /** Returns undefined if the child inherits the explanation of its parent. */
 function causeWithin({ path }: GraphElement, { role }: GraphElement, seen: ObservedElements): string | undefined {
   const parent = seen.get(path);
-  if (handlerRoles.has(role)) return 'it was not called';
+  if (handlerRoles.has(role)) return 'this handler was not triggered';
   if (parent === undefined || parent.state === 'Skipped') return undefined;
   if (parent.state === 'PassedOver') return passedOver;
   const abort = abortExplanations.find(([type]) => parent.error?.startsWith(type) === true);
   if (abort !== undefined) return abort[1];
-  return role === 'each' && hadNoMembers(parent) ? 'the map around it had no items' : undefined;
+  return role === 'each' && hadNoMembers(parent) ? 'the enclosing map had no items' : undefined;
 }

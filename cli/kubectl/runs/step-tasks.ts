@@ -53,6 +53,6 @@ export async function noSuchStep(call: Invocation, workflow: Workflow, step: str
   const { steps = [], failures = [] } = workflow.status ?? {};
   const known: readonly StepIdentity[] = [...failures, ...(await readFirstTasks(call, workflow)), ...steps];
   const names = [...new Set(known.map(({ name, task, path }) => name ?? task ?? path))];
-  const others = names.length === 0 ? 'none has begun' : `there are ${names.slice(0, 10).join(', ')}`;
+  const others = names.length === 0 ? 'no step has started' : `its steps include ${names.slice(0, 10).join(', ')}`;
   return new Unusable(`${workflow.metadata.name} has no step ${step}; ${others}`);
 }

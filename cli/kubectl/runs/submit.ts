@@ -59,12 +59,12 @@ async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraf
   const others = manifests.length - checked.workflows.length - checked.calls.length;
   if (others > 0)
     call.terminal.err(
-      `only the Workflow is submitted; kubectl apply -f ${file} also makes ${pluralize(others, 'other object')}\n`,
+      `only the Workflow is submitted; kubectl apply -f ${file} also creates ` + `${pluralize(others, 'other object')}\n`,
     );
   const { metadata, spec } = fieldsOf(manifest.value);
   const { namespace } = manifest;
   if (namespace !== '' && textOption(call, 'namespace') !== undefined && namespace !== call.cluster.namespace)
-    throw new Unusable(`${file} is for namespace ${namespace}, and -n says ${call.cluster.namespace}; leave one out`);
+    throw new Unusable(`${file} specifies namespace ${namespace}, but -n specifies ${call.cluster.namespace}; remove one of the two`);
   const targetNamespace = namespace === '' ? call.cluster.namespace : namespace;
   // A template that is defined in the file takes precedence over one with the same name in the cluster.
   const usesTemplateInFile =
@@ -84,7 +84,7 @@ async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraf
 
 function onlyFile(call: Invocation): string {
   const [file, ...others] = call.words.concat(textOption(call, 'filename') ?? []);
-  if (file === undefined || others.length > 0) throw new Unusable('give one file or template, or - for stdin');
+  if (file === undefined || others.length > 0) throw new Unusable('specify one file or template, or - for stdin');
   return file;
 }
 
@@ -107,10 +107,10 @@ async function submitDraft(call: Invocation, given: WorkflowDraft): Promise<numb
   outputFormatOf(call);
   const workflow = await create(call, isSet(call, 'generateName') ? withGeneratedName(draft) : draft);
   if (!printObjects(call, resources.workflows, { objects: [workflow], isOne: true }))
-    call.terminal.out(`${workflow.metadata.name} is submitted\n`);
+    call.terminal.out(`${workflow.metadata.name} submitted\n`);
   if (hasWaitFlag(call)) return waitAsRequested(call, workflow);
   const { name, namespace } = workflow.metadata;
-  call.terminal.err(`kubectl arpeggio watch ${name} -n ${namespace} shows it\n`);
+  call.terminal.err(`to follow the run: kubectl arpeggio watch ${name} -n ${namespace}\n`);
   return pluginExitCodes.Succeeded;
 }
 
@@ -122,7 +122,7 @@ async function create(call: Invocation, draft: WorkflowDraft): Promise<Workflow 
     if (!isKubeError(error, 'AlreadyExists')) throw error;
     const { name = '' } = draft.metadata;
     throw new Unusable(
-      `there is a Workflow ${name} already, and each is one run: add --generate-name for a new name, or delete that one`,
+      `Workflow ${name} already exists, and a Workflow runs only once: add --generate-name for a new name, or ` + 'delete the existing Workflow',
     );
   }
 }

@@ -13,7 +13,7 @@ import { waitingTaskPages } from './find-waiting.ts';
 const PAGE_SIZE = 2_000;
 const PROGRESS_INTERVAL_MS = 2_000;
 
-const dropping = { method: 'DELETE', soFar: 'dropped so far', done: 'dropped, and ended as REVOKED' } as const;
+const dropping = { method: 'DELETE', soFar: 'dropped so far', done: 'dropped, and marked as REVOKED' } as const;
 const counting = { method: 'GET', soFar: 'found so far', done: 'would be dropped' } as const;
 
 /** Runs `tasks drop ID…` or `tasks drop --task NAME`. The exit code reports failure if one of the ids was not found. */
@@ -41,17 +41,17 @@ export async function dropTasks(call: Invocation, ids: readonly string[]): Promi
     if (count > 0) terminal.out(`${plainLine(namesText(names.topNames(), count))}: ${done}\n`);
   }
   for (const id of missing)
-    terminal.err(`${plainLine(id)} was not dropped: it was not found in a TaskQueue; tasks show says more\n`);
-  if (count === 0 && ids.length === 0) terminal.err('no such task waits in a TaskQueue\n');
+    terminal.err(`${plainLine(id)} was not dropped: it was not found in a TaskQueue; check its state with kubectl arpeggio ` + 'tasks show\n');
+  if (count === 0 && ids.length === 0) terminal.err('no matching task is waiting in a TaskQueue\n');
   return missing.size === 0 ? pluginExitCodes.Succeeded : pluginExitCodes.Failed;
 }
 
 async function selectorOf(call: Invocation, ids: readonly string[]): Promise<string> {
   const [task, queue] = [textOption(call, 'task'), textOption(call, 'queue')];
-  if (isSet(call, 'allNamespaces')) throw new Unusable('-A is not for tasks drop; name one namespace with -n');
-  if (textOption(call, 'output') !== undefined) throw new Unusable('-o is not for tasks drop');
+  if (isSet(call, 'allNamespaces')) throw new Unusable('tasks drop does not support -A; name one namespace with -n');
+  if (textOption(call, 'output') !== undefined) throw new Unusable('tasks drop does not support -o');
   if ((ids.length === 0 && task === undefined) || task === '' || ids.includes(''))
-    throw new Unusable('give the ids of tasks, or --task NAME; kubectl arpeggio tasks waiting shows them');
+    throw new Unusable('specify task ids, or --task NAME; kubectl arpeggio tasks waiting shows them');
   if (queue !== undefined) await findObject(call, 'queue', queue);
   const parts = Object.entries({ task, queue }).flatMap(([key, value]) =>
     value === undefined ? [] : [`${key}=${escapeSelectorValue(value)}`],

@@ -18,8 +18,8 @@ export async function showTask(call: Invocation, name: string | undefined): Prom
   const { cluster, terminal } = call;
   const { namespace } = cluster;
   const { resource } = taskViews.list;
-  if (name === undefined) throw new Unusable('give the id of a task; tasks list and tasks failures show them');
-  if (isSet(call, 'allNamespaces')) throw new Unusable('-A is not for tasks show; name one namespace with -n');
+  if (name === undefined) throw new Unusable('specify a task id; tasks list and tasks failures show the ids');
+  if (isSet(call, 'allNamespaces')) throw new Unusable('tasks show does not support -A; name one namespace with -n');
   const attempt = await readObject<TaskAttempt & KubeObject>(cluster.client, resource, { namespace, name }).catch(
     catchUnavailable,
   );

@@ -35,7 +35,7 @@ export async function showTasks(call: Invocation): Promise<number> {
   if (isSet(call, 'dryRun')) throw new Unusable('--dry-run is only for tasks drop');
   if (name !== 'show') return showView(call, name, ids[0]);
   rejectUnsupportedOptions(call, name, []);
-  if (ids.length > 1) throw new Unusable(`give one id; these are ${ids.length}: ${ids.join(', ')}`);
+  if (ids.length > 1) throw new Unusable(`expected one task id, but got ${ids.length}: ${ids.join(', ')}`);
   return showTask(call, ids[0]);
 }
 
@@ -43,9 +43,9 @@ async function showView(call: Invocation, name: string, id: string | undefined):
   const view = new Map<string, TaskView>(Object.entries(taskViews)).get(name);
   if (view === undefined)
     throw new Unusable(
-      `tasks ${name} is nothing; there are tasks list, waiting, failures, summary, workers, show ID and drop`,
+      `unknown command "tasks ${name}"; use tasks list, waiting, failures, summary, workers, show ID or drop`,
     );
-  if (id !== undefined) throw new Unusable(`tasks ${name} takes no ${id}; choose with --${view.options.join(', --')}`);
+  if (id !== undefined) throw new Unusable(`tasks ${name} does not accept the argument ${id}; filter with --${view.options.join(', --')}`);
   rejectUnsupportedOptions(call, name, view.options);
   const { items, hasMore } = await readItems(call, view);
   const sorted = items.toSorted((one, other) => view.compare?.(one, other) ?? 0);
@@ -84,7 +84,7 @@ function printWaiting(
   const { terminal } = call;
   if (typeof waiting === 'string')
     terminal.err(`${isAlone === true ? 'no such tasks are recorded; ' : ''}${waiting}\n`);
-  else if (isTable !== true) terminal.err('such tasks also wait in a queue; tasks waiting lists them\n');
+  else if (isTable !== true) terminal.err('matching tasks are also waiting in a queue; tasks waiting lists them\n');
   else {
     terminal.out(`${isAlone === true ? '' : '\n'}Waiting:\n`);
     printItems(call, taskViews.waiting, waiting);
@@ -95,8 +95,8 @@ function rejectUnsupportedOptions(call: Invocation, name: string, allowed: reado
   const unsupported = [...Object.keys(filterOptions), 'limit'].find(
     (option) => textOption(call, option) !== undefined && !allowed.includes(option),
   );
-  const known = allowed.length === 0 ? '' : `; it has --${allowed.join(', --')}`;
-  if (unsupported !== undefined) throw new Unusable(`tasks ${name} has no --${unsupported}${known}`);
+  const known = allowed.length === 0 ? '' : `; it supports --${allowed.join(', --')}`;
+  if (unsupported !== undefined) throw new Unusable(`tasks ${name} does not support --${unsupported}${known}`);
 }
 
 async function readItems(call: Invocation, view: TaskView): Promise<ItemList> {
@@ -141,7 +141,7 @@ function stateOf(word: string): string {
 
 function printItems(call: Invocation, view: TaskView, { items, hasMore }: ItemList): void {
   printAll(call, view, items);
-  if (hasMore) call.terminal.err(`these are the first ${items.length}; --limit shows more\n`);
+  if (hasMore) call.terminal.err(`only the first ${items.length} are shown; increase --limit to see more\n`);
 }
 
 function printAll(
@@ -154,7 +154,7 @@ function printAll(
   const [isAllNamespaces, nowMs] = [isSet(call, 'allNamespaces'), Date.now()];
   if (items.length === 0) {
     const scope = isAllNamespaces ? 'in this cluster' : `in namespace ${cluster.namespace}`;
-    terminal.err(`${none ?? `no such ${what} are recorded ${scope}; only workers of WorkerPools record theirs`}\n`);
+    terminal.err(`${none ?? `no such ${what} are recorded ${scope}; only workers in WorkerPools record their tasks`}\n`);
     return;
   }
   const shown = columns.map((column) => ({

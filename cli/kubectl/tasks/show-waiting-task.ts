@@ -45,7 +45,7 @@ export async function showTaskWithoutAttempt(call: Invocation, id: string, unava
   if (!printObjects(call, dataResources.taskResults, { objects: [result], isOne: true }))
     print(call, { Id: id, State: state, Error: error, Workflow: workflow, Ended: doneTime });
   call.terminal.err(
-    `this is its stored result; no attempt is recorded${waiting === undefined ? '' : `, and ${waiting}`}\n`,
+    `this is the task's stored result; no attempt is recorded${waiting === undefined ? '' : `, and ${waiting}`}\n`,
   );
   return pluginExitCodes.Succeeded;
 }
@@ -65,7 +65,7 @@ export async function printNextAttempt(call: Invocation, { state, taskId }: Task
   const waiting = await findWaitingTask(call, taskId);
   if (typeof waiting === 'object') print(call, { Next: positionText(waiting) });
   else if ((await readTaskResultObject(call, taskId))?.state === 'REVOKED')
-    print(call, { Next: 'none, it is REVOKED' });
+    print(call, { Next: 'no further attempt, because the task is REVOKED' });
 }
 
 export async function readTaskResultObject(
@@ -99,11 +99,11 @@ function waitingTaskDetails(waiting: WaitingTask): Details {
 function positionDetails(waiting: WaitingTask): Details {
   const { taskId, queue, position, scheduled, expectedWaitSeconds: seconds } = waiting;
   return {
-    ...{ Place: scheduled === true ? undefined : numberText(position), Ahead: aheadText(waiting) },
+    ...{ Position: scheduled === true ? undefined : numberText(position), Ahead: aheadText(waiting) },
     Begins:
       seconds === undefined
-        ? `not known; kubectl arpeggio why ${waiting.stray === undefined ? `queue/${queue}` : `task/${taskId}`} -n ${waiting.metadata.namespace} says what holds it`
-        : `in ${waitText(seconds)}, at the pace of the last minute`,
+        ? `not known; kubectl arpeggio why ${waiting.stray === undefined ? `queue/${queue}` : `task/${taskId}`} ` + `-n ${waiting.metadata.namespace} explains what blocks the task`
+        : `in ${waitText(seconds)}, at the queue's rate over the last minute`,
   };
 }
 

@@ -45,7 +45,7 @@ export async function printTaskLog(call: Invocation, attempt: TaskAttempt): Prom
 
 async function readPodLog({ cluster, signal }: Invocation, attempt: TaskAttempt): Promise<PodLog> {
   const { pod: name, startTime, taskId, metadata } = attempt;
-  if (name === undefined || startTime === undefined) return { lines: [], emptyReason: 'it has not begun' };
+  if (name === undefined || startTime === undefined) return { lines: [], emptyReason: 'the task has not started' };
   const { namespace } = metadata;
   const [shown, since] = [plainLine(name), startTime.replace(/\.\d+Z$/, 'Z')];
   // Matches lines by the task id alone, by treating it as a client id.
@@ -55,7 +55,7 @@ async function readPodLog({ cluster, signal }: Invocation, attempt: TaskAttempt)
     const lines = await readLogs(cluster, pods, { namespace, since, wanted, isFollowing: false, signal });
     return {
       lines,
-      emptyReason: pods.length === 0 ? `pod ${shown} is gone` : `no line of pod ${shown} names this task`,
+      emptyReason: pods.length === 0 ? `pod ${shown} no longer exists` : `the log of pod ${shown} has no lines for this task`,
     };
   } catch (error) {
     if (!isKubeError(error)) throw error;

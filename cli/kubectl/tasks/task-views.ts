@@ -69,7 +69,7 @@ const workers: TaskView<TaskWorker> = {
   resource: resourceOf('TaskWorker', 'taskworkers'),
   options: ['pool'],
   columns: [{ name: 'Pod', description: '', cell: ({ metadata }) => metadata.name }, ...taskWorkerColumns],
-  itemsNoun: 'workers that have begun a task',
+  itemsNoun: 'workers that have started a task',
 };
 
 const waiting: TaskView<QueuedTask> = {

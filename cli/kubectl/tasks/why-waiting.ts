@@ -30,7 +30,7 @@ import { taskViews } from './task-views.ts';
 export async function whyTask(call: Invocation, id: string, context: WhyContext): Promise<Why> {
   const why = await lookUpTask(call, id, context);
   if (typeof why === 'object') return why;
-  throw new Unusable(`no task ${id} is found in namespace ${call.cluster.namespace}; ${why}`);
+  throw new Unusable(`task ${id} was not found in namespace ${call.cluster.namespace}; ${why}`);
 }
 
 /** Like `whyTask`, for an argument that matches no object. Returns undefined if no task has that id either. */
@@ -109,7 +109,7 @@ export async function withWaitingNames({ cluster }: Invocation, name: string, wh
   const read = readObject<BacklogFields & KubeObject>(cluster.client, backlogs, { namespace: cluster.namespace, name });
   const { tasks = [], counted, waiting = 0 } = (await read.catch(ignoreKubeError)) ?? {};
   if (counted === undefined) return why;
-  const which = counted < waiting ? `the next ${numberText(counted)} are` : 'they are';
+  const which = counted < waiting ? `the next ${numberText(counted)} waiting tasks are` : 'the waiting tasks are';
   return { ...why, sentence: `${why.sentence}; ${which} ${namesText(tasks, counted)}` };
 }
 

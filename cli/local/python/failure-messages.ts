@@ -6,7 +6,7 @@ import type { JobEnd } from './python-job.ts';
 
 const workerLostPattern = /^WorkerLostError\(.Worker exited prematurely: (.*)\..\)$/;
 const notJsonAdvice =
-  "The task's result must fit JSON: return lists, dictionaries, strings and numbers, such as array.tolist().";
+  "The task's result must be JSON-serializable: return lists, dictionaries, strings and numbers, such as " + "array.tolist().";
 
 /**
  * Returns the user's frames of a failed task's traceback, plus advice if they do not show the cause. Returns an empty
@@ -24,10 +24,10 @@ export function lastWordsOf({ error, traceback }: JobEnd): string {
 
 function adviceForExit(how: string, frames: string): string {
   if (frames === '' && how.includes('SIGKILL'))
-    return 'The system kills a process so when memory runs out: lower --concurrency, or let the task hold less at once.';
+    return 'SIGKILL usually means that the system ran out of memory: lower --concurrency, or make the task use less ' + 'memory.';
   if (how.startsWith('signal'))
-    return 'The process ended in this call. Put breakpoint() before it to see what it is given.';
-  return 'A task must not end its process: let it raise an exception in place of sys.exit() or os._exit().';
+    return 'The process crashed in this call. Put breakpoint() before it to inspect its arguments.';
+  return 'A task must not exit its process: raise an exception instead of calling sys.exit() or os._exit().';
 }
 
 /**
@@ -37,11 +37,11 @@ export function logLineForJobEnd(end: JobEnd): Pick<LogEntry, 'level' | 'message
   const { state, isOfWorkflow } = end;
   const error = end.error ?? '';
   const [, how] = workerLostPattern.exec(error) ?? [];
-  if (state === 'Retrying') return { level: 'warn', message: `is retried after ${error}` };
+  if (state === 'Retrying') return { level: 'warn', message: `will be retried after this error: ${error}` };
   if (isOfWorkflow && state !== 'Broken')
-    return how === undefined ? undefined : { level: 'error', message: `its process has ended: ${how}` };
+    return how === undefined ? undefined : { level: 'error', message: `the task's process exited: ${how}` };
   if (error === 'NotRegistered')
-    return { level: 'warn', message: 'was sent by a task and not run: the app has no task of this name' };
+    return { level: 'warn', message: 'was sent by another task, but did not run: the app has no task of this name' };
   if (!['Raised', 'Broken', 'Rejected'].includes(state)) return undefined;
-  return { level: 'error', message: `was sent by a task and failed: ${error}\n${lastWordsOf(end)}`.trimEnd() };
+  return { level: 'error', message: `was sent by another task and failed: ${error}\n${lastWordsOf(end)}`.trimEnd() };
 }

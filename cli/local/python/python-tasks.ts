@@ -72,7 +72,7 @@ export class PythonTasks {
       },
       onFailure: (status) =>
         this.#fatalError.resolve(
-          `the processes for Python's tasks end as they start (${status}); look at the app's receivers of worker_process_init`,
+          `the Python worker processes exit as soon as they start (${status}); check the app's handlers of the ` + 'worker_process_init signal',
         ),
     });
     const onEnd = (end: JobEnd, { ranMs }: { readonly ranMs: number }): void => this.#onJobEnd(end, ranMs);
@@ -91,7 +91,7 @@ export class PythonTasks {
     const answers = this.#createHandlers();
     this.#program = await PythonProgram.start({ choice, env, module: 'arpeggio_local.worker', settings, answers });
     void this.#program.ended.then((how) =>
-      this.#fatalError.resolve(`the main process of Python has ended with ${how}`),
+      this.#fatalError.resolve(`the main Python process exited with ${how}`),
     );
     return this.#program.ready.tasks;
   }

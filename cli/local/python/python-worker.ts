@@ -235,7 +235,7 @@ export class PythonWorker {
 
   #inFlightJobOf({ tag }: { readonly tag: string }): InFlightJob {
     const inFlight = this.#inFlight.get(tag);
-    if (inFlight === undefined) throw new Error(`no process has the message ${tag}`);
+    if (inFlight === undefined) throw new Error(`no Python process is running the message with delivery tag ${tag}`);
     return inFlight;
   }
 }

@@ -30,7 +30,7 @@ function takeHeader(cursor: Cursor): Header {
   const [, chompFirst, digitLast, digitFirst, chompLast] = cursor.take(header) ?? [];
   if (cursor.code() === hash) cursor.takeLine();
   if (!isBreakOrEnd(cursor.code()))
-    throw new Refused(cursor.at, 'cannot stand behind | or >; the text begins in the next line');
+    throw new Refused(cursor.at, 'unexpected text after | or >; a block scalar starts on the next line');
   if (isBreak(cursor.code())) cursor.takeBreak();
   return { digit: Number(digitLast ?? digitFirst ?? 0), chomp: chompFirst ?? chompLast };
 }
@@ -76,7 +76,7 @@ function takeBreaks(cursor: Cursor, { parent, indent }: Shape): { readonly inden
     while (cursor.code() === space && (indent === 0 || cursor.column < indent)) cursor.at += 1;
     widest = Math.max(widest, cursor.column);
     if (cursor.code() === tab && (indent === 0 || cursor.column < indent))
-      throw new Refused(cursor.at, 'a tab stands where spaces have to indent the text');
+      throw new Refused(cursor.at, 'a tab is used for indentation; use spaces');
     if (!isBreak(cursor.code())) break;
     breaks += cursor.takeBreak();
   }

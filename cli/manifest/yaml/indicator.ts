@@ -39,7 +39,7 @@ export function indicatorAt(cursor: Cursor, isInFlow: boolean): Indicator | unde
 
 /** The error message for a character that cannot start a token. */
 export function unknownStart(character: string): string {
-  if (character === '\t') return 'a tab stands where spaces have to indent the line';
-  if (character === '%') return 'kubectl takes no directives and no text that begins with %; quote the text';
-  return `no text begins with ${character}; put it in quotes`;
+  if (character === '\t') return 'a tab is used for indentation; use spaces';
+  if (character === '%') return 'kubectl does not accept YAML directives, or unquoted strings that start with %; quote the string';
+  return `an unquoted string cannot start with ${character}; put it in quotes`;
 }

@@ -46,8 +46,8 @@ class Parser {
     const { kind, start } = this.#scanner.peek();
     if (kind === 'StreamEnd') return root;
     const advice =
-      kind === 'DocumentStart' ? 'save the file with LF at the end of lines' : 'put a line --- between objects';
-    throw new Refused(start, `stands behind the end of an object, where kubectl reads no further; ${advice}`);
+      kind === 'DocumentStart' ? 'save the file with LF line endings' : 'put a line --- between objects';
+    throw new Refused(start, `unexpected content after the end of an object, which kubectl would not read; ${advice}`);
   }
 
   #next(): TokenKind {
@@ -64,12 +64,12 @@ class Parser {
     const properties = this.#properties();
     this.#depth += 1;
     if (this.#depth > maxNestingDepth)
-      throw new Refused(first.start, `stands more than ${maxNestingDepth} levels deep`);
+      throw new Refused(first.start, `the value is nested more than ${maxNestingDepth} levels deep`);
     const node = this.#content(context, properties);
     this.#depth -= 1;
     if (node !== undefined) return node;
     if (properties.anchor === undefined && properties.tag === undefined)
-      throw new Refused(first.start, 'stands where a value is missing');
+      throw new Refused(first.start, 'a value is expected here');
     return this.#registerAnchor({ kind: 'Scalar', start: first.end, text: '', isPlain: true, ...properties });
   }
 
@@ -110,7 +110,7 @@ class Parser {
 
   #alias({ text: name = '', start }: Token): SyntaxNode {
     const target = this.#anchors.get(name);
-    if (target === undefined) throw new Refused(start, `*${name} stands for nothing: there is no &${name} before it`);
+    if (target === undefined) throw new Refused(start, `the alias *${name} is undefined: there is no anchor &${name} before it`);
     return { kind: 'Alias', start, name, target };
   }
 
@@ -134,7 +134,7 @@ class Parser {
       const { end } = this.#scanner.take();
       items.push(this.#isNext('BlockEntry', 'BlockEnd') ? emptyScalar(end) : this.#node('Block'));
     }
-    this.#endBlock('is no item of the list above: it has no dash, or another indentation');
+    this.#endBlock('expected an item of the list above: the dash is missing, or the indentation differs');
   }
 
   /** Parses a list whose dashes are in the column of its key. */
@@ -153,7 +153,7 @@ class Parser {
       const hasValue = this.#next() === 'Value';
       pairs.push([key, hasValue ? this.#valueOrEmpty(this.#scanner.take().end) : emptyScalar(end)]);
     }
-    this.#endBlock('is no key of the object above: it has no colon, or another indentation');
+    this.#endBlock('expected a key of the object above: the colon is missing, or the indentation differs');
   }
 
   #valueOrEmpty(at: number): SyntaxNode {
@@ -203,7 +203,7 @@ class Parser {
   #takeComma(open: Token, close: TokenKind): void {
     const bracket = close === 'FlowSequenceEnd' ? ']' : '}';
     const { kind, start } = this.#scanner.peek();
-    if (kind === 'StreamEnd') throw new Refused(open.start, `a bracket opens here, and no ${bracket} closes it`);
+    if (kind === 'StreamEnd') throw new Refused(open.start, `the bracket that opens here has no closing ${bracket}`);
     if (kind !== 'FlowEntry') throw new Refused(start, `a comma or ${bracket} is missing before this`);
     this.#scanner.take();
   }

@@ -76,7 +76,7 @@ function takeBreaks(cursor: Cursor, tabsFrom: number): string {
   let breaks = '';
   for (let code = cursor.code(); isBlank(code) || isBreak(code); code = cursor.code()) {
     if (code === tab && cursor.column < tabsFrom)
-      throw new Refused(cursor.at, 'a tab stands where spaces have to indent the text');
+      throw new Refused(cursor.at, 'a tab is used for indentation; use spaces');
     if (isBreak(code)) breaks += cursor.takeBreak();
     else cursor.at += 1;
   }
@@ -123,7 +123,7 @@ export function quotedToken(cursor: Cursor, quote: keyof typeof ordinary): Token
     } else if (next === '\\') text += takeEscape(cursor);
     else text += takeGap(cursor).text;
     if (next === '\0' || cursor.isAtMarker())
-      throw new Refused(start, `a text begins here with ${quote}, and no ${quote} ends it`);
+      throw new Refused(start, `the string that starts here with ${quote} has no closing ${quote}`);
   }
   return { kind: 'Scalar', start, end: cursor.at, text };
 }
@@ -144,5 +144,5 @@ function takeEscape(cursor: Cursor): string {
   const [, ...digits] = cursor.take(hexEscape) ?? [];
   const code = Number.parseInt(digits.find((each) => (each as string | undefined) !== undefined) ?? '', 16);
   if (code <= 0x10ffff && (code < 0xd800 || code > 0xdfff)) return String.fromCodePoint(code);
-  throw new Refused(at, `\\${letter} is no escape of YAML here; write \\\\ for a backslash, or use single quotes`);
+  throw new Refused(at, `\\${letter} is not a valid YAML escape sequence here; write \\\\ for a backslash, or use single quotes`);
 }

@@ -160,7 +160,7 @@ export class Scanner {
   /** Scans `-` or `?`, either of which opens a block unless one is open at this column. */
   #fetchEntry(block: TokenKind, kind: TokenKind): void {
     if (!this.#isInFlow) {
-      if (!this.#mayBeKey) throw new Refused(this.#cursor.at, 'a list cannot begin in the line of its key');
+      if (!this.#mayBeKey) throw new Refused(this.#cursor.at, 'a list cannot start on the same line as its key');
       this.#openBlock(block, this.#cursor.column, { start: this.#cursor.at });
     }
     this.#removePossibleKey();
@@ -179,7 +179,7 @@ export class Scanner {
     } else {
       if (!this.#isInFlow) {
         if (!this.#mayBeKey)
-          throw new Refused(this.#cursor.at, 'a second colon stands in this line; quote the text that holds it');
+          throw new Refused(this.#cursor.at, 'this line has a second colon; quote the string that contains it');
         this.#openBlock('BlockMappingStart', this.#cursor.column, { start: this.#cursor.at });
       }
       this.#mayBeKey = !this.#isInFlow;
@@ -252,4 +252,4 @@ export class Scanner {
 }
 
 const missingColonMessage =
-  'is neither a key with a colon behind it nor part of the text before; look at its colon and its indentation';
+  'expected a key followed by a colon, or a continuation of the previous value; check the colon and the ' + 'indentation';

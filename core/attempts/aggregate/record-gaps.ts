@@ -3,10 +3,10 @@
 import { attemptRetention } from './retention-limits.ts';
 
 export const gapCauses = {
-  Overflow: 'the record was full, or Redis lost it, before an operator read it',
+  Overflow: 'the task event log in Redis overflowed or was lost before an operator read it',
   RedisAway: 'a worker could not write to Redis',
-  OldWorker: 'a worker ran tasks and recorded none, as images built on 0.1.0 or 0.2.0 do',
-  Unreadable: 'notes were unreadable, or their namespace is unknown',
+  OldWorker: 'a worker ran tasks without reporting them (images built on 0.1.0 or 0.2.0 do not report tasks)',
+  Unreadable: 'task events from workers were unreadable, or their namespace is unknown',
 } as const;
 
 /** A period for which attempts may be missing. */

@@ -66,10 +66,10 @@ function abandonUnresponsive(worker: TrackedWorker, liveness: WorkerLiveness): L
       endedAttempt(attempt, worker.at, lostOutcomeOf(what, nowMs, causeOf?.(worker.startedAtMs))),
     );
   const hadPod = worker.at.image !== '';
-  if (hadPod && !hasPod && isBusy !== true) return { worker: undefined, ended: lostAttempts('went with its pod') };
+  if (hadPod && !hasPod && isBusy !== true) return { worker: undefined, ended: lostAttempts('the worker pod terminated') };
   const isUnresponsive = nowMs - Math.max(worker.heardAtMs, listeningSinceMs) >= unresponsiveAfterMs;
   if (!isUnresponsive || isBusy !== false) return undefined;
-  if (!hasPod) return { worker: undefined, ended: lostAttempts('stopped reporting') };
+  if (!hasPod) return { worker: undefined, ended: lostAttempts('the worker stopped reporting') };
   if (worker.running.length === 0) return undefined;
-  return { worker: { ...worker, running: [] }, ended: lostAttempts('stopped reporting') };
+  return { worker: { ...worker, running: [] }, ended: lostAttempts('the worker stopped reporting') };
 }

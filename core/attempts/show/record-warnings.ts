@@ -45,11 +45,11 @@ export function recordWarnings(
       ({ cause, fromMs, untilMs }) =>
         `tasks between ${formatTimeToSecond(fromMs)} and ${formatTimeToSecond(untilMs + 999)} may be missing: ${gapCauses[cause]}`,
     );
-  if (gaps.length > maxShownGaps) warnings.push(`the record has ${gaps.length - maxShownGaps} earlier gaps`);
+  if (gaps.length > maxShownGaps) warnings.push(`the task history has ${gaps.length - maxShownGaps} earlier gaps`);
   if (progress !== undefined) warnings.push(...beginningWarnings(progress, requested));
   if (nowMs - unreadSinceMs > staleAfterMs) {
-    const advice = 'no operator has read the record since; kubectl arpeggio doctor looks for the cause';
-    warnings.push(`this is the state of ${formatTimeToSecond(unreadSinceMs)}: ${advice}`);
+    const advice = "no operator has read the workers' task events since then; run kubectl arpeggio doctor to find the cause";
+    warnings.push(`this data was last updated at ${formatTimeToSecond(unreadSinceMs)}: ${advice}`);
   }
   return warnings;
 }
@@ -62,7 +62,7 @@ function beginningWarnings(
   const knownMs = knownSinceMs(progress, nowMs);
   if (sinceMs === undefined || Math.max(sinceMs, inUseSinceMs + recordStartGraceMs) >= knownMs) return [];
   return knownMs === progress.sinceMs
-    ? [`nothing is known of tasks before ${formatTimeToSecond(knownMs)}, when the record begins`]
+    ? [`there is no data on tasks before ${formatTimeToSecond(knownMs)}, when the task history begins`]
     : [`tasks before ${formatTimeToSecond(knownMs)} may be missing: they are older than records.maxAge of the chart`];
 }
 

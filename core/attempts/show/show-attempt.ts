@@ -98,13 +98,13 @@ function waitText({ waitSeconds, waitEstimated }: TaskAttempt): string | undefin
 
 export const taskAttemptColumns: readonly Column<TaskAttempt>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
-  { name: 'State', description: 'How it ended, or that it runs.', cell: ({ state }) => state },
-  { name: 'When', description: 'When it ended, began or is due.', cell: whenText },
-  { name: 'Waited', description: 'How long it waited. ~ marks an estimate.', cell: waitText },
-  { name: 'Ran', description: 'How long it ran.', cell: ({ runSeconds }) => secondsText(runSeconds) },
+  { name: 'State', description: 'The state of the attempt: scheduled, running, or how it ended.', cell: ({ state }) => state },
+  { name: 'When', description: 'When the attempt ended, started or is due.', cell: whenText },
+  { name: 'Waited', description: 'How long the attempt waited in the queue. ~ marks an estimate.', cell: waitText },
+  { name: 'Ran', description: 'How long the attempt ran.', cell: ({ runSeconds }) => secondsText(runSeconds) },
   { name: 'Queue', description: 'The TaskQueue.', cell: ({ queue }) => queue },
-  { name: 'Pod', description: 'The pod that ran it.', cell: ({ pod }) => pod },
+  { name: 'Pod', description: 'The pod that ran the attempt.', cell: ({ pod }) => pod },
   { name: 'Error', description: 'The exception.', cell: ({ error }) => error },
-  { name: 'Retries', priority: 1, type: 'integer', description: 'Retries before it.', cell: ({ retries }) => retries },
+  { name: 'Retries', priority: 1, type: 'integer', description: 'The number of retries before this attempt.', cell: ({ retries }) => retries },
   { name: 'Image', priority: 1, description: 'The image of the pod.', cell: ({ image }) => image },
 ];

@@ -38,18 +38,18 @@ export function showFailure(group: FailureGroup, options: ShowFailureOptions): T
 export const taskFailureColumns: readonly Column<TaskFailure>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
   {
-    ...{ name: 'Count', type: 'integer', description: 'How many attempts had this error, in the time asked for.' },
+    ...{ name: 'Count', type: 'integer', description: 'The number of attempts with this error in the requested period.' },
     cell: ({ recentCount, count }) => recentCount ?? count,
   },
-  { name: 'Total', type: 'integer', description: 'The same since it was first seen.', cell: ({ count }) => count },
+  { name: 'Total', type: 'integer', description: 'The number of attempts with this error since it was first seen.', cell: ({ count }) => count },
   {
     name: 'Retried',
     type: 'integer',
-    description: 'Those of the total that were retried.',
+    description: 'The number of attempts with this error that were retried, out of the total.',
     cell: (each) => each.retried,
   },
-  { name: 'First-Seen', description: 'How long ago.', cell: (each, nowMs) => ageText(each.firstSeenTime, nowMs) },
-  { name: 'Last-Seen', description: 'How long ago.', cell: (each, nowMs) => ageText(each.lastSeenTime, nowMs) },
-  { name: 'Latest-Id', description: 'The task that had it last.', cell: ({ examples }) => examples[0]?.taskId },
-  { name: 'Error', description: 'What the errors have in common.', cell: ({ error }) => error },
+  { name: 'First-Seen', description: 'Time since the error was first seen.', cell: (each, nowMs) => ageText(each.firstSeenTime, nowMs) },
+  { name: 'Last-Seen', description: 'Time since the error was last seen.', cell: (each, nowMs) => ageText(each.lastSeenTime, nowMs) },
+  { name: 'Latest-Id', description: 'The id of the latest task with this error.', cell: ({ examples }) => examples[0]?.taskId },
+  { name: 'Error', description: 'The error text that the attempts in this group have in common.', cell: ({ error }) => error },
 ];

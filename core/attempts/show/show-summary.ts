@@ -123,15 +123,15 @@ function changeText({ sinceRelease }: TaskSummary): string | undefined {
 }
 
 export const taskSummaryColumns: readonly Column<TaskSummary>[] = [
-  { name: 'Running', type: 'integer', description: 'Attempts that run now.', cell: ({ running }) => running },
+  { name: 'Running', type: 'integer', description: 'Attempts that are running.', cell: ({ running }) => running },
   { name: 'Ended', type: 'integer', description: 'Attempts that ended.', cell: ({ ended }) => ended },
-  { name: 'Per-Min', description: 'The same in a minute.', cell: ({ perMinute }) => String(perMinute) },
-  { name: 'Failed', type: 'integer', description: 'Those that failed for good.', cell: ({ failed }) => failed },
-  { name: 'Retried', type: 'integer', description: 'Those that were retried.', cell: ({ retried }) => retried },
-  { name: 'Lost', type: 'integer', description: 'Those whose worker went.', cell: ({ lost }) => lost },
+  { name: 'Per-Min', description: 'Attempts that ended, per minute.', cell: ({ perMinute }) => String(perMinute) },
+  { name: 'Failed', type: 'integer', description: 'Attempts that failed and were not retried.', cell: ({ failed }) => failed },
+  { name: 'Retried', type: 'integer', description: 'Attempts that were retried.', cell: ({ retried }) => retried },
+  { name: 'Lost', type: 'integer', description: 'Attempts whose worker died while they were running.', cell: ({ lost }) => lost },
   { name: 'Wait-P50', description: 'The median waiting time.', cell: (each) => secondsText(each.waitSeconds?.p50) },
   { name: 'Run-P50', description: 'The median running time.', cell: (each) => secondsText(each.runSeconds?.p50) },
-  { name: 'Run-P95', description: 'Its 95th percentile.', cell: (each) => secondsText(each.runSeconds?.p95) },
+  { name: 'Run-P95', description: 'The 95th percentile of the running time.', cell: (each) => secondsText(each.runSeconds?.p95) },
   { name: 'Since-Release', description: 'How the last release changed the average running time.', cell: changeText },
-  { name: 'Release', priority: 1, description: 'That release.', cell: ({ sinceRelease }) => sinceRelease?.after },
+  { name: 'Release', priority: 1, description: 'The release that Since-Release refers to.', cell: ({ sinceRelease }) => sinceRelease?.after },
 ];

@@ -34,13 +34,13 @@ function runningText({ running }: TaskWorker): string {
 export const taskWorkerColumns: readonly Column<TaskWorker>[] = [
   { name: 'Pool', description: 'The WorkerPool.', cell: ({ pool }) => pool },
   { name: 'Ended', type: 'integer', description: 'Attempts that ended in this pod.', cell: ({ ended }) => ended },
-  { name: 'Failed', type: 'integer', description: 'Those that failed.', cell: ({ failed }) => failed },
+  { name: 'Failed', type: 'integer', description: 'Attempts that failed in this pod.', cell: ({ failed }) => failed },
   {
     name: 'Running',
     type: 'integer',
-    description: 'Attempts that it runs now.',
+    description: 'Attempts that are running in this pod.',
     cell: ({ running }) => running.length,
   },
-  { name: 'Longest', description: 'Those that have run longest.', cell: runningText },
+  { name: 'Longest', description: 'The attempts that have been running longest in this pod.', cell: runningText },
   { name: 'Image', priority: 1, description: 'The image of the pod.', cell: ({ image }) => image },
 ];

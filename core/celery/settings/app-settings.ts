@@ -12,50 +12,50 @@ const unlessOwnBackend = 'Unless the app [keeps its result store](../operate/cel
 const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'broker_url broker_read_url broker_write_url broker_host broker_port broker_user broker_password broker_vhost',
-    'broker of the connection',
+    "the connection's broker",
   ),
-  replaced('broker_transport', 'broker of the connection', "A subclass of kombu's transport for that broker stays."),
+  replaced('broker_transport', "the connection's broker", "A subclass of kombu's transport for that broker is not replaced."),
   replaced(
     'broker_use_ssl',
-    'the scheme and ca.crt of the connection',
-    'With `amqp://` and the port 5671 it stays, so an app can bring a client certificate. With an `amqp://` URL without an account, `broker_user` and `broker_password` stay too.',
+    "the connection's URL scheme and ca.crt",
+    'Not replaced with `amqp://` and port 5671, so that an app can use a client certificate. If the `amqp://` ' + 'URL has no credentials, `broker_user` and `broker_password` are not replaced either.',
   ),
   replaced(
     'result_backend redis_host redis_port redis_db redis_username redis_password',
-    'results of the connection',
+    "the connection's results URL",
     unlessOwnBackend,
   ),
-  replaced('redis_backend_use_ssl', 'the scheme and ca.crt of the connection', unlessOwnBackend),
-  replaced('result_backend_always_retry', 'True', `A result outlasts a restart of Redis. ${unlessOwnBackend}`),
-  replaced('redis_socket_timeout', '15 seconds', 'Only behind Sentinels.'),
+  replaced('redis_backend_use_ssl', "the connection's URL scheme and ca.crt", unlessOwnBackend),
+  replaced('result_backend_always_retry', 'True', `Storing a result is retried while Redis restarts. ${unlessOwnBackend}`),
+  replaced('redis_socket_timeout', '15 seconds', 'Only with Redis Sentinel.'),
   replaced(
     'broker_connection_retry_on_startup broker_connection_max_retries',
-    'retries without end',
-    'A new container would only wait for the same broker.',
+    'unlimited retries',
+    'A restarted container would only wait for the same broker.',
   ),
   replaced('broker_heartbeat', '30 seconds', 'With RabbitMQ, except in the pool `solo`.'),
   replaced('control_queue_exclusive control_queue_durable', 'an exclusive, transient queue', 'With RabbitMQ.'),
   replaced(
     'task_acks_late',
     'spec.acks',
-    'By default a task whose pod dies runs again. With `acks: Early` it is lost. `acks_late` of a single task stays.',
+    "By default a task whose pod dies runs again. With `acks: Early` it is lost. A task's own `acks_late` " + "still applies.",
   ),
   replaced(
     'task_publish_retry_policy',
-    'retries until the broker is back',
+    'retries until the broker is available',
     'A call with its own `retry_policy` [keeps it](../look-up/guarantees.md#while-the-broker-is-away).',
   ),
   replaced('worker_concurrency', 'spec.concurrency'),
-  replaced('worker_autoscaler', 'spec.autoscaling', 'It changes the number of pods.'),
+  replaced('worker_autoscaler', 'spec.autoscaling', 'The pool scales the number of pods instead.'),
   replaced(
     'worker_pool',
     'celery.pool',
-    'As in Celery, the setting wins over `prefork`. `SettingsSafe` then says `PoolTypeDiffers`, or `SettingsUnknown` for a class of your own.',
+    'As in Celery, the setting overrides `prefork`. `SettingsSafe` then has the reason `PoolTypeDiffers`, or ' + '`SettingsUnknown` for a custom class.',
   ),
   replaced(
     'worker_prefetch_multiplier',
     'spec.prefetch',
-    'It still says how many tasks may wait for their `rate_limit` in a worker. On RabbitMQ, a task that [expires while it waits](../operate/rabbitmq.md#tasks-that-expire) stays `PENDING`.',
+    'The setting still limits how many tasks may wait for their `rate_limit` in a worker. On RabbitMQ, a task ' + 'that [expires while it waits](../operate/rabbitmq.md#tasks-that-expire) stays `PENDING`.',
   ),
   replaced(
     'worker_enable_prefetch_count_reduction',
@@ -70,29 +70,29 @@ const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'worker_cancel_long_running_tasks_on_connection_loss',
     'False',
-    'A task goes on without the connection, and runs once.',
+    'A task keeps running without the connection, and runs once.',
   ),
   replaced(
     'worker_soft_shutdown_timeout worker_enable_soft_shutdown_on_idle',
     'spec.drainTimeout',
-    'A pod that stops first finishes its tasks. `REMAP_SIGTERM` is off.',
+    'A stopping pod finishes its tasks first. `REMAP_SIGTERM` is off.',
   ),
-  replaced('beat_schedule_filename', 'a record in Redis', 'So each due entry is [sent once](beat.md).'),
+  replaced('beat_schedule_filename', 'a record in Redis', 'This ensures that each due entry is [sent once](beat.md).'),
 ];
 
 const workingWithCaveats: readonly SettingVerdict[] = [
   works(
     'task_acks_on_failure_or_timeout task_acks_on_failure task_acks_on_timeout task_reject_on_worker_lost',
-    'They run a task again only if the app itself asks for late acknowledgement, and then [not for ever](../look-up/guarantees.md#how-a-task-ends-in-a-celery-pool). Otherwise `SettingsSafe` is `SettingsDormant`.',
+    'These settings rerun a task only if the app itself enables late acknowledgement, and only [a limited ' + 'number of times](../look-up/guarantees.md#how-a-task-ends-in-a-celery-pool). Otherwise `SettingsSafe` has ' + 'the reason `SettingsDormant`.',
   ),
   works(
     'task_default_rate_limit worker_disable_rate_limits',
-    'A task that waits for its `rate_limit` takes no slot. A worker takes other tasks until `concurrency` × `worker_prefetch_multiplier` wait.',
+    'A task that waits for its `rate_limit` uses no slot. A worker fetches other tasks until `concurrency` × ' + '`worker_prefetch_multiplier` tasks are waiting.',
   ),
   works('accept_content result_serializer', 'Workflows need `json`.'),
   works(
     'security_key security_key_password security_certificate security_cert_store security_digest',
-    'The operator signs nothing, so an app that accepts only signed messages runs no Workflows.',
+    'The operator does not sign messages, so an app that accepts only signed messages cannot run Workflows.',
   ),
   works(
     'task_ignore_result',
@@ -100,16 +100,16 @@ const workingWithCaveats: readonly SettingVerdict[] = [
   ),
   works(
     'result_expires result_failure_expires',
-    'For what workers store, and for canvases from `arpeggio_celery`. What else the operator stores [stays a day](../look-up/limits.md#how-long-things-are-kept).',
+    'These apply to results that workers store, and to canvases from `arpeggio_celery`. Other results that the ' + 'operator stores [expire after a day](../look-up/limits.md#how-long-things-are-kept).',
   ),
   works(
     'worker_enable_remote_control control_exchange',
-    'The operator ends the running tasks of a cancelled Workflow through the exchange `celery`. Without it they run to their end.',
+    'The operator terminates the running tasks of a cancelled Workflow through the exchange `celery`. Without ' + 'it, they run to completion.',
   ),
-  works('worker_max_tasks_per_child worker_max_memory_per_child', 'The fields of the pool win, as the options do.'),
-  works('worker_direct', 'The queue has the name of the pod, so nobody serves it when that pod is gone.'),
-  works('worker_state_db', 'The file goes with the pod, unless it is on a volume.'),
-  works('beat_scheduler', "A pool's beat [refuses RedBeat](beat.md)."),
+  works('worker_max_tasks_per_child worker_max_memory_per_child', "The pool's fields take precedence, as Celery's command-line options do."),
+  works('worker_direct', 'The queue is named after the pod, so it has no consumer once that pod is deleted.'),
+  works('worker_state_db', 'The file is lost with the pod, unless it is on a volume.'),
+  works('beat_scheduler', "A pool's beat [does not support RedBeat](beat.md)."),
   works(
     `cache_backend cache_backend_options result_exchange result_exchange_type result_persistent database_url
     database_engine_options database_engine_callback database_short_lived_sessions database_table_schemas
@@ -123,7 +123,7 @@ const workingWithCaveats: readonly SettingVerdict[] = [
     cosmosdbsql_max_retry_wait_time elasticsearch_retry_on_timeout elasticsearch_max_retries elasticsearch_timeout
     elasticsearch_save_meta_as_text gcs_bucket gcs_project gcs_base_path gcs_ttl gcs_threadpool_maxsize
     firestore_project s3_access_key_id s3_secret_access_key s3_bucket s3_base_path s3_endpoint_url s3_region`,
-    'For other result stores than Redis, in an app that [keeps its own](../operate/celery-pools.md#what-the-app-keeps).',
+    'For result stores other than Redis, in an app that [keeps its ' + 'own](../operate/celery-pools.md#what-the-app-keeps).',
   ),
 ];
 

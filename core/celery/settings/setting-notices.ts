@@ -6,13 +6,13 @@ import { replacedBy } from './app-settings.ts';
 
 const messages = {
   CeleryUntested: (releases) =>
-    `Celery ${releases.join(', ')} is newer than ${celeryReleases.newest}, the last release with which pools are tested: try your tasks, upgrade Arpeggio, or install Celery ${celeryReleases.newest}`,
+    `Celery ${releases.join(', ')} is newer than ${celeryReleases.newest}, the last release with which pools ` + `are tested: test your tasks, upgrade Arpeggio, or install Celery ${celeryReleases.newest}`,
   PoolTypeDiffers: (types) =>
-    `worker_pool of the app wins over spec.celery.pool, as in Celery, so the workers run ${types.join(', ')}: write that into spec.celery.pool, or take worker_pool out of the app`,
+    `the app's worker_pool overrides spec.celery.pool, as in Celery, so the workers run ${types.join(', ')}: ` + 'set spec.celery.pool to that value, or remove worker_pool from the app',
   SettingsDormant: (names) =>
-    `the late acknowledgement of the pool would wake ${names.join(', ')}, but a task that times out or loses its process runs once, as on the app's own workers: to let it run again, set task_acks_late = True`,
+    `without task_acks_late in the app, ${names.join(', ')} will have no effect, even though the pool ` + `acknowledges late; a task that times out or loses its process runs once, as on the app's own workers: to ` + 'have it run again, set task_acks_late = True',
   SettingsUnknown: (names) =>
-    `it is not known what ${names.join(', ')} of the app would do in a pool, which changes none of them: if they are meant for Celery, check the spelling`,
+    `the app sets ${names.join(', ')}, which Arpeggio does not recognize and leaves unchanged: if these are ` + 'meant as Celery settings, check the spelling',
   SettingsReplaced: (names) => `the pool replaces settings of the app: ${replacements(names)}`,
 } as const satisfies Record<string, (names: readonly string[]) => string>;
 
@@ -31,5 +31,5 @@ export function noticesOf(
 /** A newer launcher may name a setting that this table lacks. */
 function replacements(names: readonly string[]): string {
   const groups = Map.groupBy(names, (name) => replacedBy.get(name) ?? 'its own value');
-  return [...groups].map(([by, group]) => `${group.join(' and ')} by ${by}`).join(', ');
+  return [...groups].map(([by, group]) => `${group.join(' and ')} with ${by}`).join(', ');
 }

@@ -10,22 +10,22 @@ const brokerOptions: readonly SettingVerdict[] = [
   replaced(
     'visibility_timeout',
     'ten years',
-    'With Redis. A long task is not sent twice, and the operator [returns the tasks of a dead worker](../operate/workers.md#when-a-worker-dies).',
+    'With Redis. A long task is not sent twice, and the operator [requeues the tasks of a dead ' + 'worker](../operate/workers.md#when-a-worker-dies).',
   ),
-  replaced('ack_emulation unacked_key unacked_index_key unacked_mutex_key', 'a record of messages for each pod'),
-  replaced('global_keyprefix', 'keyPrefix of the connection', 'If they differ, `SettingsSafe` is `PrefixDiffers`.'),
+  replaced('ack_emulation unacked_key unacked_index_key unacked_mutex_key', 'a record of in-flight messages for each pod'),
+  replaced('global_keyprefix', "the connection's keyPrefix", 'If they differ, `SettingsSafe` has the reason `PrefixDiffers`.'),
   replaced(
     'sep priority_steps',
-    'prioritySeparator and prioritySteps of the connection',
+    "the connection's prioritySeparator and prioritySteps",
     'Only if the connection [has them](own-celery-workers.md#priorities).',
   ),
-  replaced('master_name sentinel_kwargs', 'the Sentinels of the connection'),
-  replaced('socket_timeout', '15 seconds', 'Only behind Sentinels.'),
-  replaced('fanout_prefix', 'the number of the database', 'Only behind Sentinels.'),
+  replaced('master_name sentinel_kwargs', "the connection's Sentinel settings"),
+  replaced('socket_timeout', '15 seconds', 'Only with Redis Sentinel.'),
+  replaced('fanout_prefix', 'the database number', 'Only with Redis Sentinel.'),
   replaced('confirm_publish', 'True', 'With RabbitMQ.'),
   works(
     'polling_interval unacked_mutex_expire unacked_restore_limit unacked_restore_interval unacked_restore_throttle',
-    'They change nothing: the worker hears of a message at once, and the operator returns messages.',
+    'These have no effect: the worker is notified of a new message immediately, and the operator requeues ' + 'unacknowledged messages.',
   ),
   works(`queue_order_strategy fanout_patterns body_encoding deadletter_queue client_name max_connections
     health_check_interval retry_on_timeout socket_connect_timeout socket_keepalive socket_keepalive_options
@@ -34,8 +34,8 @@ const brokerOptions: readonly SettingVerdict[] = [
 ];
 
 const resultBackendOptions: readonly SettingVerdict[] = [
-  replaced('global_keyprefix', 'resultKeyPrefix of the connection', 'As `result_backend`.'),
-  replaced('master_name sentinel_kwargs', 'the Sentinels of the connection', 'As `result_backend`.'),
+  replaced('global_keyprefix', "the connection's resultKeyPrefix", 'As `result_backend`.'),
+  replaced('master_name sentinel_kwargs', "the connection's Sentinel settings", 'As `result_backend`.'),
   works('retry_policy result_chord_ordered additional_connection_errors min_other_sentinels visibility_timeout'),
 ];
 

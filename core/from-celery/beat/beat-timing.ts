@@ -49,7 +49,7 @@ function secondsOfTimedelta(text: string): number | undefined {
 
 function intervalTiming(seconds: number, isRounded: boolean): Result<BeatTiming, string> {
   if (!Number.isInteger(seconds) || seconds < 1 || seconds > 365 * 86_400)
-    return fail(`its interval is ${seconds} s, and every takes whole seconds up to a year`);
+    return fail(`its interval is ${seconds} s, but spec.every accepts only whole seconds up to a year`);
   const parts = { h: Math.floor(seconds / 3_600), m: Math.floor(seconds / 60) % 60, s: seconds % 60 };
   const every = Object.entries(parts).map(([unit, count]) => (count === 0 ? '' : `${count}${unit}`));
   return ok({ timing: { every: every.join('') }, isRounded });

@@ -35,16 +35,16 @@ export function translateBeat(value: unknown, servesHighestFirst: boolean): Resu
   const entries = settings && entriesIn(settings);
   if (settings === undefined || !isFields(entries) || Object.keys(entries).length === 0)
     return fail(
-      'has no entries of beat_schedule; write celery -A app inspect conf --json. Entries in a database need celery.beat of a WorkerPool',
+      'has no beat_schedule entries; use the output of celery -A app inspect conf --json. For entries in a ' + 'database, set celery.beat in a WorkerPool',
     );
   if (/django|redbeat/i.test(textSettingOf(settings, 'beat_scheduler') ?? ''))
-    notes.add('stored', 'the app stores further entries outside its settings; they need celery.beat of a WorkerPool');
+    notes.add('stored', 'the app stores more schedule entries outside its settings; to run them, set celery.beat in a WorkerPool');
   const names = new Set<string>();
   const each = Object.entries(entries).map(([key, entry]) => {
     const spec = specOf(key, isFields(entry) ? entry : {}, { settings, notes, servesHighestFirst });
     if (spec.ok) return ok({ name: uniqueName(key, names), spec: spec.value });
     return fail(
-      `the entry ${excerpt(key)} is left out, because ${spec.error}; celery.beat of a WorkerPool runs it as it is`,
+      `the entry ${excerpt(key)} is skipped, because ${spec.error}; to run it unchanged, set celery.beat in a ` + 'WorkerPool',
     );
   });
   return ok({
@@ -65,14 +65,14 @@ function settingsIn(value: unknown, notes: TranslationWarnings): Fields | undefi
   if (inner.some((entry) => 'task' in entry && 'schedule' in entry)) {
     notes.add(
       'zone',
-      'the file has no settings, so crontabs count in UTC; set timeZone if the app has another timezone',
+      'the file has no settings, so crontabs are interpreted in UTC; set timeZone if the app has another timezone',
     );
     return { beat_schedule: value };
   }
   // Each worker's reply to `inspect conf` is under its own name.
   const replies = inner.filter((reply) => entriesIn(reply) !== undefined);
   if (new Set(replies.map((reply) => Object.keys(entriesIn(reply) ?? {}).join())).size > 1)
-    notes.add('workers', 'the workers have different entries, and only the first counts; ask one alone with -d');
+    notes.add('workers', "the workers have different schedule entries, and only the first worker's are used; query a single worker " + "with -d");
   return replies[0];
 }
 
@@ -84,11 +84,11 @@ function specOf(key: string, entry: Fields, context: BeatContext): Result<CronWo
   const { timing, isRounded } = read.value;
   const { notes } = context;
   if (isRounded)
-    notes.add(`round ${key}`, `Celery prints the interval of ${excerpt(key)} rounded; check every: ${timing.every}`);
+    notes.add(`round ${key}`, `Celery rounds the interval of ${excerpt(key)} when printing it; verify that every: ${timing.every} is ` + 'correct');
   if (timing.cron === undefined)
     notes.add(
       'phase',
-      `Celery counts an interval, as that of ${excerpt(key)}, from the start of beat; every counts from 1970 in UTC, so runs come as often, at other moments. offset shifts them`,
+      `Celery measures an interval, such as that of ${excerpt(key)}, from the start of beat, but spec.every ` + 'measures it from 1970 in UTC, so runs start equally often but at different times; set offset to shift them',
     );
   const spec = { ...timing, ...(timing.cron && cronSettings(context)), workflow: workflow.value };
   const { problems } = validateSchedule(spec);
@@ -100,7 +100,7 @@ function cronSettings({ settings, notes }: BeatContext): Pick<CronWorkflowSpec, 
   if (zone === undefined && hasSetting(settings, 'enable_utc') && settingOf(settings, 'enable_utc') === false)
     notes.add(
       'zone',
-      'with enable_utc off and no timezone, Celery uses the zone of its machine; write that in timeZone',
+      "with enable_utc off and no timezone, Celery uses its machine's time zone; set timeZone to that zone",
     );
   const deadline = numberOf(settingOf(settings, 'beat_cron_starting_deadline'));
   return defined({
@@ -119,7 +119,7 @@ function workflowOf(
   const call = stringifyJson({ task, args: args ?? [], kwargs: kwargs ?? {}, options: options ?? {} });
   if (call.includes(`"${hiddenValue}"`)) return fail('celery inspect conf has hidden one of its values');
   if (/"<[^"]*(BeatLazyFunc| at 0x)[^"]*>"/.test(call) || call.includes(`"${scheduleKey}":`))
-    return fail('one of its arguments is no plain value');
+    return fail('one of its arguments is not a plain value');
   const defaultQueue = textSettingOf(settings, 'task_default_queue');
   const taskQueueOf = (queue: string) => taskQueueName(queue, defaultQueue);
   const translated = translateCanvas(call, { isForYaml: true, servesHighestFirst, taskQueueOf });

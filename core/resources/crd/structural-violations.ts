@@ -43,16 +43,16 @@ const rules: Readonly<Record<string, (schema: OpenApiSchema) => boolean>> = {
     schema.properties !== undefined && schema.additionalProperties !== undefined,
   'has a boolean additionalProperties': (schema) => typeof schema.additionalProperties === 'boolean',
   'is a list without items': (schema) => schema.type === 'array' && schema.items === undefined,
-  'is a list without a bound': (schema) => schema.type === 'array' && typeof schema['maxItems'] !== 'number',
-  'is text without a bound': (schema) =>
+  'is a list without maxItems': (schema) => schema.type === 'array' && typeof schema['maxItems'] !== 'number',
+  'is a string without maxLength': (schema) =>
     schema.type === 'string' && schema.enum === undefined && typeof schema['maxLength'] !== 'number',
-  'gives a type within a choice': (schema) =>
+  'has a type or description inside oneOf or anyOf': (schema) =>
     !isUntyped(schema) &&
     [...(schema.oneOf ?? []), ...(schema.anyOf ?? [])].some((choice) => 'type' in choice || 'description' in choice),
 };
 
 function checkNode(schema: OpenApiSchema, path: string): string[] {
-  const forbidden = forbiddenKeys.filter((key) => key in schema).map((key) => `${path}: holds ${key}`);
+  const forbidden = forbiddenKeys.filter((key) => key in schema).map((key) => `${path}: has the forbidden key ${key}`);
   const broken = Object.entries(rules).filter(([, isBroken]) => isBroken(schema));
   return [...forbidden, ...broken.map(([message]) => `${path}: ${message}`)];
 }

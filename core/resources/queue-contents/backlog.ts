@@ -8,26 +8,26 @@ import { straySchema } from './stray.ts';
 /** The fields of a Backlog, without `apiVersion`, `kind` and `metadata`. */
 export const backlogSchema = z
   .strictObject({
-    queueName: z.string().describe('The name of the queue in the broker, as Celery clients know it.'),
-    waiting: z.int().min(0).describe('Tasks that are due and that no worker has taken, in the broker or held.'),
+    queueName: z.string().describe('The name of the queue in the broker, as Celery clients use it.'),
+    waiting: z.int().min(0).describe('Due tasks that no worker has received yet, whether in the broker or held in the operator.'),
     held: z
       .int()
       .min(0)
       .describe(
-        'Those of them that Workflows hold back in the operator, as the status of the TaskQueue last said. Absent while it is not known.',
+        'The waiting tasks of Workflows that the operator holds back, from the latest status of the TaskQueue. ' + 'Absent while it is not known.',
       )
       .exactOptional(),
-    scheduled: z.int().min(0).describe('Messages in the schedule, which wait for their eta or countdown.'),
+    scheduled: z.int().min(0).describe('Messages that are waiting for their eta or countdown.'),
     tasks: nameCounts(
-      'The five commonest names among the next tasks in the broker. Absent in lists, and if none was counted.',
+      'The five most common task names among the next messages in the broker. Absent in lists, and if none was ' + 'counted.',
     ),
     counted: z
       .int()
       .min(1)
-      .describe('How many of the next tasks were counted for tasks: all, or about 20,000.')
+      .describe('How many of the next messages were sampled for the field tasks: all, or about 20,000.')
       .exactOptional(),
     ...keyedFields,
-    dead: z.int().min(0).describe('Dead letters.'),
+    dead: z.int().min(0).describe('The number of dead letters.'),
     stray: straySchema.exactOptional(),
   })
   .describe(
@@ -37,7 +37,7 @@ export const backlogSchema = z
 export const keyBacklogSchema = backlogSchema
   .omit({ tasks: true, counted: true, stray: true })
   .describe(
-    'The current counts of the TaskQueue with the same name, with the names of its busiest keys. Keys are arguments of tasks, so this needs more rights than a Backlog. Lists have only the TaskQueues with perKey or unique.',
+    'The current counts of the TaskQueue with the same name, with the names of its busiest keys. Keys are task ' + 'arguments, so reading this needs more permissions than a Backlog. Lists include only TaskQueues with ' + 'perKey or unique.',
   );
 
 export type BacklogFields = z.output<typeof backlogSchema>;

@@ -5,18 +5,18 @@ export const cacheEntrySchema = z
   .strictObject({
     task: z.string().describe('The name of the task.'),
     version: z.string().describe('The cache.version of the task. Empty if it had none.'),
-    workflow: z.string().describe('The Workflow in which the task ran. It may be gone.'),
-    image: z.string().exactOptional().describe('The image that made the result. Absent if that is not known.'),
-    expiresAt: z.string().describe('When the entry goes at the latest.'),
-    bytes: z.int().min(0).describe('What the entry counts towards cache.maxBytes of the chart.'),
+    workflow: z.string().describe('The Workflow in which the task ran. It may have been deleted.'),
+    image: z.string().exactOptional().describe('The image that produced the result. Absent if that is not known.'),
+    expiresAt: z.string().describe('When the entry expires. It may be removed earlier.'),
+    bytes: z.int().min(0).describe('The bytes that the entry counts towards cache.maxBytes of the chart.'),
     largeBytes: z
       .int()
       .min(0)
       .exactOptional()
-      .describe('The size of its large value, if it has one. The items of a batch share theirs.'),
+      .describe("The size of the entry's large value, if it has one. The items of a batch share one large value."),
   })
   .describe(
-    'The result of a task with cache, which equal calls use instead of running. Its name is the key of the call, or of one item of a chunk or batch. Delete it, and the next such call runs again.',
+    'A cached task result, which equal calls reuse instead of running. Its name is the cache key of the call, ' + 'or of one item of a chunk or batch. Delete it to make the next such call run again.',
   );
 
 export type CacheEntryFields = z.output<typeof cacheEntrySchema>;

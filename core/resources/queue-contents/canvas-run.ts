@@ -9,10 +9,10 @@ const anyFields = (description: string) =>
 export const canvasRunSchema = z
   .strictObject({
     taskId: z.string().describe('The id under which the Celery client sent the canvas.'),
-    queue: z.string().describe('The TaskQueue in which the canvas came.'),
+    queue: z.string().describe('The TaskQueue to which the canvas was sent.'),
     spec: anyFields(
-      'As the spec of a Workflow. Lists leave the canvas out. You can set cancel and raise retryFailed. promote: true creates the Workflow, in which the other fields can change.',
+      'The same as the spec of a Workflow. Lists omit the canvas. You can set cancel and increase retryFailed. ' + 'To change other fields, set promote: true, which creates the Workflow.',
     ),
-    status: anyFields('As the status of a Workflow. Lists leave the result out.').exactOptional(),
+    status: anyFields('The same as the status of a Workflow. Lists omit the result.').exactOptional(),
   })
-  .describe('The run of a canvas that a Celery client sent. It lives in Redis and has no Workflow.');
+  .describe('The run of a canvas that a Celery client sent. It is stored in Redis and has no Workflow object.');

@@ -8,11 +8,11 @@ const keyFields = {
   line: z
     .enum(['Key', 'NoKey', 'Unreadable'])
     .describe(
-      'Key: the messages have a key. NoKey: they have nothing at the path of perKey. Unreadable: their arguments cannot be read, and they count as one key.',
+      'Key: the messages have a key. NoKey: they have no value at the path perKey.key. Unreadable: their ' + 'arguments cannot be read, and they count as one key.',
     ),
   key: z
     .string()
-    .describe('The key, as within the quotes of JSON. A long one is cut. Backlogs leave it out.')
+    .describe('The key, as a JSON string without the quotes. A long key is truncated. Backlogs omit it.')
     .exactOptional(),
 };
 
@@ -32,25 +32,25 @@ export const parkedSchema = z
         'StrictOrder',
       ])
       .describe(
-        'Turn: no limit of its key holds it. MaxInFlight and RateLimit: that limit of perKey does. Debounce: it waits for quiet. EqualTask: it begins after the survivor. Merged: it gets the outcome of the survivor. Outcome: the survivor has ended, and a worker has to store that for this task. Suspended: its Workflow is. Eta: it is a unique call whose eta has not come. StrictOrder: an earlier task of its key is waiting for a retry.',
+        'Why the task is waiting. Turn: no per-key limit blocks it. MaxInFlight and RateLimit: that limit of ' + 'perKey blocks it. Debounce: its debounce period has not passed. EqualTask: it starts after an equal ' + 'call (see survivor). Merged: it gets the outcome of that call. Outcome: that call has ended, and a ' + 'worker must still store its outcome for this task. Suspended: its Workflow is suspended. Eta: it is a ' + 'unique call that is not due yet. StrictOrder: an earlier task of its key is waiting for a retry.',
       ),
     ...keyFields,
-    ahead: count().describe('How many tasks of its key begin before it.').exactOptional(),
-    running: count().describe('How many tasks of its key workers have.').exactOptional(),
-    limit: z.string().describe('The value of the limit that holds it.').exactOptional(),
-    survivor: z.string().describe('The id of the task for which it waits.').exactOptional(),
-    soonestSeconds: count().describe('Its rate, debounce or eta holds it at least so much longer.').exactOptional(),
+    ahead: count().describe('How many tasks with the same key start before this one.').exactOptional(),
+    running: count().describe('How many tasks with the same key are in flight.').exactOptional(),
+    limit: z.string().describe('The value of the limit that blocks the task.').exactOptional(),
+    survivor: z.string().describe('The id of the task that this task is waiting for.').exactOptional(),
+    soonestSeconds: count().describe('The minimum remaining delay from the rate limit, debounce or eta.').exactOptional(),
   })
-  .describe('Present if the task is sorted by key, in a TaskQueue with perKey or unique: what it waits for.');
+  .describe('Why the task is waiting. Present if it is in a per-key queue of a TaskQueue with perKey or unique.');
 
 export type Parked = z.output<typeof parkedSchema>;
 
 const busyKeySchema = z
   .strictObject({
     ...keyFields,
-    waiting: count().describe('Its parked tasks, merged ones included.'),
-    running: count().describe('Its tasks that workers have.'),
-    merged: count().describe('Those of its waiting tasks that are merged into another.'),
+    waiting: count().describe('Waiting tasks of this key, merged ones included.'),
+    running: count().describe('Tasks of this key that are in flight.'),
+    merged: count().describe('Waiting tasks of this key that are merged into an equal call.'),
   })
   .describe('The tasks of one key.');
 
@@ -64,18 +64,18 @@ const cycleSchema = z
     running: z.string().describe('The id of the running task.'),
     waiting: z.string().describe('The id of the waiting task, whose parent or root is the running one.'),
   })
-  .describe('A running task, and a descendant that cannot end before it.');
+  .describe('A possible deadlock: a running task, and a descendant that cannot finish before it.');
 
 export type KeyCycle = z.output<typeof cycleSchema>;
 
 /** The fields that a Backlog has for a keyed queue. */
 export const keyedFields = {
   parked: count()
-    .describe('How many of the waiting tasks are sorted by key. Absent if the queue has neither perKey nor unique.')
+    .describe('How many of the waiting tasks are in per-key queues. Absent if the queue has neither perKey nor unique.')
     .exactOptional(),
-  merged: count().describe('How many calls were merged into others since the queue got its rules.').exactOptional(),
+  merged: count().describe('How many duplicate calls were merged since the rules of the queue were set.').exactOptional(),
   beyondMaxParked: count()
-    .describe('Tasks that stay in RabbitMQ, unsorted, because maxParked is reached. Absent if it is not.')
+    .describe('Tasks that stay in RabbitMQ, outside the per-key queues, because maxParked is reached. Absent otherwise.')
     .exactOptional(),
   keys: count()
     .describe('How many keys have waiting or running tasks. Absent without perKey, and in lists of backlogs.')
@@ -84,11 +84,11 @@ export const keyedFields = {
   cycles: z
     .array(cycleSchema)
     .describe(
-      'Up to five running tasks that block a task which they have sent. If one waits for that task, it is a deadlock. Absent if none is found, and in lists of backlogs.',
+      'Up to five running tasks that block a task that they sent themselves. This is a deadlock if the sender ' + 'waits for that task. Absent if none is found, and in lists of backlogs.',
     )
     .exactOptional(),
   busiestKeys: z
     .array(busyKeySchema)
-    .describe('The 20 keys with the most tasks, and in any case the tasks without a key and the unreadable ones.')
+    .describe('The 20 keys with the most tasks. The entries for tasks with a missing or unreadable key are always included.')
     .exactOptional(),
 };

@@ -24,26 +24,26 @@ const pastFailureSchema = z.strictObject({
   type: text('The type of the error, such as ValueError.'),
   message: text('The beginning of the error message.').exactOptional(),
   pool: text('The WorkerPool of the worker.').exactOptional(),
-  worker: text('The pod that ran it.').exactOptional(),
+  worker: text('The pod that ran the task.').exactOptional(),
 });
 
 /** The fields of a PastWorkflow, without `apiVersion`, `kind` and `metadata`. */
 export const pastWorkflowSchema = z
   .strictObject({
     workflow: text('The name that the Workflow had.'),
-    state: text('How it ended: Succeeded, Failed, Cancelled or DeadlineExceeded, for example.'),
+    state: text('How the Workflow ended, such as Succeeded, Failed, Cancelled or DeadlineExceeded.'),
     message: text('How the Workflow ended, in a sentence.'),
-    startedAt: timestamp().describe('When it began.').exactOptional(),
-    finishedAt: timestamp().describe('When it ended.'),
+    startedAt: timestamp().describe('When the Workflow started.').exactOptional(),
+    finishedAt: timestamp().describe('When the Workflow ended.'),
     duration: text('The time from start to end, such as 1m3s.').exactOptional(),
     total: count().describe('The total number of tasks.'),
     done: count().describe('Tasks that finished, successfully or not.'),
     failed: count().describe('Tasks that failed.'),
     tasks: z.array(z.string()).describe('The names of its tasks.'),
-    queues: z.array(z.string()).describe('The TaskQueues to which its tasks went.'),
+    queues: z.array(z.string()).describe('The TaskQueues to which its tasks were sent.'),
     cost: costSchema
       .describe(
-        'The seconds of slots and GPUs that it used. Absent if no worker has recorded its tasks. Lists leave the steps out.',
+        'The worker slot and GPU seconds that the Workflow used. Absent if no worker has recorded its tasks. ' + 'Lists omit the steps.',
       )
       .exactOptional(),
     failures: z
@@ -60,7 +60,7 @@ export const pastWorkflowSchema = z
       .describe('The spec of the Workflow. Absent if it was too long to be kept. Lists leave this field out.')
       .exactOptional(),
   })
-  .describe('A Workflow that has ended. It stays here after the Workflow itself is deleted.');
+  .describe('The history record of a finished Workflow. It remains after the Workflow is deleted.');
 
 export type PastWorkflowFields = z.output<typeof pastWorkflowSchema>;
 export type PastStep = z.output<typeof pastStepSchema>;

@@ -12,7 +12,7 @@ export const nameCounts = (description: string) =>
           task: z.string().describe('The name of the task. Empty if its messages have none.'),
           count: z.int().min(1).describe('How many messages have this name.'),
         })
-        .describe('The tasks of one name.'),
+        .describe('The message count for one task name.'),
     )
     .describe(description)
     .exactOptional();
@@ -25,20 +25,20 @@ export const queuedTaskSchema = z
       .int()
       .min(1)
       .describe(
-        'The position of the task in the queue. Workers take position 1 next, unless keys take turns. Scheduled tasks come last, in the order in which they are due.',
+        'The position of the task in the queue. Position 1 is delivered next, unless keys are served ' + 'round-robin. Scheduled tasks come last, ordered by due time.',
       ),
     scheduled: z
       .literal(true)
-      .describe('Present if the task is in the schedule, where it waits for its eta.')
+      .describe('Present if the task is waiting for its eta.')
       .exactOptional(),
     ahead: nameCounts(
-      'The five commonest names among the tasks before this one. Absent if it is scheduled, parked, or the first.',
+      'The five most common task names ahead of this task. Absent if it is scheduled, in a per-key queue, or ' + 'first.',
     ),
     expectedWaitSeconds: z
       .int()
       .min(1)
       .describe(
-        'How long the task will probably wait from now on, if workers keep the pace of the last minute. Absent if they took no task in that time, if the queue is paused or has perKey or unique, or if workers outside WorkerPools serve it.',
+        'The estimated remaining wait, based on the throughput of the last minute. Absent if workers consumed ' + 'no task in that time, if the queue is paused or has perKey or unique, or if workers outside ' + 'WorkerPools serve it.',
       )
       .exactOptional(),
     parked: parkedSchema.exactOptional(),
@@ -53,7 +53,7 @@ export const queuedTaskSchema = z
       .exactOptional(),
   })
   .describe(
-    'A task that waits in its queue, or in the schedule for its eta. Delete it to drop it: it ends as REVOKED.',
+    'A task that is waiting in its queue, or for its eta. Delete it to drop it: it ends as REVOKED.',
   );
 
 export type QueuedTaskFields = z.output<typeof queuedTaskSchema>;

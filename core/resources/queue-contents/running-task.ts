@@ -8,7 +8,7 @@ export const runningTaskSchema = z
   .strictObject({
     task: z.string().describe('The name of the task.'),
     taskId: z.string().describe("Celery's id of the task."),
-    pod: z.string().describe('The pod that runs it.'),
+    pod: z.string().describe('The pod that is running the task.'),
     args: z
       .string()
       .describe('The positional arguments as JSON text. A long text ends in …. Absent if the message cannot be read.')

@@ -30,42 +30,42 @@ export const releaseFields = {
 export const taskAttemptSchema = z
   .strictObject({
     task: z.string().describe('The name of the task.'),
-    taskId: z.string().describe("Celery's id of the task. All its attempts have the same."),
+    taskId: z.string().describe("Celery's id of the task. It is the same for all attempts."),
     state: z
       .enum(attemptStates)
       .describe(
-        'Retried: it failed and was sent again. Lost: its worker went while it ran. Unknown: it no longer runs, and the note about its end is missing. Merged: it did not run, and got the outcome of an equal call.',
+        'The state of the attempt. Retried: it failed and was sent again. Lost: its worker was lost while it ' + 'ran. Unknown: it is no longer running, but its end was not recorded. Merged: it did not run, and got ' + 'the outcome of an equal call.',
       ),
-    queue: z.string().describe('The TaskQueue, or the name in the broker if no TaskQueue has it.'),
+    queue: z.string().describe("The TaskQueue, or the queue's name in the broker if it has no TaskQueue."),
     retries: z.int().min(0).describe('How often the task was retried before this attempt.'),
-    pod: z.string().describe('The pod that ran it. Absent while it is scheduled.').exactOptional(),
+    pod: z.string().describe('The pod that ran the attempt. Absent while the task is scheduled.').exactOptional(),
     ...releaseFields,
-    startTime: z.iso.datetime().describe("When it began, by the worker's clock.").exactOptional(),
+    startTime: z.iso.datetime().describe("When the attempt started, by the worker's clock.").exactOptional(),
     endTime: z.iso
       .datetime()
-      .describe('When it ended. If it is Lost or Unknown, when that was noticed.')
+      .describe('When the attempt ended. For Lost or Unknown, when that was detected.')
       .exactOptional(),
-    dueTime: z.iso.datetime().describe('When a scheduled task is due, or the retry of this attempt.').exactOptional(),
-    runSeconds: z.number().describe('How long it ran, or has run so far. Absent if it is unknown.').exactOptional(),
-    waitSeconds: z.number().describe('How long it was due before it began. Absent if it is unknown.').exactOptional(),
+    dueTime: z.iso.datetime().describe('When a scheduled task, or the retry of this attempt, is due.').exactOptional(),
+    runSeconds: z.number().describe('How long the attempt ran, or has run so far. Absent if it is unknown.').exactOptional(),
+    waitSeconds: z.number().describe('How long the task waited between becoming due and starting. Absent if it is unknown.').exactOptional(),
     waitEstimated: z
       .boolean()
-      .describe("True if waitSeconds is the age of the queue's oldest message at that time: messages carry no time.")
+      .describe("True if waitSeconds is estimated from the age of the queue's oldest message, because messages have no " + "timestamp.")
       .exactOptional(),
-    error: z.string().describe('The exception and the start of its message, or why it was revoked.').exactOptional(),
-    mergedInto: z.string().describe('If it is Merged: the id of the task whose outcome it got.').exactOptional(),
+    error: z.string().describe('The exception and the start of its message, or why the task was revoked.').exactOptional(),
+    mergedInto: z.string().describe('For a Merged attempt: the id of the task whose outcome it received.').exactOptional(),
     traceback: z
       .string()
-      .describe('The end of the traceback. Only when one attempt is read, and only while it is kept.')
+      .describe('The end of the traceback, if it is still stored. Lists omit this field.')
       .exactOptional(),
     tracebackOf: z
       .string()
       .describe('Set if the traceback is that of another task with the same kind of error: the id of that task.')
       .exactOptional(),
-    workflow: z.string().describe('The Workflow that sent the task. Only when one attempt is read.').exactOptional(),
+    workflow: z.string().describe('The Workflow that sent the task. Lists omit this field.').exactOptional(),
   })
   .describe(
-    'One delivery of a task to a worker of a pool, whoever sent it. The id of a task is also accepted as a name, and gives its latest attempt.',
+    'One delivery of a task, from any client, to a worker of a pool. A task id is also accepted as the name, ' + 'and returns its latest attempt.',
   );
 
 export type TaskAttemptFields = z.output<typeof taskAttemptSchema>;

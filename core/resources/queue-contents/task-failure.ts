@@ -9,8 +9,8 @@ const example = z.strictObject({
   queue: z.string().describe('The TaskQueue.'),
   pod: z.string().describe('The pod whose log has the lines of the task.'),
   startTime: z.iso.datetime().describe('When the attempt began.'),
-  endTime: z.iso.datetime().describe('When it ended.'),
-  error: z.string().describe('Its own error.'),
+  endTime: z.iso.datetime().describe('When the attempt ended.'),
+  error: z.string().describe('The error of this attempt.'),
 });
 
 /** The fields of a TaskFailure, without `apiVersion`, `kind` and `metadata`. */
@@ -18,19 +18,19 @@ export const taskFailureSchema = z
   .strictObject({
     task: z.string().describe('The name of the task.'),
     errorType: z.string().describe('The class of the exception.'),
-    error: z.string().describe('What the errors have in common. … stands for numbers, ids and other parts that vary.'),
+    error: z.string().describe('The common pattern of the errors. … replaces numbers, ids and other parts that vary.'),
     count: z.int().min(0).describe('Attempts that ended with this error since firstSeenTime.'),
-    retried: z.int().min(0).describe('The part of count after which the task was retried.'),
+    retried: z.int().min(0).describe('How many of these attempts were followed by a retry.'),
     recentCount: z
       .int()
       .min(0)
-      .describe('The part of count since the selector `since`, rounded down to a minute, or beyond an hour to an hour.')
+      .describe('How many of these attempts ended after the selector `since`, rounded down to the minute, or to the hour ' + 'if over an hour ago.')
       .exactOptional(),
-    firstSeenTime: z.iso.datetime().describe('When the first of them ended.'),
-    lastSeenTime: z.iso.datetime().describe('When the last of them ended.'),
-    firstImage: z.string().describe('The image of the pod in which the first of them ran.').exactOptional(),
+    firstSeenTime: z.iso.datetime().describe('When the first of these attempts ended.'),
+    lastSeenTime: z.iso.datetime().describe('When the last of these attempts ended.'),
+    firstImage: z.string().describe('The image of the pod that ran the first of these attempts.').exactOptional(),
     examples: z.array(example).describe('The latest attempts, the newest first.'),
-    traceback: z.string().describe('The latest traceback. Only when one group is read.').exactOptional(),
+    traceback: z.string().describe('The latest traceback. Lists omit this field.').exactOptional(),
     tracebackOf: z.string().describe('The id of the task that has this traceback.').exactOptional(),
   })
   .describe('The attempts of one task that failed, were retried, rejected or lost with the same kind of error.');

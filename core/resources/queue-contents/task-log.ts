@@ -12,16 +12,16 @@ export const taskLogSchema = z
     retries: z.int().min(0).describe('How often the task had retried itself before this attempt.'),
     state: z
       .enum(logStates)
-      .describe('How the attempt ended. Unfinished: it still runs, or its pod went without warning.'),
-    pod: z.string().describe('The pod that ran it.'),
+      .describe('How the attempt ended. Unfinished: it is still running, or its pod was lost without warning.'),
+    pod: z.string().describe('The pod that ran the attempt.'),
     pool: z.string().describe('The WorkerPool of that pod.'),
     startTime: z.iso.datetime().describe("When the attempt began, by the worker's clock."),
     saveTime: z.iso.datetime().describe('When the worker saved this log.'),
-    truncated: z.boolean().describe('True if the attempt wrote more before this text.'),
+    truncated: z.boolean().describe('True if earlier output of the attempt was cut off.'),
     text: z.string().describe('The last 16 KiB that the attempt logged and printed.'),
   })
   .describe(
-    'The end of the log of one attempt, kept beyond its pod. Reading it also needs the right to get pods/log. The id of a task is accepted as a name, and gives its latest log.',
+    'The end of the log of one attempt, which outlives its pod. Reading it also needs permission to get ' + 'pods/log. A task id is accepted as the name, and returns its latest log.',
   );
 
 export type TaskLogFields = z.output<typeof taskLogSchema>;

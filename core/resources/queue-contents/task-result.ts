@@ -14,7 +14,7 @@ export const taskResultSchema = z
     error: z.string().describe('The type of the error with which the task failed, and its message.').exactOptional(),
     traceback: z.string().describe("The worker's traceback of that error.").exactOptional(),
     doneTime: z.string().describe('When the task ended. Absent while it runs.').exactOptional(),
-    worker: z.string().describe('The worker that ran it, if it is recorded.').exactOptional(),
+    worker: z.string().describe('The worker that ran the task, if recorded.').exactOptional(),
     workflow: z
       .string()
       .describe('The Workflow that sent the task. Absent for tasks from other Celery clients.')

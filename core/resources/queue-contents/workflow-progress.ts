@@ -24,7 +24,7 @@ export const workflowProgressSchema = z
           state: text('The state of the step.'),
           attempt: count().describe('How often the task was started again.').exactOptional(),
           taskId: text("Celery's id of the latest attempt.").exactOptional(),
-          progress: text('For a map: its ended members of all, such as 17/200.').exactOptional(),
+          progress: text('For a map: finished members out of all members, such as 17/200.').exactOptional(),
           failed: count().describe('For a map: the ended members that failed.').exactOptional(),
           cancelled: count().describe('For a map: the ended members that were cancelled.').exactOptional(),
         }),
@@ -32,7 +32,7 @@ export const workflowProgressSchema = z
       .describe('The steps that status.steps would list now.'),
   })
   .describe(
-    'How far the run with the same name is at this moment. The status of a long run is written only every few minutes.',
+    'The live progress of the run with the same name. The status of a long run is written only every few minutes.',
   );
 
 export type WorkflowProgressFields = z.output<typeof workflowProgressSchema>;

@@ -7,7 +7,7 @@ const text = (description: string) => z.string().describe(description);
 
 const mapItemViewSchema = z
   .strictObject({
-    index: count().describe('The place of the item in the list of its map, counted from 0.'),
+    index: count().describe('The index of the item in the list of its map, starting at 0.'),
     value: text('The item as JSON text. Absent if it is not known. A long text ends in ….').exactOptional(),
   })
   .describe('An item of a map.');
@@ -38,7 +38,7 @@ export const workflowTaskSchema = z
     taskId: text("Celery's id of the latest attempt. Absent for a task that was never sent.").exactOptional(),
     dueAt: timestamp()
       .describe(
-        'When the task became due or will become due. A task is due when the steps that it needs have ended and its time has come.',
+        'When the task became due or will become due. A task is due when the steps that it depends on have ' + 'ended and any delay has passed.',
       )
       .exactOptional(),
     startedAt: timestamp()
@@ -49,7 +49,7 @@ export const workflowTaskSchema = z
       .describe('How long its latest attempt ran. Absent until that has ended, and if it is not known.')
       .exactOptional(),
     finishedAt: timestamp().describe('When the task ended, successfully or not.').exactOptional(),
-    queue: text('The TaskQueue to which the task goes.').exactOptional(),
+    queue: text('The TaskQueue to which the task is sent.').exactOptional(),
     pool: text('The WorkerPool of the worker.').exactOptional(),
     worker: text(
       'The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools may appear with its nodename. Absent while it is not known.',

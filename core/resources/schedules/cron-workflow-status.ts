@@ -11,31 +11,31 @@ const shortText = () => z.string().max(64);
 
 const runFields = {
   time: timestamp().describe('The time for which the run was scheduled, without jitter.'),
-  workflow: z.string().max(253).describe('The name of its Workflow.'),
+  workflow: z.string().max(253).describe("The name of the run's Workflow."),
 } as const;
 
 const activeSchema = z.strictObject({
   ...runFields,
-  uid: z.string().max(36).describe('The UID of its Workflow.'),
+  uid: z.string().max(36).describe("The UID of the run's Workflow."),
   backfill: total().exactOptional().describe('For a run of a backfill: the generation of that backfill.'),
 });
 
 const skipSchema = z.strictObject({
-  reason: shortText().describe('Why these times got no run, such as Overlap or Missed.'),
-  count: total().describe('How many times were skipped for this reason.'),
-  lastTime: timestamp().describe('The latest of these times.'),
-  skippedAt: timestamp().describe('When the operator skipped it.'),
+  reason: shortText().describe('Why these runs were skipped, such as Overlap or Missed.'),
+  count: total().describe('How many runs were skipped for this reason.'),
+  lastTime: timestamp().describe('The scheduled time of the latest skipped run.'),
+  skippedAt: timestamp().describe('When the operator skipped that run.'),
 });
 
 const backfillSchema = z.strictObject({
-  state: shortText().describe('Running, Done, or Restored: it came back from a backup and does not run again.'),
-  generation: total().describe('The metadata.generation that asked for it. The names of its Workflows end with it.'),
-  from: z.string().max(64).describe('The start of the span, as in spec.'),
-  to: z.string().max(64).describe('The end of the span, as in spec.'),
-  through: timestamp().describe('The end of the span, or the moment from which the schedule itself goes on.'),
-  cursor: timestamp().describe('Each time of the span up to this one has its run.'),
-  started: total().describe('How many runs it has started.'),
-  failed: total().describe('How many of them ended without success.'),
+  state: shortText().describe('Running, Done, or Restored: the backfill was restored from a backup and does not run again.'),
+  generation: total().describe('The metadata.generation that requested the backfill. The names of its Workflows end with this number.'),
+  from: z.string().max(64).describe('The start of the time range, as in spec.'),
+  to: z.string().max(64).describe('The end of the time range, as in spec.'),
+  through: timestamp().describe('The end of the time range, or the time at which the regular schedule takes over.'),
+  cursor: timestamp().describe('Runs have been started for all scheduled times up to this one.'),
+  started: total().describe('How many runs the backfill has started.'),
+  failed: total().describe('How many runs of the backfill did not succeed.'),
 });
 
 export const cronWorkflowStatusSchema = z
@@ -43,21 +43,21 @@ export const cronWorkflowStatusSchema = z
     observedGeneration: observedGeneration(),
     conditions: conditionsSchema.exactOptional().describe('Ready: runs can begin, unless spec.suspend is true.'),
     state: shortText().exactOptional().describe('The reason of the condition Ready, repeated for the STATE column.'),
-    schedule: z.string().max(128).exactOptional().describe('The cron lines or the interval, for the SCHEDULE column.'),
+    schedule: z.string().max(128).exactOptional().describe('The cron expressions or the interval, for the SCHEDULE column.'),
     nextRun: timestamp()
       .exactOptional()
       .describe('When the next run is due, with its jitter, in the time zone of the schedule. Absent while suspended.'),
     timeZoneEdition: shortText()
       .exactOptional()
       .describe(
-        'With spec.timeZone: the edition of the time zone database by which the times are found, such as 2026c.',
+        'With spec.timeZone: the version of the time zone database used to compute the times, such as 2026c.',
       ),
     lastRun: z.strictObject(runFields).exactOptional().describe('The latest run. Runs of a backfill do not count.'),
     lastOutcome: z
       .strictObject({
         ...runFields,
         state: shortText().describe(
-          'The state of its Workflow, or Deleted if that was deleted before its end was seen.',
+          "The state of the run's Workflow, or Deleted if it was deleted before the operator saw it end.",
         ),
       })
       .exactOptional()
@@ -69,17 +69,17 @@ export const cronWorkflowStatusSchema = z
       .strictObject({
         runs: total().describe('How many runs in a row have ended without success.'),
         workflow: runFields.workflow,
-        message: z.string().max(scheduleLimits.failureCharacters).describe('How the latest of them ended.'),
+        message: z.string().max(scheduleLimits.failureCharacters).describe('How the latest of these runs ended.'),
       })
       .exactOptional()
       .describe('The runs since the latest success, if all of them failed. Runs of a backfill do not count.'),
     behind: z
       .strictObject({
         workflow: runFields.workflow,
-        skipped: total().describe('How many times were skipped because of it.'),
+        skipped: total().describe('How many runs were skipped because of this run.'),
       })
       .exactOptional()
-      .describe('The unfinished run because of which later times are skipped or wait.'),
+      .describe('The unfinished run that causes later runs to be skipped or delayed.'),
     running: count().exactOptional().describe('How many runs have not ended.'),
     active: z
       .array(activeSchema.describe('A run.'))
@@ -94,18 +94,18 @@ export const cronWorkflowStatusSchema = z
       .exactOptional()
       .describe('The earliest run that is due and cannot begin.'),
     started: total().exactOptional().describe('How many runs the schedule has started, without those of backfills.'),
-    skipped: total().exactOptional().describe('How many of its times got no run.'),
+    skipped: total().exactOptional().describe('How many scheduled runs were skipped.'),
     skips: z
-      .array(skipSchema.describe('The times that were skipped for one reason.'))
+      .array(skipSchema.describe('The runs that were skipped for one reason.'))
       .max(32)
       .exactOptional()
-      .describe('The skipped times, by reason.'),
-    backfill: backfillSchema.exactOptional().describe('How far spec.backfill has come.'),
-    cursor: timestamp().exactOptional().describe('Each time up to this one has been started or skipped.'),
+      .describe('The skipped runs, by reason.'),
+    backfill: backfillSchema.exactOptional().describe('The progress of spec.backfill.'),
+    cursor: timestamp().exactOptional().describe('All runs scheduled up to this time have been started or skipped.'),
     timing: z
       .strictObject(timingFields)
       .exactOptional()
-      .describe('The latest valid times of the spec. The operator notices an edit by comparing them.'),
+      .describe('The latest valid timing fields of the spec. The operator detects an edit by comparing them.'),
   })
   .describe('What the schedule has done, and what it does next.');
 

@@ -21,8 +21,8 @@ const historySchema = z.strictObject({
 });
 
 const backfillSchema = z.strictObject({
-  from: instant().describe('The start of the span, included. Example: 2027-01-01T00:00:00Z.'),
-  to: instant().describe('The end of the span, included. Times that are still to come are left to the schedule.'),
+  from: instant().describe('The start of the time range, inclusive. Example: 2027-01-01T00:00:00Z.'),
+  to: instant().describe('The end of the time range, inclusive. Future times are left to the regular schedule.'),
   maxRunning: z
     .int()
     .min(1)
@@ -37,7 +37,7 @@ export const cronWorkflowSpecSchema = z
     jitter: limitedDuration()
       .exactOptional()
       .describe(
-        'Delays each run by less than this, to spread the load of many schedules. A run is never delayed up to the next time of its schedule.',
+        'Delays each run by less than this, to spread the load of many schedules. A run is never delayed until ' + 'the next one is due.',
       ),
     overlap: z
       .enum(['Allow', 'Skip', 'Wait', 'Replace'])
@@ -49,7 +49,7 @@ export const cronWorkflowSpecSchema = z
       .enum(['Latest', 'All', 'None'])
       .exactOptional()
       .describe(
-        `Which runs begin late, for example after the operator was down. Latest, the default: only the latest. All: the latest ${scheduleLimits.madeUp}, in order. None: no run that is more than a minute late.`,
+        'Which missed runs are started late, for example after the operator was down. Latest, the default: ' + `only the latest. All: the latest ${scheduleLimits.madeUp}, in order. None: no run that is more than a ` + 'minute late.',
       ),
     startingDeadline: positiveDuration()
       .exactOptional()
@@ -58,7 +58,7 @@ export const cronWorkflowSpecSchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'If true, no run begins, and a backfill pauses. Running Workflows continue. The times that pass are skipped, and not made up for.',
+        'If true, no run begins, and a backfill pauses. Running Workflows continue. Runs that come due are ' + 'skipped, and not started later.',
       ),
     history: historySchema
       .exactOptional()
@@ -66,7 +66,7 @@ export const cronWorkflowSpecSchema = z
     backfill: backfillSchema
       .exactOptional()
       .describe(
-        'Runs each time of a past span once, in order, beside the usual runs. It skips none, also if that time has run before. Another from or to begins a new backfill.',
+        'Starts one run for each scheduled time in a past time range, in order, alongside the regular runs. ' + 'Times that have run before run again. Changing from or to starts a new backfill.',
       ),
     workflowLabels: z
       .record(z.string().max(317), z.string().max(63))
@@ -75,7 +75,7 @@ export const cronWorkflowSpecSchema = z
     workflow: z
       .record(z.string(), z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true }))
       .describe(
-        'The spec of each Workflow: its tasks, or a template with parameters. In it, {$schedule: time} stands for the time of the run, and {$schedule: previousTime} for that of the run before. The operator checks it and reports mistakes in the condition Ready.',
+        'The spec of each Workflow: its tasks, or a template with parameters. In it, {$schedule: time} is ' + 'replaced by the time of the run, and {$schedule: previousTime} by that of the previous run. The ' + 'operator checks it and reports mistakes in the condition Ready.',
       ),
   })
   .meta({
@@ -84,10 +84,10 @@ export const cronWorkflowSpecSchema = z
         rule: 'has(self.cron) != has(self.every)',
         message: 'give exactly one of cron and every, such as cron: ["0 3 * * *"] or every: 10m',
       },
-      { rule: '!has(self.offset) || has(self.every)', message: 'offset is for every; a cron line names its minute' },
+      { rule: '!has(self.offset) || has(self.every)', message: 'offset is valid only with the field every; with cron, set the minute in the cron expression' },
       {
         rule: 'has(self.cron) || !(has(self.timeZone) || has(self.days) || has(self.clockChanges))',
-        message: 'timeZone, days and clockChanges are for cron; every counts real time, and offset shifts it',
+        message: 'timeZone, days and clockChanges are valid only with cron; the field every is a fixed interval, which ' + 'offset can shift',
       },
       {
         rule: "!has(self.missed) || self.missed != 'All' || !has(self.overlap) || self.overlap in ['Allow', 'Wait']",
@@ -95,11 +95,11 @@ export const cronWorkflowSpecSchema = z
       },
     ],
   })
-  .describe('When to start a Workflow, and which.');
+  .describe('The schedule, and the Workflow to start.');
 
 export const cronWorkflowNameRule = {
   rule: 'self.metadata.name.size() <= 63',
-  message: 'the name of a CronWorkflow may have 63 characters at most, for it stands in a label of its Workflows',
+  message: 'the name of a CronWorkflow must be at most 63 characters, because it is used as a label value on its Workflows',
 } as const;
 
 export type CronWorkflowSpec = z.output<typeof cronWorkflowSpecSchema>;

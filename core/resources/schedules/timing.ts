@@ -12,7 +12,7 @@ export const timingFields = {
     .max(32)
     .exactOptional()
     .describe(
-      'Cron lines of five fields: minute, hour, day of the month, month, weekday. Shorthands such as @daily work, too. A time that several lines name runs once.',
+      'Cron expressions of five fields: minute, hour, day of the month, month, weekday. Shorthands such as ' + '@daily work, too. A time that matches several expressions runs once.',
     ),
   every: positiveDuration()
     .exactOptional()
@@ -22,25 +22,25 @@ export const timingFields = {
   offset: limitedDuration()
     .exactOptional()
     .describe(
-      'Shifts the times of every. With every: 1h and offset: 5m, runs begin five minutes past each hour of UTC.',
+      'Shifts the start times of the interval. With every: 1h and offset: 5m, runs begin five minutes past ' + 'each hour of UTC.',
     ),
   timeZone: z
     .string()
     .min(1)
     .max(64)
     .exactOptional()
-    .describe('The time zone of the cron lines, such as Europe/Berlin. The default is UTC.'),
+    .describe('The time zone of the cron expressions, such as Europe/Berlin. The default is UTC.'),
   days: z
     .enum(['Both', 'Either'])
     .exactOptional()
     .describe(
-      'Required if a cron line names days of the month and weekdays. Both: a day must match both, as in Celery. Either: one is enough, as in cron.',
+      'Required if a cron expression restricts both the day of the month and the weekday. Both: a day must ' + 'match both, as in Celery. Either: one is enough, as in cron.',
     ),
   clockChanges: z
     .enum(['Once', 'Follow'])
     .exactOptional()
     .describe(
-      'What cron lines do when the clocks change. Once: a repeated time runs at its first occurrence, and a skipped time when the gap ends. Follow: a time runs as often as the clocks show it. The default is Follow for a line whose minute or hour begins with *, and Once for others.',
+      'How cron expressions handle daylight saving time changes. Once: a repeated time runs at its first ' + 'occurrence, and a skipped time when the gap ends. Follow: a time runs as often as the clocks show it. ' + 'The default is Follow if the minute or hour begins with *, and otherwise Once.',
     ),
 } as const;
 

@@ -48,11 +48,11 @@ export function problemOfValue(parameter: Pick<Parameter, 'type' | 'enum'>, valu
     return `must be one of ${formatChoices(choices)}`;
   return findNamedResults(value).length === 0
     ? undefined
-    : 'holds {"$result": …}; a value cannot refer to a step, so rename that key';
+    : 'contains {"$result": …}; a parameter value cannot refer to a step, so rename that key';
 }
 
 function wrongType(expected: ParameterType, found: ParameterType): string {
-  const is = found === 'number' && expected === 'integer' ? 'a number with a point' : typeDescriptions[found];
+  const is = found === 'number' && expected === 'integer' ? 'a decimal number' : typeDescriptions[found];
   const needsQuotes = expected === 'string' && found !== 'array' && found !== 'object';
   return `must be ${typeDescriptions[expected]}, but is ${is}${needsQuotes ? '; put it in quotes' : ''}`;
 }
@@ -75,8 +75,8 @@ function formatChoices(choices: readonly unknown[]): string {
 export function unknownParameter(name: string, parameters: readonly Pick<Parameter, 'name'>[]): string {
   const names = parameters.map((parameter) => parameter.name);
   const near = nearestWord(name, names);
-  if (near !== undefined) return `is no parameter of the template; did you mean ${near}?`;
-  return `is no parameter of the template, which has ${names.length === 0 ? 'none' : names.join(', ')}`;
+  if (near !== undefined) return `is not a parameter of the template; did you mean ${near}?`;
+  return `is not a parameter of the template, which has ${names.length === 0 ? 'none' : names.join(', ')}`;
 }
 
 /**

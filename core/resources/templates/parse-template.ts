@@ -32,13 +32,13 @@ export function parseTemplate(spec: unknown): Parsed {
     const { parameters: listed, ...fields } = asFields(spec, 'spec', walk) ?? {};
     const body = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
     for (const key of perRunKeys.filter((each) => each in body))
-      addProblem(walk, `spec.${key}`, 'concerns one run and cannot be in a template; give it to the Workflow');
+      addProblem(walk, `spec.${key}`, 'applies to a single run and is not allowed in a template; set it on the Workflow');
     // Nothing would substitute `$schedule` in a template, so the task would receive the placeholder itself.
     if (stringifyJson(body).includes('"$schedule":'))
       addProblem(
         walk,
         'spec',
-        'holds {"$schedule": …}; use a parameter here, and give it that value in the CronWorkflow',
+        'contains {"$schedule": …}, which is not allowed in a template; use a parameter here, and set it to ' + 'that value in the CronWorkflow',
       );
     const parameters = readParameters(listed ?? [], walk);
     return walk.problems.length > 0 ? fail(walk.problems) : checkBody(body, parameters);
@@ -53,7 +53,7 @@ export function catchStackOverflow<T>(
     return read();
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    return fail([{ path: 'spec', message: 'holds a value that is nested too deeply; flatten it' }]);
+    return fail([{ path: 'spec', message: 'contains a value that is nested too deeply; flatten it' }]);
   }
 }
 
@@ -123,15 +123,15 @@ function problemOfUse(
   parameter: Parameter | undefined,
   parameters: readonly Parameter[],
 ): string | undefined {
-  if (name === undefined) return 'holds {"$parameter": …} with something other than a name, or beside another key';
+  if (name === undefined) return 'contains an invalid {"$parameter": …}; its value must be the name of a parameter, and the object must have ' + 'no other keys';
   if (parameter === undefined)
     return `uses ${JSON.stringify(name.slice(0, 64))}, which ${unknownParameter(name, parameters)}`;
   if (field === undefined) return undefined;
   const { type: wanted, orType } = parameterFields.get(field) ?? {};
   if (wanted === undefined)
-    return 'cannot be a parameter, because a template fixes its tasks and their order; use when: {$parameter: …} to choose among steps';
+    return 'cannot be a parameter, because the tasks of a template and their order are fixed; use when: {$parameter: ' + '…} to choose among steps';
   if ([wanted, orType].includes(parameter.type)) return undefined;
-  const noCode = path.endsWith('.when') ? ', and a value never becomes a condition' : '';
+  const noCode = path.endsWith('.when') ? '; a parameter value is never evaluated as an expression' : '';
   return `must be ${typeDescriptions[wanted]}, but parameter ${name} has the type ${parameter.type}${noCode}`;
 }
 
@@ -147,5 +147,5 @@ export function problemOfSize(
   for (const [name, times] of uses) length += times * stringifyJson(valueOf(name)).length;
   return length <= limits.specBytes
     ? undefined
-    : 'makes a larger Workflow than Kubernetes keeps, which is about 1.5 MiB; pass addresses of large things';
+    : 'produces a Workflow larger than the Kubernetes limit of about 1.5 MiB; pass references to large data ' + 'instead of the data itself';
 }

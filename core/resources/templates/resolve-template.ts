@@ -60,7 +60,7 @@ export function problemsOfCall(call: TemplateCall): readonly SpecProblem[] {
     .filter((key) => call[key] !== undefined)
     .map((key) => ({
       path: `spec.${key}`,
-      message: 'cannot stand beside template, which says what runs; remove it, or make it a parameter of the template',
+      message: 'cannot be combined with template, which defines what runs; remove it, or make it a parameter of the ' + 'template',
     }));
   return [...walk.problems, ...conflicts];
 }
@@ -106,7 +106,7 @@ function filledSpec(
       const name = namesByPath.get(path);
       return name === undefined
         ? { path, message }
-        : { path: `${valuesPath}.${name}`, message: `goes into ${path}, where it ${message}` };
+        : { path: `${valuesPath}.${name}`, message: `is used for ${path}, where it ${message}` };
     }),
   );
 }

@@ -13,13 +13,13 @@ const anyJson = () => z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields':
 
 export const parameterSchema = z.strictObject(
   {
-    name: elementName().describe('The name. In the other fields of spec, {$parameter: name} stands for the value.'),
+    name: elementName().describe('The name of the parameter. In the other fields of spec, {$parameter: name} is replaced by its value.'),
     type: z
       .enum(parameterTypes, `must be one of ${parameterTypes.join(', ')}`)
       .describe('The type of the value, as in JSON Schema. An integer is also a number.'),
     default: anyJson()
       .exactOptional()
-      .describe('The value for runs that give none. Without this field, every run must give a value.'),
+      .describe('The value for runs that set none. Without this field, every run must set a value.'),
     enum: z
       .array(anyJson(), 'must be a list')
       .min(1, 'is empty; list the allowed values or leave it out')
@@ -30,7 +30,7 @@ export const parameterSchema = z.strictObject(
       .string('must be text')
       .max(1024, 'is longer than 1024 characters')
       .exactOptional()
-      .describe('What the value means. The form of the dashboard shows it.'),
+      .describe("What the value means. It is shown in the dashboard's form."),
   },
   'must be an object, such as {name: rows, type: integer}',
 );
@@ -39,7 +39,7 @@ export const parametersSchema = z
   .array(parameterSchema, 'must be a list, such as [{name: rows, type: integer}]')
   .max(maxParameters, `has more than ${maxParameters} entries`)
   .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] })
-  .describe('The values that each run can choose.');
+  .describe('The parameters that each run can set.');
 
 /** Fields of a Workflow's spec that concern one particular run, and so are not allowed in a template. */
 export const perRunKeys: readonly string[] = [
@@ -54,14 +54,14 @@ export const perRunKeys: readonly string[] = [
 export const workflowTemplateStatusSchema = z
   .strictObject({
     observedGeneration: observedGeneration(),
-    conditions: conditionsSchema.exactOptional().describe('Ready is True if Workflows can be made from the template.'),
+    conditions: conditionsSchema.exactOptional().describe('Ready is True if Workflows can be created from the template.'),
     parameters: z
       .string()
       .max(maxParameters * 66)
       .exactOptional()
-      .describe('The names of the parameters, for the PARAMETERS column. Those with a default stand in brackets.'),
+      .describe('The names of the parameters, for the PARAMETERS column. Those with a default are in brackets.'),
   })
-  .describe('What the operator found when it checked the template.');
+  .describe('The result of validating the template.');
 
 /** A WorkflowTemplate as the API server returns it. Do not trust its spec before `parseTemplate` has checked it. */
 export interface WorkflowTemplate {

@@ -15,8 +15,8 @@ const sourceTexts: Readonly<Record<string, string | undefined>> = {
 } satisfies Record<WorkSource, string>;
 
 /**
- * Returns a sentence such as `1 pod was started for train of Workflow a, due at …`, or undefined if no prediction has
- * pods.
+ * Returns a sentence such as `1 pod was started in advance for step train of Workflow a, due at …`, or undefined if no
+ * prediction has pods.
  */
 export function describePredictions(predictions: readonly PredictionStatus[], nowMs?: number): string | undefined {
   const [first, ...others] = predictions.filter(({ pods }) => pods > 0);
@@ -31,7 +31,7 @@ export function describePredictions(predictions: readonly PredictionStatus[], no
  */
 export function describePrediction({ pods, kept, work, source, expectedAt }: PredictionStatus, nowMs?: number): string {
   const podCount = pods === 1 ? '1 pod' : `${pods} pods`;
-  const verb = kept === true ? `${pods === 1 ? 'is' : 'are'} kept` : `${pods === 1 ? 'was' : 'were'} started`;
+  const verb = kept === true ? `${pods === 1 ? 'is' : 'are'} kept running` : `${pods === 1 ? 'was' : 'were'} started in advance`;
   const [fact, how] = [`${podCount} ${verb} for ${work}`, sourceTexts[source] ?? 'expected'];
   if (nowMs === undefined) return source === 'History' ? `${fact}, ${how}` : fact;
   return `${fact}, ${how} at ${msOf(expectedAt) > nowMs ? expectedAt : 'any moment'}`;

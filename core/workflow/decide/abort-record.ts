@@ -56,5 +56,5 @@ function firstFailed(
     const memberState = evaluation.states[slotOf(plan, state.maps, at.step, at.member)];
     if (memberState === 'Continued' && stepAt(plan, at.step).isCounted === true) return at;
   }
-  throw new RangeError(`${step.path}: gives up, and none of its members has failed`);
+  throw new RangeError(`${step.path}: aborted, although none of its members has failed`);
 }

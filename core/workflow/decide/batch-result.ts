@@ -48,7 +48,7 @@ function itemsSent(plan: Plan, state: RunState, step: TaskStep, member: number):
 
 function mismatch(result: JsonText, items: number | undefined): string | undefined {
   const results = itemCount(result);
-  if (results === undefined) return `it returned ${describeJsonType(result)} and no list`;
+  if (results === undefined) return `the task returned ${describeJsonType(result)} instead of a list`;
   if (items === undefined || results === items) return undefined;
-  return `it got ${items} ${items === 1 ? 'item' : 'items'} and returned a list of ${results}`;
+  return `the task received ${items} ${items === 1 ? 'item' : 'items'} and returned a list of ${results}`;
 }

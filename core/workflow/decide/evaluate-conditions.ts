@@ -70,6 +70,6 @@ function readForCondition(value: () => JsonText | undefined): JsonText | undefin
 
 function stepNamed(steps: ReadonlyMap<string, number>, name: string): number {
   const step = steps.get(name);
-  if (step === undefined) throw new RangeError(`the condition names no step ${name}`);
+  if (step === undefined) throw new RangeError(`the condition has no reference to the step ${name}`);
   return step;
 }

@@ -158,10 +158,10 @@ class SlotAllocator {
 /** Describes the limit that a map exceeds, if any. `numbers` is the range of member numbers that its task ids need. */
 function describeExceededLimit(members: number, numbers: number, slots: number): string | undefined {
   if (members > limits.canvasMembers)
-    return `the workflow would have ${members}, and ${limits.canvasMembers} are allowed`;
+    return `the Workflow would have ${members} members, but at most ${limits.canvasMembers} are allowed`;
   if (numbers > maxMember + 1)
-    return `the lengths of its list and of the lists around it multiply to more than ${maxMember + 1}`;
+    return `the length of its list multiplied by those of the enclosing maps exceeds ${maxMember + 1}`;
   return slots > limits.nestedSteps
-    ? `the steps in each, counted for every item, are more than ${limits.nestedSteps}`
+    ? `the total number of steps for all items exceeds ${limits.nestedSteps}`
     : undefined;
 }

@@ -10,8 +10,8 @@ type AttemptAddress = Pick<Observation, 'step' | 'member' | 'attempt'>;
 const noResultMessages: Partial<Record<AttemptState, string>> = {
   Ignored: 'the task raised Ignore, and so it stored no result',
   Rejected: 'the task raised Reject, and so it stored no result',
-  Broken: 'a task of its replacement failed, and Celery stored no result for the step',
-  Unstored: 'the task has ended, and its worker stores no result for it (ignore_result or task_ignore_result)',
+  Broken: 'the task replaced itself, a task in the replacement failed, and Celery stored no result for the step',
+  Unstored: 'the task finished, but its worker stored no result (ignore_result or task_ignore_result)',
 };
 
 /**

@@ -123,10 +123,10 @@ function failureOf(stored: StoredResult): Failure {
 }
 
 const largeValuesUnsupportedMessage =
-  'its arguments have large values, which only workers of a WorkerPool can read; serve its queue with a pool whose image is not older than largeValues, or take largeValues from the queue of the tasks that return them';
+  "the task's arguments include large values passed by reference, which only workers of a WorkerPool can read; " + "serve its queue with a pool whose image supports largeValues, or remove largeValues from the queue of the " + "tasks that return them";
 
 const longListsUnsupportedMessage =
-  'it gets a list that is too long for a message, or uses stream or binary, and its worker cannot read such values; serve its queue with a WorkerPool whose image is of Arpeggio 0.4.0 or later';
+  'the task receives a list that is too long for a message, or uses stream or binary, and its worker cannot ' + 'read such values; serve its queue with a WorkerPool whose image has Arpeggio 0.4.0 or later';
 
 /**
  * Returns the worker that stored a result. With `STARTED`, every worker includes its name. Otherwise Arpeggio's workers

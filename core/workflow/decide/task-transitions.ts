@@ -133,11 +133,11 @@ function succeeded(
 
 function tooLarge({ plan, step }: Attempt, bytes: number, payloadLimits: RecordContext['payloadLimits']): Outcome {
   const limit = resultLimitOf(plan, step.index, payloadLimits);
-  const size = `the result is ${bytes} bytes, more than the ${limit} that a run keeps; `;
+  const size = `the result is ${bytes} bytes, which exceeds the limit of ${limit}; `;
   const remedy =
     step.batch === undefined
       ? `set largeValues of its TaskQueue, or store it elsewhere and return a reference to it; ${raiseLimitHint(plan.sent === undefined ? 'resultBytes' : 'listBytes')}`
-      : `a batch's results go to a value store only for a later step; use a smaller batch, or return references; ${raiseLimitHint(limit === payloadLimits.listBytes ? 'listBytes' : 'resultBytes')}`;
+      : `a batch's results are written to a value store only if a later step uses them; use a smaller batch, or ` + `return references; ${raiseLimitHint(limit === payloadLimits.listBytes ? 'listBytes' : 'resultBytes')}`;
   return ended(step, 'Failed', engineFailure('ResultTooLarge', `${step.path}: ${size}${remedy}`));
 }
 
@@ -146,7 +146,7 @@ function revoked({ step, mayTryAgain }: Attempt, failure: Failure): Outcome {
   if (!mayTryAgain) return ended(step, 'Revoked', failure);
   if (step.expires === undefined || readError(failure.exc).message !== 'expired')
     return ended(step, 'Cancelled', failure);
-  return ended(step, 'Failed', engineFailure('Expired', `${step.path}: no worker began it before it expired`));
+  return ended(step, 'Failed', engineFailure('Expired', `${step.path}: the task expired before a worker started it`));
 }
 
 /**

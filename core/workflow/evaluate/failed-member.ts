@@ -96,7 +96,7 @@ function genericAbortFailure(element: PlanStep): Failure {
   return maxFailuresOf(element) === undefined
     ? engineFailure(
         'ResultTooLarge',
-        `${element.path}: its results are more than a later step can get; ${valueStoreHint}`,
+        `${element.path}: its results are too large to pass to a later step; ${valueStoreHint}`,
       )
     : engineFailure('TooManyFailures', `${element.path}: more of its members failed than maxFailures allows`);
 }

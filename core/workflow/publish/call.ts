@@ -124,7 +124,7 @@ function withInput(view: RunView, step: TaskStep, member: number, input: readonl
     const text = argumentText(view, step, argument, member);
     length += text.length;
     if (length <= messageBytes) return text;
-    const size = `its arguments are more than ${messageBytes} bytes together`;
+    const size = `its arguments total more than ${messageBytes} bytes`;
     throw new ResultTooLarge(
       `${step.path}: ${size}; return references instead of values; ${raiseLimitHint('messageBytes')}`,
     );
@@ -144,9 +144,9 @@ function argumentText(view: RunView, step: TaskStep, argument: Argument, member:
     parts.push(text);
     length += text.length;
     // Checked before the parts are joined: many large results may together exceed the longest possible string.
-    if (length > messageBytes) throw tooLarge(view, step, `what it names is ${length} bytes or more`);
+    if (length > messageBytes) throw tooLarge(view, step, `an argument with $result references is at least ${length} bytes`);
   }
-  return checkSize(view, step, parts.join('') as JsonText, 'an argument that names results');
+  return checkSize(view, step, parts.join('') as JsonText, 'an argument with $result references');
 }
 
 function namedValue({ plan, state, evaluation }: RunView, named: NamedValue, by: StepMember): JsonText {
@@ -154,7 +154,7 @@ function namedValue({ plan, state, evaluation }: RunView, named: NamedValue, by:
   return isDone(elementState) ? namedValueOf(plan, state, named, by) : nullText;
 }
 
-function checkSize(view: RunView, step: TaskStep, text: JsonText, what = 'what comes in'): JsonText {
+function checkSize(view: RunView, step: TaskStep, text: JsonText, what = 'its input'): JsonText {
   if (!isLongerThan(text, view.payloadLimits.listBytes)) return text;
   throw tooLarge(view, step, `${what} is ${utf8Length(text)} bytes`);
 }
@@ -165,7 +165,7 @@ function tooLarge(
   size: string,
 ): ResultTooLarge {
   const remedy = listTooLargeHint(byReference !== undefined);
-  return new ResultTooLarge(`${path}: ${size}, more than the ${listBytes} that one message carries; ${remedy}`);
+  return new ResultTooLarge(`${path}: ${size}, which exceeds the limit of ${listBytes} for one message; ${remedy}`);
 }
 
 /** An errback gets a description of where the large values of the failed call are, not the values themselves. */

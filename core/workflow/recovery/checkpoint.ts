@@ -152,7 +152,7 @@ function readCheckpoint(bytes: Uint8Array, uid: string): Checkpoint | undefined 
 function takeSlots(numbers: VarintReader, roundsAt: readonly number[]): Slots {
   const ends = unpackCodes(numbers, maxCheckpointSlots, roundsAt.length * codesPerRound + codesPerRound - 1);
   const attempts = unpackCodes(numbers, maxCheckpointSlots, 0xffff);
-  if (attempts.length !== ends.length || !numbers.isAtEnd) throw new UnpackError('the slots are not as many as said');
+  if (attempts.length !== ends.length || !numbers.isAtEnd) throw new UnpackError('the checkpoint has an inconsistent number of slots');
   const slots = new Uint8Array(ends.length * slotBytes);
   const view = new DataView(slots.buffer);
   for (const [at, end] of ends.entries()) {
@@ -191,7 +191,7 @@ function withoutChecksum(bytes: Uint8Array, uid: string): Uint8Array {
   const body = bytes.subarray(0, Math.max(0, bytes.length - checksumBytes));
   const sum = checksumOf(uid, body);
   if (sum.every((byte, at) => byte === bytes[body.length + at])) return body;
-  throw new UnpackError('the checksum is not that of the bytes');
+  throw new UnpackError('the checksum of the checkpoint does not match');
 }
 
 /**

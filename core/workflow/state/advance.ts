@@ -258,9 +258,9 @@ function acceptedRecords(slots: Slots, records: readonly SlotRecord[]): readonly
 /** Throws RangeError for a request that no store accepts. The caller has to split it. */
 export function checkRequest({ publishes, records, cancel, newRound }: AdvanceRequest): void {
   if (publishes.length > limits.publishesPerCall) {
-    throw new RangeError(`${publishes.length} messages in one call; ${limits.publishesPerCall} are the most`);
+    throw new RangeError(`${publishes.length} messages in one call; the maximum is ${limits.publishesPerCall}`);
   }
   if (newRound !== undefined && (publishes.length > 0 || records.length > 0 || cancel !== undefined)) {
-    throw new RangeError('a new round goes in a call without records, messages and cancel; send them in the next one');
+    throw new RangeError('a call that starts a new round must not have records, messages or cancel; send them in the next call');
   }
 }

@@ -14,7 +14,7 @@ export interface ErrorVisibility {
   readonly areDiscreet?: boolean | undefined;
 }
 
-const hiddenMessage = 'its message is not shown here; the result store has it';
+const hiddenMessage = 'the error message is not shown here; read it from the result store';
 
 /**
  * Returns an exception as status shows it: truncated, and without control characters that would affect a terminal. The
@@ -59,5 +59,5 @@ function visibleMessageOf(
 /** For a time limit, Celery's message is only the number of seconds (celery/worker/request.py, `on_timeout`). */
 function readableMessageOf({ type, module, message }: ParsedError): string {
   const isSeconds = module === 'billiard.exceptions' && type === 'TimeLimitExceeded' && /^\d+(\.\d+)?$/.test(message);
-  return isSeconds ? `it ran longer than its time limit of ${message} s, and was ended` : message;
+  return isSeconds ? `the task ran longer than its time limit of ${message} s, and was terminated` : message;
 }

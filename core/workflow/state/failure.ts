@@ -52,7 +52,7 @@ export function cutFailure({ exc, traceback, worker }: Failure): Failure {
 /** Slices the text without parsing it: it may contain Python's `NaN`, and numbers must stay as written. */
 export function decodeFailure(retained: RetainedText | undefined): Failure {
   const parts = typeof retained === 'string' ? entries(retained) : undefined;
-  const exc = parts?.get('exc') ?? engineError('Unknown', 'the failure was not kept');
+  const exc = parts?.get('exc') ?? engineError('Unknown', 'the details of the failure were not stored');
   const worker = decodeString(parts?.get('worker'));
   return { exc, traceback: parts?.get('traceback') ?? nullText, ...defined({ worker }) };
 }

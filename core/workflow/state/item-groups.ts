@@ -44,7 +44,7 @@ function packedGroups(groups: Uint16Array): string {
 /** Throws `UnpackError`. */
 export function decodeGroups(text: string): Uint16Array {
   const bytes = decodeBase64Url(text);
-  if (bytes === undefined) throw new UnpackError('the groups of a map are no base64url');
+  if (bytes === undefined) throw new UnpackError('the item groups of a map are not valid base64url');
   return unpackCodes(new VarintReader(bytes), limits.mapItems, groupCount - 1);
 }
 

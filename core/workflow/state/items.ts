@@ -53,7 +53,7 @@ export function literalItems(map: MapStep): ItemLocator {
       return locatorOf(map, count, (index) => stringifyJson(start + index * step));
     }
     case 'Input':
-      throw new NotAList(`${path}: nothing was written to go over`);
+      throw new NotAList(`${path}: the map has neither over nor range`);
   }
 }
 
@@ -62,10 +62,10 @@ export function itemsOfText(map: MapStep, text: JsonText | undefined): ItemLocat
   const { path } = map;
   const spans = text === undefined ? undefined : elementSpans(text);
   if (spans === undefined && namedListOf(map) !== undefined)
-    throw new NotAList(`${path}: what over names is no list; name a step that returns one, or a field as name.key`);
+    throw new NotAList(`${path}: the result that map.over refers to is not a list; refer to a step that returns a list, or to a ` + 'field as name.key');
   if (spans === undefined) {
-    const found = text === undefined ? 'nothing comes in' : 'what comes in is no list';
-    throw new NotAList(`${path}: ${found}; give over or range, or let the step before return a list`);
+    const found = text === undefined ? 'the map receives no input' : 'the input of the map is not a list';
+    throw new NotAList(`${path}: ${found}; set over or range, or make the previous step return a list`);
   }
   return locatorOf(map, spans.length / 2, (index, input) => {
     const listText = input.text();
@@ -121,7 +121,7 @@ function listWith(ends: Uint32Array, index: number): number {
 
 function locatorOf({ path }: MapStep, count: number, item: ItemLocator['item']): ItemLocator {
   if (count <= limits.mapItems) return { count, item };
-  throw new NotAList(`${path}: ${count} items; a map takes at most ${limits.mapItems}, so split the list`);
+  throw new NotAList(`${path}: the list has ${count} items, but a map accepts at most ${limits.mapItems}; split the list`);
 }
 
 function missing(path: string, index: number): never {
@@ -159,5 +159,5 @@ export function textsOfItems(items: MapItems, indexes: readonly number[]): reado
 export function unpacked(path: string, item: JsonText, index: number): readonly JsonText[] {
   const found = elements(item);
   if (found !== undefined) return found;
-  throw new NotAList(`${path}: item ${index} is no list, and unpack makes each item's entries the arguments`);
+  throw new NotAList(`${path}: item ${index} is not a list, but with unpack each item must be a list of arguments`);
 }

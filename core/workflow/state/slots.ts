@@ -165,7 +165,7 @@ export function encodeSlot(slot: Slot): Uint8Array {
 /** Replaces one slot in place. Throws RangeError if it lies beyond the end of the array. */
 export function writeSlot(slots: Slots, index: number, slot: Slot): void {
   const at = index * slotBytes;
-  if (at + slotBytes > slots.length) throw new RangeError(`slot ${index} lies beyond the slots of the run`);
+  if (at + slotBytes > slots.length) throw new RangeError(`slot ${index} is out of range for this run`);
   const [high, low] = slotWords(slot);
   for (let byte = 0; byte < 4; byte += 1) {
     // `Uint8Array` keeps only the low eight bits of each value.

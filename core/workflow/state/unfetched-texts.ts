@@ -22,7 +22,7 @@ export class TextsLeft extends Error implements UnfetchedTexts {
   readonly length: number;
 
   constructor({ slots, length }: UnfetchedTexts) {
-    super(`${slots.length} results are to be fetched from the store first`);
+    super(`${slots.length} results must be fetched from the store first`);
     this.slots = slots;
     this.length = length;
   }

@@ -2,7 +2,7 @@
 import type { PlanStep } from '#core/canvas/plan.ts';
 import { runsOnce } from './runs-once.ts';
 
-const noSecondRun = 'it is not made again, as its retry.onLost is Fail: begin anew with another Workflow';
+const noSecondRun = 'the task is not run again, because its retry.onLost is Fail: create a new Workflow';
 
 /** The value of a finished step is needed and is no longer retained. */
 export class ResultLost extends Error {
@@ -12,7 +12,7 @@ export class ResultLost extends Error {
 
   constructor(step: PlanStep, member: number) {
     const hint = runsOnce(step) ? `; ${noSecondRun}` : '';
-    super(`${step.path}: its result is needed and is not kept any more${hint}`);
+    super(`${step.path}: its result is needed but is no longer stored${hint}`);
     this.step = step;
     this.member = member;
   }

@@ -4,16 +4,16 @@ import type { StepFailure } from '#core/resources/workflow-status.ts';
 /** Readable replacements for Celery exception messages that say too little, by exception type. */
 const readableMessages = new Map<string, (failure: StepFailure) => string>([
   ['NotRegistered', ({ task = '' }) => describeNotRegistered(task)],
-  ['SoftTimeLimitExceeded', () => 'it ran longer than its soft time limit'],
+  ['SoftTimeLimitExceeded', () => 'the task ran longer than its soft time limit'],
 ]);
 
 export function describeNotRegistered(task: string): string {
-  return `the worker that took it has no task of that name; is the module of ${task} in its pool's image?${celeryNameHint(task)}`;
+  return `the task is not registered in the worker that received it; is the module of ${task} in the pool's ` + `image?${celeryNameHint(task)}`;
 }
 
 /** A Celery task is registered as `tasks.add`, but users who see `def add` in the code often write `add`. */
 function celeryNameHint(task: string): string {
-  return task.includes('.') ? '' : ` Celery's names contain the module, such as tasks.${task}`;
+  return task.includes('.') ? '' : ` Celery task names include the module, such as tasks.${task}`;
 }
 
 /** Says which step failed, with what error, and after how many attempts. */

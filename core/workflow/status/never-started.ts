@@ -28,10 +28,10 @@ export function endNeverStarted({ why, cancel, deadlineMs, ageMs }: NeverStarted
   const end = (reason: WorkflowReason, when: string): Verdict => ({
     status: 'False',
     reason,
-    message: `${when} before it could begin, and no handler was called: ${why.reason}: ${why.message}`,
+    message: `${when} before it could start, and no handler was called: ${why.reason}: ${why.message}`,
   });
   if (!configurationReasons.has(why.reason)) return undefined;
-  if (cancel) return end('Cancelled', 'it was cancelled');
+  if (cancel) return end('Cancelled', 'the Workflow was cancelled');
   if (deadlineMs === undefined || ageMs < deadlineMs) return undefined;
-  return end('DeadlineExceeded', `its deadline of ${formatDuration(deadlineMs)} passed`);
+  return end('DeadlineExceeded', `the Workflow's deadline of ${formatDuration(deadlineMs)} passed`);
 }

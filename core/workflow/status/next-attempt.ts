@@ -26,7 +26,7 @@ export function describeNextAttempt(
   const element = describeFailedElement({ step: step.index, path, ...named, task, ...items });
   const last = lastErrors?.get(at);
   const how = last?.attempt === attempt - 1 ? ` failed with ${displayErrorText(last.failure, view)}, and` : '';
-  return `${element}${how} is tried again at ${dueAt} (attempt ${attempt + 1})`;
+  return `${element}${how} will be retried at ${dueAt} (attempt ${attempt + 1})`;
 }
 
 function nextAttempt({ plan, state, evaluation }: RunDisplayView): TaskSlot | undefined {

@@ -136,12 +136,12 @@ function waitingDeadlines(step: TaskStep, slot: Slot, begunAtMs: number): readon
 }
 
 function notTaken(path: string, limit: string): Pick<Deadline, 'by' | 'message' | 'limit'> {
-  return { by: 'Withdraw', message: `${path}: no worker took it ${limit}`, limit };
+  return { by: 'Withdraw', message: `${path}: no worker picked up the task ${limit}`, limit };
 }
 
 function runningDeadlines({ path, timeLimitMs }: TaskStep, slot: Slot): readonly Deadline[] {
   if (timeLimitMs === undefined) return [];
-  const message = `${path}: ran longer than its timeLimit of ${timeLimitMs / 1_000} s, and its worker did not end it`;
+  const message = `${path}: ran longer than its timeLimit of ${timeLimitMs / 1_000} s, and its worker did not terminate it`;
   return [{ atTicks: later(slot, timeLimitMs + killGraceMs), by: 'Fail', type: 'TimeLimitExceeded', message }];
 }
 
@@ -153,7 +153,7 @@ function handlerDeadline({ path, waitLimitMs, timeLimitMs }: TaskStep, slot: Slo
   const defaultMs = limits.handlerSeconds * 1_000;
   const waitMs = slot.state === 'Running' ? 0 : (waitLimitMs ?? defaultMs);
   const timeoutMs = waitMs + (timeLimitMs === undefined ? defaultMs : timeLimitMs + killGraceMs);
-  const message = `${path}: did not end within ${timeoutMs / 1_000} s; is there a worker for its queue?`;
+  const message = `${path}: did not finish within ${timeoutMs / 1_000} s; is there a worker for its queue?`;
   return { atTicks: later(slot, timeoutMs), by: 'Fail', type: 'HandlerTimeout', message };
 }
 

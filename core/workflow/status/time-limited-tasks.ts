@@ -29,7 +29,7 @@ export function timeLimitedRows(plan: Plan, maps: ExpandedMaps): readonly TimeLi
   );
   const taskAt = (ordinal: number) => {
     const step = literal[ordinal];
-    if (step === undefined) throw new RangeError(`${ordinal} is none of ${literal.length} bounded tasks`);
+    if (step === undefined) throw new RangeError(`index ${ordinal} is out of range for ${literal.length} tasks with time limits`);
     return { step, member: 0, at: step.index };
   };
   return [{ count: literal.length, taskAt }, ...rows];

@@ -74,8 +74,8 @@ function inProgressVerdict(input: VerdictInput): Verdict {
 function stoppingText({ evaluation, summary }: VerdictInput): string {
   if (evaluation.isStopping !== true) return '';
   return summary.failures[0]?.type === 'ResultTooLarge'
-    ? '; a list of results is too large already, and its other members were asked to stop'
-    : '; more members failed than maxFailures allows, and the others were asked to stop';
+    ? '; the results of a group or map are already too large, so its remaining members are being cancelled'
+    : '; more members failed than maxFailures allows, so the others are being cancelled';
 }
 
 function waiting(reason: WorkflowReason, message: string): Verdict {
@@ -88,7 +88,7 @@ function progressText({ summary: { done, total }, lost }: VerdictInput): string 
 
 function timerText({ nextDueAt, nextAttempt }: VerdictInput): string {
   if (nextAttempt !== undefined) return `; ${nextAttempt}`;
-  return nextDueAt === undefined ? '' : `; nothing is due before ${nextDueAt}`;
+  return nextDueAt === undefined ? '' : `; no task is due before ${nextDueAt}`;
 }
 
 function workerText({ cause, silentWorker }: VerdictInput): string {
@@ -107,14 +107,14 @@ function handlersText(input: VerdictInput): string {
 function cancellingText(input: VerdictInput): string {
   const { running } = input.summary;
   const why = input.cancelled === 'DeadlineExceeded' ? 'its deadline passed' : 'spec.cancel is true';
-  return `${progressText(input)}; ${why}, and what runs was asked to stop: ${running} ${running === 1 ? 'task' : 'tasks'}`;
+  return `${progressText(input)}; ${why}, so running tasks were asked to stop: ${running} ` + `${running === 1 ? 'task' : 'tasks'}`;
 }
 
 /** Describes the cost of data loss, for the condition and for an Event. */
 export function describeDataLoss({ times, sentAgain, runAgain }: LostStatus): string {
   const often = times === 1 ? '' : ` ${times} times`;
   const sent = sentAgain === 1 ? '1 task was sent again' : `${sentAgain} tasks were sent again`;
-  return `Redis lost data of it${often}: ${sent}, ${runAgain} that had ended ran again`;
+  return `Redis lost data of this run${often}: ${sent}, and ${runAgain} that had already finished ran again`;
 }
 
 function ended(input: VerdictInput): Verdict {
@@ -131,7 +131,7 @@ function outcomeText(input: VerdictInput): string {
   const { total, failed, succeeded, passedOver, why } = summary;
   if (evaluation.states[0] === 'Succeeded') {
     const others = [
-      ...(failed === 0 ? [] : [`${failed} failed and did not count`]),
+      ...(failed === 0 ? [] : [`${failed} failed without failing the run`]),
       ...(passedOver === 0 ? [] : [`${passedOver} passed over`]),
     ];
     return [`${succeeded} of ${total} tasks succeeded`, ...others].join(', ');
@@ -143,7 +143,7 @@ function outcomeText(input: VerdictInput): string {
 
 function cancelText(input: VerdictInput): string {
   const { cancelled, summary } = input;
-  const when = cancelled === 'DeadlineExceeded' ? deadlineText(input) : 'it was cancelled';
+  const when = cancelled === 'DeadlineExceeded' ? deadlineText(input) : 'the run was cancelled';
   if (summary.stopped === undefined) return when;
   const did = summary.stopped.type === 'Cancelled' ? 'was waiting for a worker' : 'was running';
   return `${when}, while ${describeFailedElement(summary.stopped)} ${did}`;
@@ -154,7 +154,7 @@ function cancelText(input: VerdictInput): string {
  * could another one, so the text includes the fix.
  */
 function deadlineText({ deadlineMs, round = 0, roundAtMs = 0 }: VerdictInput): string {
-  const deadline = deadlineMs === undefined ? 'its deadline' : `its deadline of ${formatDuration(deadlineMs)}`;
+  const deadline = deadlineMs === undefined ? "the run's deadline" : `the run's deadline of ${formatDuration(deadlineMs)}`;
   if (deadlineMs === undefined || round === 0 || roundAtMs < deadlineMs) return `${deadline} passed`;
-  return `round ${round} began, and ${deadline}, which counts from startedAt, had passed: raise or remove spec.deadline and raise spec.retryFailed in one change`;
+  return `retry round ${round} started, but ${deadline}, measured from startedAt, had already passed: increase or ` + 'remove spec.deadline and increase spec.retryFailed in the same update';
 }

@@ -44,6 +44,6 @@ export function countItems(
 
 function countOf(list: string, path: string): number {
   const count = itemCount(list);
-  if (count === undefined) throw new NotAList(`${path}: what comes in is no list of lists`);
+  if (count === undefined) throw new NotAList(`${path}: the input is not a list of lists`);
   return count;
 }

@@ -85,5 +85,5 @@ function noSuchField(
   const found =
     kind === 'an object' ? `has no field ${field[depth] ?? ''}` : `is ${kind}, and only an object has fields`;
   const written = `{$result: ${[name, ...field].join('.')}}`;
-  return new NoSuchField(`${stepAt(plan, by.step).path}: ${written} finds nothing: ${container} ${found}`);
+  return new NoSuchField(`${stepAt(plan, by.step).path}: ${written} cannot be resolved: ${container} ${found}`);
 }

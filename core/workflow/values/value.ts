@@ -117,7 +117,7 @@ export function mapAt(plan: Plan, index: number): MapStep {
 }
 
 function listOf(plan: Plan, state: RunState, collected: CollectedList | undefined): TextOrUnfetched {
-  if (collected === undefined) throw new RangeError('a list was asked for of what is none');
+  if (collected === undefined) throw new RangeError('the element does not produce a list');
   const inline = new SizeLimitedList(state, collected.path);
   const byReference = state.isByReference === true ? new ReferenceList(inline, state.maps, collected) : undefined;
   const list = byReference ?? inline;
@@ -174,7 +174,7 @@ export function itemsOfMap(plan: Plan, state: RunState, map: MapStep, member: nu
     text: () => (named === undefined ? resolveInput(plan, state, at) : resolveNamed(plan, state, named, at)),
     member: (index) => {
       collected ??= collectedItemsOf(plan, state, at);
-      if (collected === undefined) throw new RangeError(`${map.path}: what came in was made of no others`);
+      if (collected === undefined) throw new RangeError(`${map.path}: the input is not a list of member results`);
       return listedValue(plan, state, collected.at(index));
     },
   };

@@ -52,14 +52,14 @@ export function createBulkRunner(actions: readonly Pick<RowAction, 'name' | 'run
     const lines = truncateList(failures.map(({ action, why }) => `${action.name}: ${why}`));
     throw new Problem(
       'Refused',
-      [`${actions.length - remaining.length} of ${actions.length} are done.`, ...lines].join('\n'),
+      [`The action succeeded for ${actions.length - remaining.length} of ${actions.length}.`, ...lines].join('\n'),
     );
   };
 }
 
 function formatBulkProgress(done: number, all: number): string {
   const count = `${done.toLocaleString('en')} of ${all.toLocaleString('en')} done.`;
-  return done === all ? count : `${count} It goes on while this page is open.`;
+  return done === all ? count : `${count} Keep this page open until the action finishes.`;
 }
 
 function truncateList(texts: readonly string[]): readonly string[] {

@@ -23,7 +23,7 @@ export function deadLetterActions({
     },
     {
       label: 'Drop',
-      question: 'Drop this message? It cannot be had back.',
+      question: 'Drop this message? This cannot be undone.',
       isDangerous: true,
       command: `kubectl delete deadletter ${name} -n ${namespace}`,
       run: async () => {
@@ -55,7 +55,7 @@ export function bulkDeadLetterActions(
     },
     {
       label: `Drop all ${count}`,
-      question: `Drop ${count} messages? They cannot be had back.`,
+      question: `Drop ${count} messages? This cannot be undone.`,
       isDangerous: true,
       command: deadLettersCommand('drop', letters, known),
       run: runnerFor(1),

@@ -30,7 +30,7 @@ export function ResendFailedTasks({ namespace, task, taskId, error }: ResendFail
   const value = known.filter(({ message }) => error === undefined || matchesErrorPattern(message, error));
   const [first] = value;
   if (first === undefined)
-    return <p className="faint">{sentKey === key ? 'It was sent again.' : noDeadLetterMessage}</p>;
+    return <p className="faint">{sentKey === key ? 'The task was sent again.' : noDeadLetterMessage}</p>;
   const [send] =
     value.length === 1
       ? deadLetterActions(first.metadata)
@@ -48,4 +48,4 @@ export function ResendFailedTasks({ namespace, task, taskId, error }: ResendFail
 }
 
 const noDeadLetterMessage =
-  'No message is kept to send again. A TaskQueue with deadLetters.keepFailed keeps those of failed tasks outside Workflows.';
+  'There is no dead letter to send again. Set deadLetters.keepFailed on the TaskQueue to keep the messages of ' + 'failed tasks that are not part of a Workflow.';

@@ -73,7 +73,7 @@ export function workflowRowActions({ uid, namespace, name, state }: WorkflowRow)
       if (action === undefined || (run.metadata.uid !== uid && !name.startsWith('canvas-')))
         throw new Problem(
           'Refused',
-          `it is ${run.status?.state ?? 'Pending'} now, and its page shows what can be done`,
+          `the run has changed and is ${run.status?.state ?? 'Pending'} now; open its page to see the ` + 'available actions',
         );
       await (verb === 'resubmit' ? createCopy(run) : action.run());
     },
@@ -95,7 +95,7 @@ function resubmitAction(workflow: Workflow): Action {
   return {
     label: labels.resubmit,
     question: `Start ${name} again?`,
-    note: `A new Workflow runs all tasks from the beginning, with the same arguments.${template === undefined ? '' : ' It reads the template anew.'}`,
+    note: 'A new Workflow runs all tasks from the beginning, with the same ' + `arguments.${template === undefined ? '' : ' It uses the current version of the template.'}`,
     command: pluginCommand('resubmit', workflow.metadata),
     run: async () => {
       location.hash = pageHref('workflow', { namespace, name: await createCopy(workflow) });

@@ -27,7 +27,7 @@ const charts: Readonly<Record<'queue' | 'pool', readonly TrendChart[]>> = {
       scale: countScale,
       lines: [
         { title: 'waiting', tone: 'busy', measure: 'waiting' },
-        { title: 'at work', tone: 'good', measure: 'inFlight' },
+        { title: 'in flight', tone: 'good', measure: 'inFlight' },
       ],
     },
     {
@@ -46,7 +46,7 @@ const charts: Readonly<Record<'queue' | 'pool', readonly TrendChart[]>> = {
       scale: countScale,
       lines: [
         { title: 'ready', tone: 'busy', measure: 'ready' },
-        { title: 'wanted', tone: 'quiet', measure: 'desired', isDashed: true },
+        { title: 'desired', tone: 'quiet', measure: 'desired', isDashed: true },
       ],
     },
     {
@@ -79,7 +79,7 @@ export function TrendCharts({ place }: { readonly place: RouteOf<'queue' | 'pool
     <>
       <div className="section-head">
         <h2>The last hours</h2>
-        <ChoiceChips label="Time of the charts" place={place} name="hours" choices={rangeChoices} chosen={hours} />
+        <ChoiceChips label="Time range of the charts" place={place} name="hours" choices={rangeChoices} chosen={hours} />
       </div>
       {problem === undefined ? null : <p className="faint">The charts cannot be read: {problem.message}</p>}
       {value !== undefined ? (

@@ -27,7 +27,7 @@ const kinds: Readonly<Record<number, ProblemKind>> = {
  */
 export function problemOf(status: number, body: string): Problem {
   const kind = kinds[status] ?? (status >= 502 && status <= 504 ? 'Unreachable' : 'Refused');
-  const message = messageIn(body) ?? `The server answered with status ${status}.`;
+  const message = messageIn(body) ?? `The server responded with HTTP status ${status}.`;
   return new Problem(kind, kind === 'Denied' ? withNeededRole(message) : message);
 }
 
@@ -44,5 +44,5 @@ function messageIn(body: string): string | undefined {
 export function asProblem(error: unknown): Problem {
   return error instanceof Problem
     ? error
-    : new Problem('Unreachable', 'The dashboard cannot be reached. The page tries again by itself.');
+    : new Problem('Unreachable', 'The dashboard cannot be reached. The page retries automatically.');
 }

@@ -12,7 +12,7 @@ export async function request(path: string, init: RequestInit = {}): Promise<Res
   const response = await fetch(path, { cache: 'no-store', credentials: 'same-origin', ...init, headers }).catch(
     (error: unknown) => {
       if (init.signal?.aborted === true) throw error;
-      throw new Problem('Unreachable', 'The dashboard cannot be reached. The page tries again by itself.');
+      throw new Problem('Unreachable', 'The dashboard cannot be reached. The page retries automatically.');
     },
   );
   if (!response.ok) throw problemOf(response.status, await response.text());

@@ -17,7 +17,7 @@ export function EventList({ namespace, name }: EventListProps) {
     everyMs: REFRESH_MS,
   });
   if (value === undefined) return <p className="faint">{problem?.message ?? 'Reading events…'}</p>;
-  if (value.length === 0) return <p className="faint">No events. Kubernetes forgets them after an hour.</p>;
+  if (value.length === 0) return <p className="faint">No events. Kubernetes deletes them after an hour.</p>;
   return (
     <ol className="lines">
       {value.map((event) => (

@@ -18,7 +18,7 @@ const periodChoices = [
   ['2160h', '90 days'],
 ] as const;
 const parts = ['total', ...costParts] as const;
-const columns = ['Namespace and pool', 'In all', 'Runs', 'Idle for runs', 'Plain tasks', 'Idle for nobody', 'Unknown'];
+const columns = ['Namespace and pool', 'In all', 'Runs', 'Idle for runs', 'Plain tasks', 'Other idle time', 'Unknown'];
 const units = [
   ['gpuSeconds', 'GPUs'],
   ['slotSeconds', 'Slots'],
@@ -44,7 +44,7 @@ export function CostsPage({ place }: { readonly place: Route }) {
 
 function Costs({ pools }: { readonly pools: readonly PoolCost[] }) {
   const [first] = pools;
-  if (first === undefined) return <Notice title="No pool had a pod in this time" />;
+  if (first === undefined) return <Notice title="No pool had a pod in this period" />;
   return (
     <>
       <p className="faint">Since {first.since.slice(0, 10)}, from midnight in UTC.</p>

@@ -75,7 +75,7 @@ function DeadLetterList({
     return (
       <Notice title="No dead letters">
         <p>
-          A message comes here when its task has killed three workers, or when nobody can read it. With{' '}
+          A message becomes a dead letter when its task has killed three workers, or when it cannot be decoded. With{' '}
           <code>deadLetters.keepFailed</code>, a TaskQueue also keeps the messages of failed tasks.
         </p>
       </Notice>

@@ -52,7 +52,7 @@ function Failure({ failure, reload }: { readonly failure: TaskFailure; readonly 
           ['Of these retried', formatCount(retried)],
           ['Last seen', <RelativeTime time={lastSeenTime} />],
           ['First seen', <RelativeTime time={firstSeenTime} />],
-          ...(firstImage === undefined ? [] : [['First in', firstImage] as const]),
+          ...(firstImage === undefined ? [] : [['First seen in image', firstImage] as const]),
         ]}
       />
       <ResendFailedTasks namespace={namespace} task={task} error={error} />
@@ -69,8 +69,8 @@ function Failure({ failure, reload }: { readonly failure: TaskFailure; readonly 
         />
       )}
       <div className="section-head">
-        <h2>The latest</h2>
-        <a href={pageHref('tasks', {}, { task, q: errorType })}>All that are kept</a>
+        <h2>Latest attempts</h2>
+        <a href={pageHref('tasks', {}, { task, q: errorType })}>All recorded attempts</a>
       </div>
       <AttemptList namespace={namespace} lines={examples} />
     </section>

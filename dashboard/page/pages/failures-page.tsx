@@ -41,7 +41,7 @@ export function FailuresPage({ place }: { readonly place: Route }) {
         {({ items }) =>
           items.length === 0 ? (
             <Notice title={q === '' ? `No failure is recorded ${describeTimeRange(since)}` : 'No failure matches'}>
-              <p>The workers of WorkerPools record each task that fails, is retried or is lost, whoever sent it.</p>
+              <p>The workers of WorkerPools record each task that fails, is retried or is lost, from any client or Workflow.</p>
             </Notice>
           ) : (
             <div className="held-list" {...handlers}>

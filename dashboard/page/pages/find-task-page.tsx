@@ -33,7 +33,7 @@ export function FindTaskPage({ place }: { readonly place: Route }) {
   return (
     <section className="page" aria-labelledby="title">
       <h1 id="title">Find a task</h1>
-      <p className="faint">By the id that a Celery client, a log or a workflow shows.</p>
+      <p className="faint">Enter a task id from a Celery client, a log or a workflow.</p>
       <form className="find" onSubmit={search}>
         <input
           aria-label="Task id"
@@ -107,7 +107,7 @@ function StoredResult({ id, namespace, result }: FoundResult & { readonly id: st
           ['Worker', worker],
           ['Attempts', <a href={pageHref('tasks', {}, { q: id })}>In the list of tasks</a>],
           ['Ended', doneTime === undefined ? undefined : <RelativeTime time={doneTime} />],
-          ['Forgotten', expirationTime === undefined ? undefined : <RelativeTime time={expirationTime} />],
+          ['Result expires', expirationTime === undefined ? undefined : <RelativeTime time={expirationTime} />],
         ]}
       />
       <AttemptOutput key={state} namespace={namespace} taskId={id} worker={worker} isOpen />
@@ -128,6 +128,6 @@ async function findResult(id: string, namespaces: readonly string[], signal: Abo
   );
   throw (
     problems.find(({ kind }) => kind !== 'Missing') ??
-    new Problem('Missing', 'No result store has this id. The task has not begun, or its result has expired.')
+    new Problem('Missing', 'No result backend has this task id. The task has not started, or its result has expired.')
   );
 }

@@ -67,7 +67,7 @@ function PastRunTable({ runs }: { readonly runs: readonly PastRun[] }) {
   if (runs.length === 0)
     return (
       <Notice title="No such run">
-        <p>Runs stay here for 30 days after their end, unless the administrator keeps them for less.</p>
+        <p>Runs are listed here for 30 days after they end, unless the administrator has set a shorter retention.</p>
       </Notice>
     );
   return (

@@ -51,7 +51,7 @@ export function PoolPage({ place }: { readonly place: RouteOf<'pool'> }) {
         figures={[
           ['Pods', <PodMeter {...row} />],
           ['Busy slots', formatBusySlots(value)],
-          ['Waiting for it', formatCount(waitingForPool(row, queues))],
+          ['Waiting tasks', formatCount(waitingForPool(row, queues))],
           ['A pod starts in', formatPodStartTime(value)],
           ['Queues', <QueueLinks namespace={namespace} names={row.queues} />],
         ]}

@@ -68,10 +68,10 @@ const columnsWith = (queues: readonly QueueRow[], pools: readonly PoolRow[]): re
   },
   { key: 'state', title: 'State', cell: (pool) => <StateLabel state={poolHealth(pool, { queues, pools }).state} /> },
   { key: 'pods', title: 'Pods', cell: (pool) => <PodMeter {...pool} /> },
-  { key: 'waiting', title: 'Waiting for it', cell: (pool) => formatCount(waitingForPool(pool, queues)) },
+  { key: 'waiting', title: 'Waiting tasks', cell: (pool) => formatCount(waitingForPool(pool, queues)) },
   {
     key: 'why',
-    title: 'Why so many',
+    title: 'Scaling reason',
     cell: (pool) => (
       <p>
         {poolHealth(pool, { queues, pools }).why?.sentence ?? pool.decision}{' '}

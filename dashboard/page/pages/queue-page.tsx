@@ -49,8 +49,8 @@ export function QueuePage({ place }: { readonly place: RouteOf<'queue'> }) {
         figures={[
           ['Waiting', formatCount(waitingInQueue(row))],
           ['Oldest', row.oldestSince === undefined ? '–' : <RelativeTime time={row.oldestSince} />],
-          ['At work', formatCount(row.inFlight)],
-          ['For later', formatCount(row.scheduled)],
+          ['In flight', formatCount(row.inFlight)],
+          ['Scheduled', formatCount(row.scheduled)],
           ...(row.seen.spec.unique === undefined ? [] : [['Merged', formatCount(row.seen.status?.merged)] as const]),
           ...(missingKey === undefined ? [] : [['Without key', formatCount(missingKey)] as const]),
           ['In', formatRate(row.inPerSecond)],
@@ -75,7 +75,7 @@ function ServingPools({ namespace, name }: QueueRow) {
     <>
       <h2>Pools that serve it</h2>
       {serving.length === 0 ? (
-        <p className="faint">No WorkerPool names it in spec.queues. A Celery worker may still take its tasks.</p>
+        <p className="faint">No WorkerPool lists this queue in spec.queues. An external Celery worker may still consume it.</p>
       ) : (
         <ul className="inline-list">
           {serving.map((pool) => (
@@ -107,7 +107,7 @@ function NextTasks({ namespace, name, seen }: QueueRow) {
       <h2>{isKeyed(seen) ? 'Oldest tasks' : 'Next tasks'}</h2>
       {problem === undefined ? null : <p className="faint">{problem.message}</p>}
       {value !== undefined && problem === undefined && tasks.length === 0 ? (
-        <p className="faint">Nothing waits in the broker.</p>
+        <p className="faint">No tasks are waiting in the broker.</p>
       ) : null}
       <ol className="lines">
         {tasks.map(({ position, task, taskId, args, kwargs, parked }) => (

@@ -32,7 +32,7 @@ const columnsWith = (queues: readonly QueueRow[], pools: readonly PoolRow[]): re
   { key: 'state', title: 'State', cell: (row) => <StateLabel state={queueHealth(row, { queues, pools }).state} /> },
   { key: 'waiting', title: 'Waiting', cell: (row) => <strong>{formatCount(waitingInQueue(row))}</strong> },
   { key: 'oldest', title: 'Oldest', cell: ({ oldestSince }) => <RelativeTime time={oldestSince} /> },
-  { key: 'flight', title: 'At work', cell: ({ inFlight }) => formatCount(inFlight) },
+  { key: 'flight', title: 'In flight', cell: ({ inFlight }) => formatCount(inFlight) },
   {
     key: 'rates',
     title: 'In / out',
@@ -60,7 +60,7 @@ export function QueuesPage() {
         <Loading what="queues" />
       ) : queues.length === 0 ? (
         <Notice title="No queues yet">
-          <p>A workflow needs a TaskQueue that takes its tasks.</p>
+          <p>A workflow needs a TaskQueue to send its tasks to.</p>
           <CopyCommand command="kubectl get taskqueues -A" />
         </Notice>
       ) : (

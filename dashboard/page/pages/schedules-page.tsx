@@ -116,7 +116,7 @@ function ScheduleTable({ rows, reload }: { readonly rows: readonly CronWorkflow[
     return (
       <Notice title="No schedules yet">
         <p>
-          A CronWorkflow starts a workflow again and again. The entries of a Celery beat are on the page of their pool.
+          A CronWorkflow starts a workflow on a schedule. Celery beat entries are shown on the page of their pool.
         </p>
         <CopyCommand command="kubectl explain acwf.spec" />
       </Notice>

@@ -18,7 +18,7 @@ export function SignInPage({ problem }: { readonly problem: Problem | undefined 
     <main className="alone sign-in">
       <Logo />
       <h1>Arpeggio</h1>
-      <p>Sign in with a token of your Kubernetes account. You see and change here what that account may.</p>
+      <p>Sign in with a token of your Kubernetes account. The dashboard uses the permissions of that account.</p>
       <form onSubmit={signIn}>
         <label htmlFor="token">Token</label>
         <input

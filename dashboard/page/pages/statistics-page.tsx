@@ -42,7 +42,7 @@ export function StatisticsPage({ place }: { readonly place: Route }) {
         {() =>
           matching.length === 0 ? (
             <Notice title={q === '' ? `No task is recorded ${describeTimeRange(since)}` : 'No task matches'}>
-              <p>The workers of WorkerPools record each task that they run, whoever sent it.</p>
+              <p>The workers of WorkerPools record each task that they run, from any client or Workflow.</p>
             </Notice>
           ) : (
             <VirtualTable

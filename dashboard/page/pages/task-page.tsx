@@ -109,7 +109,7 @@ function AttemptFacts({ attempt }: { readonly attempt: TaskAttempt }) {
           ['Pool', link('pool', pool)],
           ['Pod', pod === undefined ? undefined : <a href={pageHref('tasks', {}, { pod })}>{pod}</a>],
           ['Image', image],
-          ['Usually', <a href={pageHref('taskName', { namespace, task })}>Statistics of this task</a>],
+          ['Statistics', <a href={pageHref('taskName', { namespace, task })}>Statistics of this task</a>],
         ]}
       />
     </>

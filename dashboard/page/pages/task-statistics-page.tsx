@@ -58,7 +58,7 @@ function SinceRelease({ sinceRelease }: Pick<TaskSummary, 'sinceRelease'>) {
   const { before, after, beforeSeconds, afterSeconds, time } = sinceRelease;
   return (
     <p className={runTimeChangeOf({ sinceRelease }) === 'slower' ? 'why why-held' : 'why'}>
-      Since the release <RelativeTime time={time} /> it runs <ReleaseChange sinceRelease={sinceRelease} />: on average{' '}
+      Since the release <RelativeTime time={time} /> this task runs <ReleaseChange sinceRelease={sinceRelease} />: on average{' '}
       {formatSeconds(afterSeconds)} in <code>{after}</code>, and {formatSeconds(beforeSeconds)} in <code>{before}</code>
       .
     </p>

@@ -72,12 +72,11 @@ function NoTasks({ query }: { readonly query: Query }) {
       <p>
         {state === 'Scheduled'
           ? 'A task is scheduled while it waits for its eta or countdown.'
-          : 'The workers of WorkerPools record each task that they begin. A search by name or id also looks among those that wait.'}
+          : 'The workers of WorkerPools record each task that they start. A search by name or id also includes ' + 'the tasks that are waiting in queues.'}
       </p>
       {mayBeId ? (
         <p>
-          <a href={pageHref('tasks', {}, { id })}>Look for this id among the results</a>, which other workers also
-          store.
+          <a href={pageHref('tasks', {}, { id })}>Look for this id among the results</a>, which also cover tasks of workers outside WorkerPools.
         </p>
       ) : null}
     </Notice>

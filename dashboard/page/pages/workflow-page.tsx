@@ -41,7 +41,7 @@ export function WorkflowPage({ place }: { readonly place: RouteOf<'workflow'> })
   return (
     <section className="page page-run" aria-labelledby="title">
       <WorkflowHeader workflow={workflow} row={row} reload={reload} />
-      {lag === undefined ? null : <p className="faint">These numbers may be some minutes old: {lag.message}</p>}
+      {lag === undefined ? null : <p className="faint">These numbers may be a few minutes old: {lag.message}</p>}
       <RunFailures
         namespace={namespace}
         failures={failures}

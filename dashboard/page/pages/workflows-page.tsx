@@ -79,12 +79,11 @@ export function WorkflowsPage({ place }: { readonly place: Route }) {
 }
 
 function IncompleteListNotice({ hasMore, problem }: Omit<RunRows, 'rows'>) {
-  if (problem !== undefined) return <p className="faint">Runs without a Workflow are missing: {problem.message}</p>;
+  if (problem !== undefined) return <p className="faint">Runs without a Workflow object (CanvasRuns) could not be loaded: {problem.message}</p>;
   if (!hasMore) return null;
   return (
     <p className="faint">
-      Of the runs without a Workflow, the page shows and counts the newest {MAX_CANVAS_RUNS} live, failed and succeeded
-      ones of each namespace. The filter finds the others.
+      For runs without a Workflow object (CanvasRuns), this page shows and counts only the newest {MAX_CANVAS_RUNS} active, failed and succeeded runs of each namespace. Use the filter to find the others.
     </p>
   );
 }

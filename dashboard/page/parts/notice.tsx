@@ -22,7 +22,7 @@ export function Notice({ title, children, tone = 'plain' }: NoticeProps) {
 const titles: Readonly<Record<ProblemKind, string>> = {
   SignedOut: 'You are signed out',
   Denied: 'You may not see this',
-  Missing: 'It is not there',
+  Missing: 'Not found',
   Refused: 'The cluster refused this',
   Unreachable: 'Not connected',
 };

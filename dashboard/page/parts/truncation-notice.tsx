@@ -11,7 +11,7 @@ export function TruncationNotice({ shown, limit: most, command }: TruncationNoti
   if (shown < most) return null;
   return (
     <p className="faint">
-      The page shows up to {most.toLocaleString('en')} of each namespace. All of them: <code>{command}</code>
+      The page shows up to {most.toLocaleString('en')} entries per namespace. To list all of them, run: <code>{command}</code>
     </p>
   );
 }

@@ -21,7 +21,7 @@ export function PoolBeat({ pool: { spec, status = {} } }: { readonly pool: Worke
 }
 
 function BeatCondition({ conditions = [] }: { readonly conditions: readonly Condition[] | undefined }) {
-  const { reason, message = 'the operator has not reported on it yet' } =
+  const { reason, message = "the operator has not reported the status of this pool's Celery beat yet" } =
     conditions.find(({ type }) => type === 'BeatSending') ?? {};
   return (
     <p className={reason === 'Sending' ? 'faint' : 'tone-held'}>{message.charAt(0).toUpperCase() + message.slice(1)}</p>

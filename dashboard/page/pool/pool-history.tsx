@@ -13,7 +13,7 @@ export function PoolHistory({ pool: { metadata, status = {} } }: { readonly pool
   return (
     <>
       <h2>How its size changed</h2>
-      {decisions.length === 0 ? <p className="faint">The operator has not decided anything yet.</p> : null}
+      {decisions.length === 0 ? <p className="faint">The operator has not made a scaling decision yet.</p> : null}
       <ol className="lines" aria-label="Sizes">
         {decisions.map((decision, index) => (
           <li key={`${decision.at} ${index}`}>

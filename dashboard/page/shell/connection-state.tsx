@@ -12,7 +12,7 @@ export function ConnectionState() {
   const { phase, heardAtMs } = useObservable(connection);
   const now = useNow();
   const isStale = heardAtMs !== undefined && now - heardAtMs > STALE_AFTER_MS;
-  const lastUpdate = heardAtMs === undefined ? '' : `Last heard ${formatTimeAgo(now - heardAtMs)}`;
+  const lastUpdate = heardAtMs === undefined ? '' : `Last update ${formatTimeAgo(now - heardAtMs)}`;
   const text =
     phase === 'Live'
       ? isStale
@@ -32,7 +32,7 @@ export function DisconnectedBanner() {
   return (
     <p className="lost" role="status">
       <strong>Not connected.</strong> {problem?.message}{' '}
-      {heardAtMs === undefined ? null : `What you see is from ${formatTimeAgo(now - heardAtMs)}.`}
+      {heardAtMs === undefined ? null : `The data on this page is from ${formatTimeAgo(now - heardAtMs)}.`}
     </p>
   );
 }

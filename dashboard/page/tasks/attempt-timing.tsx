@@ -28,7 +28,7 @@ export function RunningTime({
 export function WaitingTime({ waitSeconds, waitEstimated }: Pick<TaskAttemptFields, 'waitSeconds' | 'waitEstimated'>) {
   if (waitSeconds === undefined || waitEstimated !== true) return <span>{formatSeconds(waitSeconds)}</span>;
   return (
-    <span title="Estimated from the oldest message of the queue, because Celery's messages carry no time">
+    <span title="Estimated from the oldest message of the queue, because Celery's messages have no timestamp">
       ~ {formatSeconds(waitSeconds)}
     </span>
   );

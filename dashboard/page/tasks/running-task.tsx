@@ -37,7 +37,7 @@ function RevokeButton({ attempt }: { readonly attempt: TaskAttempt }) {
   if (!isRevoked) return <ActionButtons actions={[revokeAction(attempt)]} done={() => setRevoked(true)} />;
   return (
     <p className="faint" role="status">
-      It is revoked. Its worker was asked to stop it.
+      The task is revoked. Its worker was asked to stop it.
     </p>
   );
 }
@@ -47,7 +47,7 @@ function whyArgumentsUnavailable(
   problem: Problem | undefined,
 ): string | undefined {
   if (task !== undefined)
-    return task.args === undefined ? 'They are not known: its message cannot be read.' : undefined;
+    return task.args === undefined ? "The arguments are not known: the task's message cannot be read." : undefined;
   if (problem === undefined) return 'Reading its arguments…';
   return problem.kind === 'Missing' ? 'The task has just ended, or was revoked.' : problem.message;
 }
@@ -56,7 +56,7 @@ function revokeAction({ metadata: { namespace, name }, task }: TaskAttempt): Act
   return {
     label: 'Revoke',
     question: `Revoke this ${task}?`,
-    note: 'It is stopped in the middle of its work, ends as REVOKED and is not retried. Celery cannot stop a task in a pool of the type threads or solo.',
+    note: 'The task is interrupted, ends as REVOKED and is not retried. Celery cannot stop a task in a pool of the ' + 'type threads or solo.',
     isDangerous: true,
     command: `kubectl delete runningtask -n ${namespace} -- ${name}`,
     run: async () => {

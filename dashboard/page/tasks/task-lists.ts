@@ -105,11 +105,11 @@ async function readAll<Item>(
 function explainListError(error: unknown): Problem {
   const problem = asProblem(error);
   return problem.kind === 'Missing'
-    ? new Problem('Missing', 'Tasks come from the data API, which this cluster does not serve.')
+    ? new Problem('Missing', 'This list needs the Arpeggio data API, which is not installed in this cluster.')
     : problem;
 }
 
 function emptyListWithWarning<Item>(error: unknown): TaskList<Item> {
   const { kind, message } = asProblem(error);
-  return { items: [], warnings: [kind === 'Denied' ? 'Your account may not see this there.' : message], cutShort: [] };
+  return { items: [], warnings: [kind === 'Denied' ? 'Your account has no permission to read this list in that namespace.' : message], cutShort: [] };
 }

@@ -91,7 +91,7 @@ function SlowerTasksCard({ list }: ListOf<'tasksummaries'>) {
       href={pageHref('statistics', {}, { order: 'slower' })}
       list={list}
       count={compared.length === 0 ? undefined : slower.length}
-      none={compared.length === 0 ? 'No task has run in two releases of its pool.' : 'No task got slower.'}
+      none={compared.length === 0 ? 'There is nothing to compare yet: no task has run in two releases of its pool.' : 'No task got slower.'}
       lines={slower.map((summary) => ({
         task: summary.task,
         href: pageHref('taskName', { namespace: summary.metadata.namespace, task: summary.task }, { since: '168h' }),
@@ -148,4 +148,4 @@ function OverviewCard({ title, href, list: { value, problem }, count, none, line
 }
 
 const accessDeniedMessage =
-  'Your account may not see this. Errors need the role edit; the role view sees how many tasks failed.';
+  'Your account has no permission to see this. Reading errors requires the ClusterRole "edit"; "view" shows ' + 'only how many tasks failed.';

@@ -17,7 +17,7 @@ export function timeRangeChoices(...offered: readonly TimeRangeKey[]): readonly 
 
 /** Describes a range, such as `in the last 10 minutes`. The URL may also contain a range that is not offered. */
 export function describeTimeRange(since: string): string {
-  if (since === 'all' || since === '') return 'as far as the record reaches';
+  if (since === 'all' || since === '') return 'in the retained history';
   if (since === '1h') return 'in the last hour';
   return Object.hasOwn(timeRangeLabels, since)
     ? `in the last ${timeRangeLabels[since as TimeRangeKey]}`

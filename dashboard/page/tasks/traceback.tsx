@@ -19,7 +19,7 @@ export function Traceback({ namespace, traceback, of }: TracebackProps) {
       <h2>Traceback</h2>
       {of === undefined ? null : (
         <p className="faint">
-          It is from <a href={pageHref('task', { namespace, name: of })}>another task</a> with the same kind of error.
+          This traceback is from <a href={pageHref('task', { namespace, name: of })}>another task</a> with the same kind of error.
         </p>
       )}
       <TracebackText text={traceback} />
@@ -35,7 +35,7 @@ export function TracebackText({ text }: { readonly text: string }) {
     <>
       <pre tabIndex={0}>{filtered.text}</pre>
       {filtered.hidden === 0 ? null : (
-        <Collapsible title={`With ${more} of libraries`} isOpen={false}>
+        <Collapsible title={`Full traceback, with ${more} from libraries`} isOpen={false}>
           <pre tabIndex={0}>{text}</pre>
         </Collapsible>
       )}

@@ -25,7 +25,7 @@ export function BacklogByTask({ namespace, name: queue }: QueueRow) {
   if (tasks.length === 0 && statusMessage === undefined) return null;
   return (
     <section className="waiting" aria-label="Waiting tasks">
-      <h2>What waits</h2>
+      <h2>Waiting tasks by name</h2>
       <p className="faint" role="status">
         {statusMessage} {counted > 0 && counted < waiting ? `Among the next ${numberText(counted)}:` : ''}
       </p>

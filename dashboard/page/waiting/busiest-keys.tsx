@@ -33,9 +33,9 @@ function KeyCounts({ queue, backlog }: { readonly queue: QueueRow['seen']; reado
   return (
     <>
       <p className="faint">
-        {keysText(backlog)} at <code>{queue.spec.perKey?.key}</code>.
+        {keysText(backlog)}, read from <code>{queue.spec.perKey?.key}</code>.
         {areHidden
-          ? ` Keys are arguments of tasks: to see them, ask for the role edit in ${queue.metadata.namespace}.`
+          ? ' The keys are hidden because they are task arguments: to see them, you need the ClusterRole "edit" ' + `in ${queue.metadata.namespace}.`
           : ''}
       </p>
       {keyRuleWarnings(queue, backlog).map(({ sentence }) => (

@@ -25,7 +25,7 @@ const REFRESH_MS = 5_000;
 /** Each section loads its data when it is first expanded. */
 export function AttemptOutput({ taskId, isOpen = false, hasTraceback = false, ...attempt }: AttemptOutputProps) {
   const [stored, setStored] = useState<TaskResultFields>();
-  if (taskId === undefined) return <p className="faint">It was never sent to a worker.</p>;
+  if (taskId === undefined) return <p className="faint">The task was never sent to a worker.</p>;
   const { namespace, state, worker = '' } = attempt;
   return (
     <div className="evidence">
@@ -60,7 +60,7 @@ function ResultSection({ isWhole, onRead, ...task }: ResultSectionProps) {
   if (isLoading) return <p className="faint">Reading its result…</p>;
   if (value === undefined) return <NoResult {...task} problem={problem} />;
   // A task that has started stores the name of its worker instead of a result.
-  if (value.state === 'STARTED') return <p className="faint">It has not ended, so it has no result yet.</p>;
+  if (value.state === 'STARTED') return <p className="faint">The task has not ended, so it has no result yet.</p>;
   return <StoredResultText value={value} isWhole={isWhole} />;
 }
 
@@ -68,7 +68,7 @@ function StoredResultText({ value, isWhole }: { readonly value: TaskResultFields
   if (value.traceback !== undefined && !isWhole) return <TracebackText text={value.traceback} />;
   const text = value.traceback ?? value.error ?? value.result;
   return text === undefined ? (
-    <p className="faint">It has no result yet. Its state is {value.state}.</p>
+    <p className="faint">The task has no result yet. Its state is {value.state}.</p>
   ) : (
     <pre tabIndex={0}>{text}</pre>
   );
@@ -83,7 +83,7 @@ function NoResult({ namespace, taskId, state, problem }: TaskRef & { readonly pr
         <CopyCommand command={resultCommand(namespace, taskId)} />
       </>
     );
-  if (isUnfinishedState(state)) return <p className="faint">It has not ended, so it has no result yet.</p>;
+  if (isUnfinishedState(state)) return <p className="faint">The task has not ended, so it has no result yet.</p>;
   const unended = state === undefined ? 'has not ended, ' : '';
-  return <p>No result is stored. The task {unended}stores none, or its result has expired.</p>;
+  return <p>No result is stored. The task {unended}does not store a result, or its result has expired.</p>;
 }

@@ -19,12 +19,12 @@ export function DurationsView({ workflow }: { readonly workflow: Workflow }) {
   if (key === undefined)
     return (
       <Notice title="The run has not ended yet">
-        <p>Then its steps are compared with earlier runs. Timeline shows how long they have taken so far.</p>
+        <p>When the run ends, its steps are compared with earlier runs. The Timeline tab shows how long they have taken so far.</p>
       </Notice>
     );
   if (value !== undefined) return <Durations run={value} />;
   if (problem === undefined) return <Loading what="the durations" />;
-  if (problem.kind === 'Missing') return <Notice title="This run is not among the past runs that are kept" />;
+  if (problem.kind === 'Missing') return <Notice title="This run is not in the run history" />;
   return <ProblemNotice problem={problem} retry={reload} />;
 }
 

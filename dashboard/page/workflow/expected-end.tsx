@@ -7,7 +7,7 @@ import { formatTimeUntil, parseTimestamp } from '../text/format-time.ts';
  */
 export function ExpectedEnd({ time }: { readonly time: string }) {
   const remainingMs = (parseTimestamp(time) ?? 0) - useNow();
-  if (remainingMs <= 0) return <span>takes longer than usual</span>;
+  if (remainingMs <= 0) return <span>taking longer than usual</span>;
   return (
     <span>
       probably done{' '}

@@ -25,10 +25,10 @@ export function GraphView({ place, workflow }: GraphViewProps) {
   if (graph === undefined || standings === undefined)
     return (
       <Notice
-        title={lacksSteps ? 'It does not have the steps of its template' : 'This spec cannot be drawn'}
+        title={lacksSteps ? 'The template of this Workflow has not been resolved' : 'This spec cannot be drawn'}
         tone="held"
       >
-        <p>The sentence above names what is wrong with it.</p>
+        <p>The status message above explains the problem.</p>
       </Notice>
     );
   const { step } = place.query;

@@ -126,7 +126,7 @@ function boxHeaderPropsOf({ element, standings }: GraphProps, members: readonly 
 
 function titleOf(members: readonly GraphElement[]): string {
   const isGraph = members.some(({ dependsOn }) => dependsOn !== undefined);
-  return `${members.length.toLocaleString('en')} ${isGraph ? 'with dependencies' : 'side by side'}`;
+  return `${members.length.toLocaleString('en')} ${isGraph ? 'with dependencies' : 'in parallel'}`;
 }
 
 function ParallelGroup({ members, ...props }: GroupProps) {
@@ -250,7 +250,7 @@ function BoxCounts({ counts, row }: ElementStatus) {
 }
 
 function describeCacheWait({ row }: Pick<ElementStatus, 'row'>): string | undefined {
-  return row?.waitsFor === undefined ? undefined : `Waits for the same call in ${row.waitsFor}`;
+  return row?.waitsFor === undefined ? undefined : `Waiting for the result of an identical call in ${row.waitsFor}`;
 }
 
 function Task({ element, standings, chosen, hrefOf }: GraphProps) {

@@ -118,7 +118,7 @@ function NoLog({ problem, keptProblem, words, asked, kept, pod }: Omit<LogsProps
   return (
     <>
       <p>{problem?.message ?? words}</p>
-      <p className="faint">{why === undefined ? `${missingReason}.` : `Kept logs cannot be read. ${why}`}</p>
+      <p className="faint">{why === undefined ? `${missingReason}.` : `The stored logs cannot be read. ${why}`}</p>
       {problem === undefined ? null : <CopyCommand command={logCommand(asked.namespace, asked.taskId, pod)} />}
     </>
   );
@@ -152,7 +152,7 @@ async function readPods(
     return { ...search, words: describeEmptySearch(search.asked, podOrCandidates.length) };
   }
   const log = await readPod(podOrCandidates).catch(asProblem);
-  const words = `The pod ${podOrCandidates} is gone.`;
+  const words = `The pod ${podOrCandidates} no longer exists.`;
   if (typeof log === 'string') return { found: [{ pod: podOrCandidates, log }], problem: undefined, words };
   return { found: [], problem: log.kind === 'Missing' ? undefined : log, words };
 }
@@ -165,7 +165,7 @@ function LogLines({ pod, log, taskId }: PodLog & { readonly taskId: string }) {
     <>
       {lines === undefined ? (
         <p className="faint">
-          None of the last {LOG_LINES.toLocaleString('en')} lines of {pod} names this task.
+          None of the last {LOG_LINES.toLocaleString('en')} lines of {pod} mentions this task.
         </p>
       ) : (
         <pre tabIndex={0}>{lines.slice(-2_000).map(formatLogLine).join('\n')}</pre>

@@ -62,8 +62,8 @@ export async function searchLogs(
 export function describeEmptySearch(searchedCount: number, pods: number): string {
   const lead = 'No log was found. No pod is recorded for this task, and';
   if (searchedCount === 0)
-    return `${lead} the page sees none that could have run it. The log of a pod goes with the pod.`;
+    return `${lead} the dashboard found no pod that could have run it. The log of a pod is deleted with the pod.`;
   const part = searchedCount < pods ? `${searchedCount} of ` : '';
   const all = pods === 1 ? 'the one pod' : `the ${pods.toLocaleString('en')} pods`;
-  return `${lead} its id is not in the last lines of ${part}${all} that could have run it.`;
+  return `${lead} its id is not in the last log lines of ${part}${all} that could have run it.`;
 }

@@ -44,7 +44,7 @@ function detailsOf(
 ): readonly Detail[] {
   return [
     ['Task', name === undefined ? undefined : label],
-    ['Place', path],
+    ['Path', path],
     ['After', dependsOn?.join(', ')],
     ['Settings', details.join(', ')],
     ...(row === undefined ? [] : executionDetailsOf(row)),

@@ -63,7 +63,7 @@ function TaskDetails({ workflow, task }: { readonly workflow: Workflow; readonly
       )}
       <DetailList
         facts={[
-          ['Place', path],
+          ['Path', path],
           ['Item', formatItemIndex(member, task.itemPath)],
           ...argumentDetails(workflow, path),
           ['Attempt', attempt + 1],

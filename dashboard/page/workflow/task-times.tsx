@@ -6,7 +6,7 @@ import { formatTimeSpan } from '../text/format-time.ts';
 import { taskDurationsOf, type TaskDurations, type TimedTask } from './task-durations.ts';
 
 const unknownStartMessage =
-  'The record of attempts no longer has the start of this task, or its worker belongs to no pool.';
+  'The start time of this task is not known: its attempt is no longer recorded, or its worker is not in a ' + 'WorkerPool.';
 
 /** The waiting time or running time of a task, for a table cell. */
 export function DurationCell({ task, part }: { readonly task: TimedTask; readonly part: 'waitedMs' | 'ranMs' }) {
@@ -20,7 +20,7 @@ export function DurationCell({ task, part }: { readonly task: TimedTask; readonl
 
 /** `waited 12 min, ran 1.5 s` */
 export function describeDurations({ waitedMs, ranMs, totalElapsedMs }: TaskDurations): string {
-  if (waitedMs === undefined) return `${formatTimeSpan(totalElapsedMs)} with its wait`;
+  if (waitedMs === undefined) return `${formatTimeSpan(totalElapsedMs)} including waiting time`;
   return `waited ${formatTimeSpan(waitedMs)}${ranMs === undefined ? '' : `, ran ${formatTimeSpan(ranMs)}`}`;
 }
 

@@ -103,7 +103,7 @@ const columnsWith = (place: RouteOf<'workflow'>): readonly Column<RunTask>[] => 
       </a>
     ),
   },
-  { key: 'path', title: 'Place', cell: ({ path }) => <span className="clip faint">{path}</span> },
+  { key: 'path', title: 'Path', cell: ({ path }) => <span className="clip faint">{path}</span> },
   { key: 'why', title: 'Error', cell: errorOf },
   { key: 'waited', title: 'Waited', cell: (task) => <DurationCell task={task} part="waitedMs" /> },
   { key: 'took', title: 'Ran', cell: (task) => <DurationCell task={task} part="ranMs" /> },

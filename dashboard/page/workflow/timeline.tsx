@@ -43,7 +43,7 @@ export function TimelineView({ place, isOver }: TimelineViewProps) {
           <Bar key={bar.task.metadata.name} place={place} {...bar} />
         ))}
       </ol>
-      <p className="faint">A line is the wait of a task, and a bar is its run.</p>
+      <p className="faint">A line shows how long a task waited, and a bar how long it ran.</p>
       {value.hasMore ? <p className="faint">These are the first {MAX_TASKS} tasks.</p> : null}
     </div>
   );

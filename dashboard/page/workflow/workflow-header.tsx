@@ -34,7 +34,7 @@ export function WorkflowHeader({ workflow, row, reload }: WorkflowHeaderProps) {
         <div>
           <p className="crumbs">
             <a href={pageHref('workflows', {})}>Workflows</a> / {metadata.namespace}
-            {isCanvasRun(workflow) ? ' · in Redis, without a Workflow' : null}
+            {isCanvasRun(workflow) ? ' · stored in Redis, without a Workflow object' : null}
           </p>
           <h1 id="title">{metadata.name}</h1>
         </div>

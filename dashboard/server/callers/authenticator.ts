@@ -47,12 +47,12 @@ export class Authenticator {
   async authenticate(authorization: string | undefined, address: string): Promise<AuthenticatedUser> {
     const token = bearerPattern.exec(authorization ?? '')?.[1];
     if (token === undefined) {
-      throw new ApiFailure('Unauthorized', 'sign in with a token of the cluster: kubectl create token NAME prints one');
+      throw new ApiFailure('Unauthorized', 'sign in with a Kubernetes token: kubectl create token NAME prints one');
     }
     const key = hashOf(token);
     const caller = await this.#reviews.get(key, () => {
       if (!this.#previouslyValid.has(key) && !this.#unknownTokenLimiter.take(address)) {
-        const text = 'too many new tokens came from this address; try again in a few seconds';
+        const text = 'too many sign-in attempts with new tokens from this address; try again in a few seconds';
         return Promise.reject(new ApiFailure('TooManyRequests', text));
       }
       return this.#review(key, token);
@@ -77,7 +77,7 @@ export class Authenticator {
 }
 
 function invalidTokenError(): ApiFailure {
-  return new ApiFailure('Unauthorized', 'the cluster does not accept this token, or no longer: sign in with a new one');
+  return new ApiFailure('Unauthorized', 'the cluster does not accept this token, which may have expired: sign in with a new one');
 }
 
 /** The caches are keyed by a hash, so that they do not store the token itself. */

@@ -90,10 +90,10 @@ export function canonicalPath(path: string): string | undefined {
 export function checkAllowlist({ method, path, query }: ProxyRequest): Verdict {
   const rule = rules.find((each) => each.methods.includes(method) && each.path.test(path));
   if (rule === undefined)
-    return { isAllowed: false, why: `the dashboard does not pass on ${method} ${path || 'for such a path'}` };
+    return { isAllowed: false, why: `the dashboard does not forward ${method} ${path || 'for such a path'} to the Kubernetes API` };
   const unknown = [...query.keys()].find((key) => !rule.parameters.includes(key));
   if (unknown === undefined) return { isAllowed: true, isLog: rule.path === podLogPath };
-  return { isAllowed: false, why: `the dashboard does not pass on the parameter ${unknown}` };
+  return { isAllowed: false, why: `the dashboard does not forward the parameter ${unknown} to the Kubernetes API` };
 }
 
 /**
@@ -103,11 +103,11 @@ export function checkAllowlist({ method, path, query }: ProxyRequest): Verdict {
 export function patchViolationOf(method: string, path: string, body: string): string | undefined {
   if (method !== 'PATCH' || !path.startsWith(`/apis/${apiVersion}/`)) return undefined;
   const patch = objectOf(jsonIn(body));
-  if (patch === undefined) return 'the body is no JSON merge patch';
+  if (patch === undefined) return 'the request body is not a JSON merge patch';
   const { spec: _spec, apiVersion: _version, kind: _kind, metadata = {}, ...others } = patch;
   const allowedMetadata = new Set(['uid', 'resourceVersion']);
   const isObject = typeof metadata === 'object' && metadata !== null;
   const inMetadata = isObject ? Object.keys(metadata).filter((key) => !allowedMetadata.has(key)) : ['*'];
   const [refused] = [...Object.keys(others), ...inMetadata.map((key) => `metadata.${key}`)];
-  return refused === undefined ? undefined : `the dashboard changes spec alone, and the patch has ${refused}`;
+  return refused === undefined ? undefined : `the dashboard only allows changes to spec, but the patch contains ${refused}`;
 }

@@ -8,6 +8,6 @@ const maxBodyBytes = 2 * 1024 * 1024;
 
 /** Throws `BadRequest` as soon as the body exceeds the limit. */
 export async function readRequestBody(request: IncomingMessage): Promise<string> {
-  const tooLong = (): Error => new ApiFailure('BadRequest', `the body has more than ${maxBodyBytes} bytes`);
+  const tooLong = (): Error => new ApiFailure('BadRequest', `the request body is larger than ${maxBodyBytes} bytes`);
   return (await readBody(request, maxBodyBytes, tooLong)).toString();
 }

@@ -17,7 +17,7 @@ export async function respond(
 ): Promise<void> {
   for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
   const disconnected = new AbortController();
-  response.once('close', () => disconnected.abort(new Error('the page is gone')));
+  response.once('close', () => disconnected.abort(new Error('the client closed the connection')));
   try {
     await route(request, response, context, disconnected.signal);
   } catch (error) {
@@ -34,6 +34,6 @@ export async function respond(
 function failureOf(error: unknown): ApiFailure {
   if (error instanceof ApiFailure) return error;
   const options = { cause: error };
-  if (isKubeError(error)) return new ApiFailure('ServiceUnavailable', 'the Kubernetes API does not answer', options);
-  return new ApiFailure('InternalError', 'the dashboard failed; its log says why', options);
+  if (isKubeError(error)) return new ApiFailure('ServiceUnavailable', 'the Kubernetes API is not responding', options);
+  return new ApiFailure('InternalError', "internal error in the dashboard server; see the dashboard's log for the cause", options);
 }

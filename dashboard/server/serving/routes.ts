@@ -55,11 +55,11 @@ export async function route(
 ): Promise<void> {
   const { method = '', headers, socket } = request;
   const url = URL.parse(`http://dashboard${request.url ?? '/'}`);
-  if (url === null) throw new ApiFailure('BadRequest', 'the address of the request is none');
+  if (url === null) throw new ApiFailure('BadRequest', 'the request URL is invalid');
   const isRead = method === 'GET' || method === 'HEAD';
   if (isRead && sendStaticFile(context.files, url.pathname, request, response)) return;
   const handler = url.pathname.startsWith('/k8s/') ? proxyHandler : routes[`${method} ${url.pathname}`];
-  if (handler === undefined) throw new ApiFailure('NotFound', 'the dashboard has nothing here');
+  if (handler === undefined) throw new ApiFailure('NotFound', 'the dashboard has no such page or endpoint');
   const known = await context.signIn.authenticate(authorizationOf(headers), socket.remoteAddress ?? '');
   await handler({ request, response, url, known, signal }, context);
 }

@@ -129,7 +129,7 @@ export class MemoryBroker implements Broker {
     const marked = loss === undefined ? text : markLost(text, loss);
     this.#inFlight.delete(tag);
     if (marked === undefined)
-      this.dead.push({ queue, reason: 'NotJson', message: 'the message is no JSON object', text });
+      this.dead.push({ queue, reason: 'NotJson', message: 'the message is not a JSON object', text });
     else this.list(queueKey(queue, messagePriority(marked))).push(marked);
   }
 

@@ -26,36 +26,36 @@ const failureRules: readonly FailureRule<AmqpAddress>[] = [
     pattern: /Expected ConnectionOpenOk/,
     reason: 'NotPermitted',
     formatMessage: (address) =>
-      `${describeServer(address)} has no virtual host ${address.vhost}, or it is closed to this account: add it there (rabbitmqctl add_vhost, set_permissions), or name another one behind the port in the URL`,
+      `${describeServer(address)} has no virtual host ${address.vhost}, or this account has no access to it: ` + 'create it (rabbitmqctl add_vhost, set_permissions), or put another virtual host after the port in the URL',
   },
   {
     pattern: /ConnectionBlocked.*disk/,
     reason: 'WritesRefused',
     formatMessage: (address) =>
-      `${describeServer(address)} takes no messages, for its disk is almost full: make room there, or lower disk_free_limit`,
+      `${describeServer(address)} is blocking publishers because its disk is almost full: free up disk space, ` + 'or lower disk_free_limit',
   },
   {
     pattern: /ConnectionBlocked/,
     reason: 'WritesRefused',
     formatMessage: (address, said) =>
-      `${describeServer(address)} takes no messages until its workers have made room (it says: ${said}): raise vm_memory_high_watermark there, or add workers`,
+      `${describeServer(address)} is blocking publishers until workers have consumed enough messages (reason: ` + `${said}): raise its vm_memory_high_watermark, or add workers`,
   },
   {
     pattern: /home node '.*' of durable queue '.*' .*is down/,
     reason: 'Unreachable',
     formatMessage: (address, said) =>
-      `its node ${/'(.*?)'/.exec(said)?.[1]} is down, as ${describeServer(address)} says: start that node again. In a cluster, queueType: quorum makes queues that outlast a node`,
+      `${describeServer(address)} reports that the queue's node ${/'(.*?)'/.exec(said)?.[1]} is down: restart ` + 'that node. In a cluster, queueType: quorum creates queues that survive the loss of a node',
   },
   {
     pattern: /^403 /,
     reason: 'NotPermitted',
-    formatMessage: (address, said) => `${describeServer(address)} does not let this account do what is needed: ${said}`,
+    formatMessage: (address, said) => `${describeServer(address)} denies this account a required permission: ${said}`,
   },
   ...connectionFailureRules(describeServer),
   {
     pattern: /EPROTO|wrong version number|ERR_SSL/,
     reason: 'Unreachable',
-    formatMessage: (address) => `${describeServer(address)} does not speak TLS: write amqp:// or another port`,
+    formatMessage: (address) => `${describeServer(address)} does not use TLS: write amqp:// or another port`,
   },
   {
     pattern: /Frame size|Invalid frame|Unknown frame type|Server frameMax|during handshake/,
@@ -67,18 +67,18 @@ const failureRules: readonly FailureRule<AmqpAddress>[] = [
     pattern: /ECONNRESET|EPIPE|closed abruptly|Unexpected close/,
     reason: 'Unreachable',
     formatMessage: (address) =>
-      `${describeServer(address)} has closed the connection${address.tls ? '' : '; where it speaks TLS, write amqps://'}`,
+      `${describeServer(address)} has closed the ` + `connection${address.tls ? '' : '; if it requires TLS, write amqps://'}`,
   },
   {
     pattern: /ETIMEDOUT|timeout|EHOSTUNREACH|ENETUNREACH/i,
     reason: 'Unreachable',
     formatMessage: (address) =>
-      `${describeServer(address)} does not answer${address.tls ? ', or does not speak TLS (then write amqp://)' : ''}: restart it if it hangs (its log may say why), or check host, port and network policies`,
+      `${describeServer(address)} does not ` + `respond${address.tls ? ', or does not use TLS (then write amqp://)' : ''}: restart it if it hangs (its ` + 'log may say why), or check host, port and network policies',
   },
   {
     pattern: /CONNECTION.FORCED/,
     reason: 'Unreachable',
-    formatMessage: (address, said) => `${describeServer(address)} has ended the connection (it says: ${said})`,
+    formatMessage: (address, said) => `${describeServer(address)} has closed the connection (reason: ${said})`,
   },
 ];
 

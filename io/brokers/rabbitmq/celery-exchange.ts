@@ -48,7 +48,7 @@ export class CeleryExchanges {
 /** Converts a message from kombu's JSON envelope to the arguments of a channel's `publish`. */
 export function publicationOf(text: string): readonly [body: Buffer, options: Options.Publish] {
   const message = amqpFromText(text);
-  if (message === undefined) throw new Error('this is no message of Celery');
+  if (message === undefined) throw new Error('the message is not a Celery message');
   const { body, headers, ...properties } = message;
   return [Buffer.from(body, 'base64'), { ...defined(properties), headers: tableOf(headers) }];
 }

@@ -56,6 +56,6 @@ function serverOf(address: AmqpAddress): Options.Connect {
 /** Restricts DNS lookups to allowed addresses. An IP address is not looked up, so it is checked here. */
 function guarded({ host }: AmqpAddress, guard: AddressGuard = {}): { readonly lookup: LookupFunction } {
   const { isRefused = isSpecialAddress } = guard;
-  if (isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} leads to ${host}`);
+  if (isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} resolves to ${host}`);
   return { lookup: guardedLookup(guard) };
 }

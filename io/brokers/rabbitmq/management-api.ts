@@ -80,7 +80,7 @@ async function read(options: ManagementOptions, path: string): Promise<unknown> 
   const { address } = options;
   try {
     const response = await send(options, path);
-    const text = (await readBody(response, limits.replyBytes, () => new Error('its answer is too long'))).toString();
+    const text = (await readBody(response, limits.replyBytes, () => new Error('the response is too large'))).toString();
     if (response.statusCode === 200) return JSON.parse(text) as unknown;
     throw new ManagementUnavailable(refusalOf(address, response.statusCode ?? 0));
   } catch (error) {
@@ -93,7 +93,7 @@ function send({ address, broker, ca, guard = {} }: ManagementOptions, path: stri
   const { tls, host, port } = address;
   const { username = 'guest', password = 'guest' } = address.username === undefined ? broker : address;
   const { isRefused = isSpecialAddress } = guard;
-  if (address.isGuarded && isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} leads to ${host}`);
+  if (address.isGuarded && isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} resolves to ${host}`);
   const settings: RequestOptions = {
     ...{ host, port, path: `${address.path}${path}`, auth: `${username}:${password}`, agent: false },
     signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
@@ -110,8 +110,8 @@ function send({ address, broker, ca, guard = {} }: ManagementOptions, path: stri
 
 function refusalOf(address: ManagementAddress, status: number): string {
   if (status === 401 || status === 403)
-    return `${describeServer(address)} refuses the account: give it the tag management (rabbitmqctl set_user_tags), or name another one in the URL`;
-  return `${describeServer(address)} answers with the status ${status}: is the URL right, and the plugin rabbitmq_management on?`;
+    return `${describeServer(address)} rejects the account: give the account the tag management (rabbitmqctl ` + 'set_user_tags), or use another account in the URL';
+  return `${describeServer(address)} responded with HTTP status ${status}: check the URL, and that the plugin ` + 'rabbitmq_management is enabled';
 }
 
 function describeServer({ host, port }: ManagementAddress): string {

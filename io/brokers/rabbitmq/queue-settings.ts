@@ -41,9 +41,9 @@ interface LossySetting {
 }
 
 const recreateQueueAdvice =
-  'delete the queue when it is empty, and the operator makes it without that, unless spec.queueArguments has it';
+  'delete the queue when it is empty; the operator then recreates it without that argument, unless it is in ' + 'spec.queueArguments';
 const removeSettingAdvice = (_settings: QueueSettings, policy: string | undefined): string =>
-  policy === undefined ? recreateQueueAdvice : 'remove it there';
+  policy === undefined ? recreateQueueAdvice : 'remove the setting from that policy';
 
 /**
  * A message is redelivered after each death of its worker until it becomes a dead letter, and after each lost
@@ -55,13 +55,13 @@ const lossySettings: readonly LossySetting[] = [
   {
     setting: 'max-length',
     reason: 'OldestDropped',
-    says: (value) => `drops its oldest messages when more than ${String(value)} wait`,
+    says: (value) => `drops its oldest messages when more than ${String(value)} are waiting`,
     wayOut: rejectPublishAdvice,
   },
   {
     setting: 'max-length-bytes',
     reason: 'OldestDropped',
-    says: (value) => `drops its oldest messages when they have more than ${String(value)} bytes`,
+    says: (value) => `drops its oldest messages when the waiting messages exceed ${String(value)} bytes`,
     wayOut: rejectPublishAdvice,
   },
   {
@@ -73,15 +73,15 @@ const lossySettings: readonly LossySetting[] = [
   {
     setting: 'expires',
     reason: 'QueueExpires',
-    says: (value) => `is deleted with its messages when no worker asks for them for ${String(value)} ms`,
+    says: (value) => `is deleted with its messages when no worker has consumed from it for ${String(value)} ms`,
     wayOut: removeSettingAdvice,
   },
   {
     setting: 'delivery-limit',
     reason: 'LowDeliveryLimit',
-    says: (value) => `drops messages that come back more than ${String(value)} times from lost workers or connections`,
+    says: (value) => `drops messages that are redelivered more than ${String(value)} times after lost workers or connections`,
     wayOut: (_settings, policy) =>
-      policy === undefined ? recreateQueueAdvice : `raise it there to ${safeDeliveryLimit} or more`,
+      policy === undefined ? recreateQueueAdvice : `raise the limit in that policy to ${safeDeliveryLimit} or more`,
   },
 ];
 

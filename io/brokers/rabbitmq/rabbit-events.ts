@@ -46,12 +46,12 @@ export class RabbitEvents {
   #publish({ routingKey, text }: ReturnType<typeof encodeEvent>): Promise<number> {
     const channel = this.#channel;
     if (channel === undefined || this.#transport.blockedBecause !== undefined)
-      return Promise.reject(new BrokerUnavailable('there is no connection, or the server takes no messages'));
+      return Promise.reject(new BrokerUnavailable('RabbitMQ is not connected, or is blocking publishers'));
     const messageId = randomUUID();
     const [body, options] = publicationOf(text);
     return new Promise((resolve, reject) => {
       // A server that is low on memory or disk reports that only to connections that have published.
-      const cancel = processTimers.after(CONFIRM_TIMEOUT_MS, () => reject(new BrokerUnavailable('no answer')));
+      const cancel = processTimers.after(CONFIRM_TIMEOUT_MS, () => reject(new BrokerUnavailable('RabbitMQ did not confirm the event in time')));
       const settled = (error: Error | null): void => {
         cancel();
         // The server returns an unroutable message before it confirms it.
@@ -63,7 +63,7 @@ export class RabbitEvents {
         channel.publish(eventExchange, routingKey, body, { ...options, messageId, mandatory: true }, settled);
       } catch (cause) {
         cancel();
-        reject(new BrokerUnavailable('there is no connection', { cause }));
+        reject(new BrokerUnavailable('RabbitMQ is not connected', { cause }));
       }
     });
   }

@@ -78,9 +78,9 @@ export class RabbitInspector implements WorkerInspector {
     await new Promise<void>((resolve, reject) => {
       const fail = (cause: unknown): void => {
         cancel();
-        reject(new BrokerUnavailable('RabbitMQ did not take a message for the workers', { cause }));
+        reject(new BrokerUnavailable('RabbitMQ did not accept a remote control message for the workers', { cause }));
       };
-      const cancel = processTimers.after(CONNECT_TIMEOUT_MS, () => fail(new Error('it did not answer')));
+      const cancel = processTimers.after(CONNECT_TIMEOUT_MS, () => fail(new Error('RabbitMQ did not respond')));
       const settled = (error: Error | null): void => {
         cancel();
         if (error === null) resolve();
@@ -112,12 +112,12 @@ export class RabbitInspector implements WorkerInspector {
   async #connected(): Promise<ConfirmChannel> {
     if (this.#refusal !== undefined) throw this.#refusal;
     const blocked = this.#transport.blockedBecause;
-    if (blocked !== undefined) throw new BrokerUnavailable(`RabbitMQ takes no messages now: ${blocked}`);
+    if (blocked !== undefined) throw new BrokerUnavailable(`RabbitMQ is blocking publishers: ${blocked}`);
     const end = new AbortController();
     const timeout = abortableSleep(processTimers, CONNECT_TIMEOUT_MS, end.signal).catch(() => undefined);
     const channel = await Promise.race([this.#channel.promise, timeout]);
     end.abort();
-    if (channel === undefined) throw new BrokerUnavailable('there is no connection for remote control');
+    if (channel === undefined) throw new BrokerUnavailable('there is no connection to RabbitMQ for remote control');
     return channel;
   }
 

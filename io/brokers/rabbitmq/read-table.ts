@@ -42,7 +42,7 @@ function readAll(bytes: Buffer, read: Read): void {
 function readValue(reader: Reader): unknown {
   const letter = String.fromCharCode(reader.bytes.readUInt8(reader.at++));
   const read = readers[letter];
-  if (read === undefined) throw new RangeError(`unknown type ${letter}`);
+  if (read === undefined) throw new RangeError(`unknown AMQP field type ${letter}`);
   return read(reader);
 }
 

@@ -122,5 +122,5 @@ function attempt(): Attempt {
 /** Destroys the socket of a connection whose server is unresponsive. */
 function destroy(model: ChannelModel): void {
   const { stream } = model.connection as unknown as { readonly stream: { destroy(error?: Error): void } };
-  stream.destroy(new Error('the server did not answer'));
+  stream.destroy(new Error('the server did not respond'));
 }

@@ -70,7 +70,7 @@ export class ReliableSender {
       await this.#ports.prepare({ queue });
     } catch (error) {
       if (!(error instanceof BrokerUnavailable) || !error.isForbidden) throw error;
-      const message = `there is no queue ${queue}, and this account may not make it; make a TaskQueue for it, or allow it to configure the queue`;
+      const message = `there is no queue ${queue}, and this account is not permitted to declare it; create a TaskQueue for it, ` + 'or grant the account configure permission on the queue';
       throw new BrokerUnavailable(message, { cause: error, isForbidden: true, isOfOneQueue: true });
     }
   }
@@ -80,10 +80,10 @@ function failureOf(message: OutgoingMessage, outcome: Exclude<Fate, 'Taken'>): B
   const { queue } = message;
   if (outcome === 'Unknown') return new BrokerUnavailable('RabbitMQ did not confirm a message in time');
   if (outcome === 'Missing')
-    return new BrokerUnavailable(`the queue ${queue} is deleted again and again`, { isOfOneQueue: true });
+    return new BrokerUnavailable(`the queue ${queue} keeps being deleted after it is declared`, { isOfOneQueue: true });
   if (!isTaskMessage(message))
-    return new BrokerUnavailable(`a message for the queue ${queue} is no task message`, { isRefusal: true });
-  const full = `the queue ${queue} takes no more messages: it is full (x-max-length)`;
+    return new BrokerUnavailable(`a message for the queue ${queue} is not a task message`, { isRefusal: true });
+  const full = `the queue ${queue} rejects new messages: it is full (x-max-length)`;
   return new BrokerUnavailable(full, { isOfOneQueue: true });
 }
 

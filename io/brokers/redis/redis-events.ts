@@ -36,7 +36,7 @@ export class RedisEvents {
   async #publish({ routingKey, text }: ReturnType<typeof encodeEvent>): Promise<number> {
     const { client, db, prefix } = this.#options;
     // Without a connection the client would queue the command, and the events would arrive late and all at once.
-    if (client.status !== 'ready') throw new BrokerUnavailable('there is no connection');
+    if (client.status !== 'ready') throw new BrokerUnavailable('Redis is not connected');
     return withBrokerErrors(client.publish(new BrokerKeys(prefix).channel(db, `${eventExchange}/${routingKey}`), text));
   }
 }

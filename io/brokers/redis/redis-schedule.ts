@@ -141,7 +141,7 @@ export class RedisSchedule implements WorkerSchedule {
     );
     await this.#run('confirm', [receipt, ...known]);
     if (leased.some((_message, at) => outcomes[at] !== true))
-      throw new BrokerUnavailable('RabbitMQ did not take all messages that are due');
+      throw new BrokerUnavailable('RabbitMQ did not accept all scheduled messages that are due');
     // Sending took time, so the next message may be due by now.
     return 0;
   }

@@ -34,7 +34,7 @@ export function requeueMoveOf(
     '',
     JSON.stringify({
       reason: 'NotJson',
-      message: 'the message is no JSON object',
+      message: 'the message is not a JSON object',
       at: new Date().toISOString(),
       text: original,
     }),

@@ -123,6 +123,6 @@ async function wrapCacheErrors<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
   } catch (error) {
-    throw new RunStoreUnavailable(`the cache did not answer: ${errorText(error)}`, { cause: error });
+    throw new RunStoreUnavailable(`the result cache did not respond: ${errorText(error)}`, { cause: error });
   }
 }

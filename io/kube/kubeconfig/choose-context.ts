@@ -62,7 +62,7 @@ function requireEntry<Entry>(
   if (name === undefined) return undefined;
   if (entries.has(name)) return entries.get(name);
   const names = [...entries.keys()].toSorted().join(', ');
-  throw new KubeconfigError(`the kubeconfig has no ${what} ${name}; there are ${names || 'none'}`);
+  throw new KubeconfigError(`the kubeconfig has no ${what} ${name}; available: ${names || 'none'}`);
 }
 
 function pick<Name extends keyof KubectlFlags>(flags: KubectlFlags, ...names: Name[]): Pick<KubectlFlags, Name> {

@@ -22,7 +22,7 @@ const execCredentialSchema = z.object({
 /** Runs the plugin that a user's `exec` names, by the `client.authentication.k8s.io` protocol. */
 export async function execLogin(exec: ExecEntry, cluster: ClusterEntry, context: LoginContext): Promise<Login> {
   const { command = '', args = [], interactiveMode, installHint } = exec;
-  const pluginError = (why: string): Error => new KubeconfigError(`the login helper ${command} ${why}`);
+  const pluginError = (why: string): Error => new KubeconfigError(`the credential plugin ${command} ${why}`);
   checkCredentialPluginPolicy(command, context.env);
   const hasTerminal = context.hasTerminal === true && interactiveMode !== 'Never';
   if (interactiveMode === 'Always' && !hasTerminal)
@@ -61,12 +61,12 @@ function parseExecCredential(output: string, { apiVersion }: ExecEntry, pluginEr
   const credential = execCredentialSchema.safeParse(tryParseDocument(output)).data;
   if (credential === undefined) throw pluginError('printed no ExecCredential with a status, in JSON or YAML');
   if (credential.apiVersion !== apiVersion)
-    throw pluginError(`answered in ${credential.apiVersion}; write that as exec.apiVersion in the kubeconfig`);
+    throw pluginError(`returned apiVersion ${credential.apiVersion}; set exec.apiVersion in the kubeconfig to that value`);
   const { token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp } = credential.status;
   const expiresAtMs = expirationTimestamp ? Date.parse(expirationTimestamp) : Infinity;
   if (cert && key) return { token: token ?? undefined, certificate: { cert, key }, expiresAtMs };
   if (!token || [cert, key].some(Boolean))
-    throw pluginError('must give a token, or a certificate together with its key');
+    throw pluginError('must return a token, or a certificate together with its key');
   return { token, expiresAtMs };
 }
 

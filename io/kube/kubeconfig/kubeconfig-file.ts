@@ -27,7 +27,7 @@ function namedList<Item extends { name?: string | undefined }>(item: z.ZodType<I
   return z.array(item).superRefine((items, check) => {
     const duplicate = items.find(({ name }, at) => items.findIndex((other) => other.name === name) < at);
     if (duplicate !== undefined)
-      check.addIssue(`the name "${duplicate.name ?? ''}" is there twice; remove one of them`);
+      check.addIssue(`the name "${duplicate.name ?? ''}" appears twice; remove one of the entries`);
   });
 }
 

@@ -69,7 +69,7 @@ function userChecks(user: UserEntry): Check[] {
     ],
     [
       (has(user, 'as-uid', 'as-groups') || hasExtra) && !has(user, 'as'),
-      'acts with a uid, groups or extras, and names no user to act as; add as, or --as',
+      'impersonates a uid, groups or extras, but no user; add the field as, or pass --as',
     ],
   ];
 }
@@ -90,11 +90,11 @@ function loginChecks(user: UserEntry): Check[] {
   const ways = ['token', 'tokenFile', 'username', 'client-certificate', 'client-certificate-data'] as const;
   return [
     mutuallyExclusive(user, 'tokenFile', 'username'),
-    [provider !== 'oidc', `has the auth-provider ${provider}, which kubectl no longer has; use a login helper (exec)`],
+    [provider !== 'oidc', `has the auth-provider ${provider}, which kubectl no longer supports; use a credential plugin (exec)`],
     // kubectl prompts for a user name and password here, which no API server accepts any more.
     [
       !has(user, ...ways, 'exec', 'auth-provider'),
-      'is missing or has no credentials; log in, or give --user or --token',
+      'is missing or has no credentials; log in, or pass --user or --token',
     ],
   ];
 }

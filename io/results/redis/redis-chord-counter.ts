@@ -165,6 +165,6 @@ async function wrapResultStoreErrors<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
   } catch (error) {
-    throw new ResultStoreUnavailable(`the result store did not answer: ${(error as Error).message}`, { cause: error });
+    throw new ResultStoreUnavailable(`the result store did not respond: ${(error as Error).message}`, { cause: error });
   }
 }

@@ -223,7 +223,7 @@ export class RedisResultStore implements ResultStore {
       return (await Promise.all(calls)).flat();
     } catch (error) {
       const isRefusal = isWrongType(error);
-      const what = isRefusal ? 'the result store refused' : 'the result store did not answer';
+      const what = isRefusal ? 'the result store rejected the command' : 'the result store did not respond';
       throw new ResultStoreUnavailable(`${what}: ${(error as Error).message}`, { cause: error, isRefusal });
     }
   }

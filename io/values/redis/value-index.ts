@@ -117,7 +117,7 @@ export class IndexedValueStore implements ValueStore {
     try {
       await this.#index.register(run);
     } catch (error) {
-      throw new ValueStoreFailure(`the Redis of the results did not answer: ${(error as Error).message}`, {
+      throw new ValueStoreFailure(`the result store (Redis) did not respond: ${(error as Error).message}`, {
         cause: error,
       });
     }

@@ -185,8 +185,8 @@ export class S3ValueStore implements ValueStore {
   #errorOf(response: S3Response): ValueStoreFailure {
     const code = codeOf(response);
     const { wayOut, isRefusal } = classifyStoreError(response.status, code);
-    const detail = code ?? `the status ${response.status}`;
-    return new ValueStoreFailure(`${describeServer(this.#options.address)} answers ${detail}: ${wayOut}`, {
+    const detail = code ?? `HTTP status ${response.status}`;
+    return new ValueStoreFailure(`${describeServer(this.#options.address)} responded with ${detail}: ${wayOut}`, {
       isRefusal,
     });
   }
@@ -194,7 +194,7 @@ export class S3ValueStore implements ValueStore {
 
 /** An IP address needs no DNS lookup, where the guard normally checks it, so it is checked here. */
 function refuseSpecialAddress(host: string, { isRefused = isSpecialAddress }: AddressGuard = {}): void {
-  if (isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} leads to ${host}`);
+  if (isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} resolves to ${host}`);
 }
 
 function urlOf({ tls, host, port }: ObjectStoreAddress, path: string, query: Readonly<Record<string, string>>): URL {
@@ -210,14 +210,14 @@ function sendRequest(url: URL, settings: RequestOptions, body: Buffer | undefine
     };
     const send = url.protocol === 'https:' ? requestHttps : requestHttp;
     const request = send(url, settings, onResponse);
-    request.once('timeout', () => request.destroy(new Error(`it was silent for ${IDLE_TIMEOUT_MS / 1_000} s`)));
+    request.once('timeout', () => request.destroy(new Error(`no data was received for ${IDLE_TIMEOUT_MS / 1_000} s`)));
     request.once('error', reject);
     request.end(body);
   });
 }
 
 function bodyOf(response: IncomingMessage): Promise<Buffer> {
-  return readBody(response, limits.largeValueBytes, () => new Error('its answer is too long'));
+  return readBody(response, limits.largeValueBytes, () => new Error('the response is too large'));
 }
 
 function codeOf({ body }: S3Response): string | undefined {

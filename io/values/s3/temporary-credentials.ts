@@ -45,7 +45,7 @@ export class TemporaryCredentials {
     } catch (error) {
       // Credentials that are still valid bridge a short outage of their issuer.
       if (this.#cached !== undefined && this.#cached.expiresAtMs > Date.now()) return this.#cached;
-      const why = `${URL.parse(this.#source.url)?.host ?? this.#source.url} gave no keys for this pod's identity`;
+      const why = `${URL.parse(this.#source.url)?.host ?? this.#source.url} returned no AWS credentials for this pod's ` + 'identity';
       const detail = firstErrorText(error instanceof TypeError ? (error.cause ?? error) : error);
       throw new ValueStoreFailure(`${why}: ${detail}`, { cause: error });
     }
@@ -62,12 +62,12 @@ async function fetchCredentials(source: IdentitySource): Promise<ExpiringCredent
     new RegExp(`(?:<${name}>|"${name}"\\s*:\\s*")([^<"]+)`, 'i').exec(text)?.[1]?.replaceAll('\\/', '/');
   if (!response.ok)
     throw new Error(
-      `it answers ${field('Code') ?? response.status}; ${adviceForIssuerError(response.status, field('Code'))}`,
+      `it responded with ${field('Code') ?? response.status}; ` + `${adviceForIssuerError(response.status, field('Code'))}`,
     );
   const [accessKey, secretKey] = [field('AccessKeyId'), field('SecretAccessKey')];
   const [sessionToken, expiresAtMs] = [field('SessionToken') ?? field('Token'), Date.parse(field('Expiration') ?? '')];
   if (accessKey === undefined || secretKey === undefined || sessionToken === undefined || Number.isNaN(expiresAtMs))
-    throw new Error('its answer has no keys');
+    throw new Error('the response contains no credentials');
   return { accessKey, secretKey, sessionToken, expiresAtMs };
 }
 

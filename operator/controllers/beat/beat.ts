@@ -115,7 +115,7 @@ export class BeatController implements Controller {
       const attemptStore = new AttemptStatsStore({ client: results, prefix: settings.resultKeyPrefix, namespaceUid });
       await tracked.outcomes.refresh(entries, attemptStore, nowMs());
     } catch (error) {
-      log.debug({ namespace, name, err: error }, 'the ends of the tasks of a beat could not be read');
+      log.debug({ namespace, name, err: error }, 'could not read the outcomes of the tasks that Celery beat sent');
     }
     return beatStatusOf(tracked.outcomes.withFailing(entries));
   }

@@ -47,7 +47,7 @@ export async function createScheduledRun(
 
 async function findRun(client: KubeClient, { metadata }: CronWorkflow, name: string): Promise<Created> {
   const found = await readObject<Workflow>(client, resources.workflows, { namespace: metadata.namespace, name });
-  if (found === undefined) throw new KubeError('Conflict', `Workflow ${name} was deleted meanwhile`);
+  if (found === undefined) throw new KubeError('Conflict', `Workflow ${name} was deleted concurrently`);
   if (scheduledRunOf(found)?.schedule.uid === metadata.uid) return ok(found);
-  return refused(`a Workflow named ${name} exists, and this schedule did not make it; delete it`);
+  return refused(`a Workflow named ${name} already exists, and this CronWorkflow did not create it; delete that Workflow`);
 }

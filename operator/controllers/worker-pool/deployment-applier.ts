@@ -128,11 +128,11 @@ function belongsToPool(
 }
 
 function foreignDeploymentProblem({ metadata }: KubeObject): PoolProblem {
-  const message = `a Deployment ${metadata.name} exists that is not this pool's: delete it, or give the pool another name`;
+  const message = `a Deployment ${metadata.name} already exists and is not owned by this pool: delete it, or give the pool ` + 'another name';
   return { reason: 'DeploymentNotOurs', message };
 }
 
 function rejectionProblem(errorMessage: string, isNamespaceGoing: boolean): PoolProblem {
   if (isNamespaceGoing) return { reason: 'Deleting', message: 'the namespace is being deleted' };
-  return { reason: 'DeploymentRefused', message: `the API server refuses the Deployment: ${errorMessage}` };
+  return { reason: 'DeploymentRefused', message: `the API server rejected the Deployment: ${errorMessage}` };
 }

@@ -99,7 +99,7 @@ export class EtaSampler {
       void broker.schedule
         .sampleEtas(queue)
         .catch((err: unknown) => {
-          log.debug({ ...ref, queue, err }, 'the etas of waiting messages could not be read; all count as work');
+          log.debug({ ...ref, queue, err }, 'the etas of waiting messages could not be read; autoscaling counts all of them as due');
           return allDue;
         })
         .then(resolve)

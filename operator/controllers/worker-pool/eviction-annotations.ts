@@ -73,7 +73,7 @@ export class EvictionAnnotations {
     try {
       await this.#annotator.annotate(object, { ...annotationsOf(state, cost), ...forKarpenter });
     } catch (error) {
-      this.#log.debug({ pod: object.metadata.name, err: error }, 'could not note whether a pod is busy');
+      this.#log.debug({ pod: object.metadata.name, err: error }, 'could not annotate a pod as busy or idle');
     }
   }
 }

@@ -39,8 +39,8 @@ export class PodAnnotator {
       if (!isKubeError(error) || error.retryable) throw error;
       this.#refusedAtMs.set(namespace, nowMs());
       if (!this.#hasLoggedRejection) {
-        const what = 'may not patch pods, so that Kubernetes does not know which of them are busy';
-        log.warn({ err: error }, `${what}: grant it, as the chart does, or except it from the admission rule`);
+        const what = 'the operator is not allowed to patch pods, so Kubernetes does not know which workers are busy';
+        log.warn({ err: error }, `${what}: grant that permission, as the chart does, or exempt the operator from the admission rule`);
       }
       this.#hasLoggedRejection = true;
     }

@@ -77,7 +77,7 @@ export class PoolScaleIn {
       }
       if (toUncordon.length > 0) await broker.resume(toUncordon.map(({ uid }) => uid));
     } catch (error) {
-      this.#deps.log.debug({ ...ref, err: error }, 'could not tell workers whether to take more');
+      this.#deps.log.debug({ ...ref, err: error }, 'could not tell workers to stop or resume consuming tasks for a scale-in');
     }
   }
 

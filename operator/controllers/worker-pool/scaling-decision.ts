@@ -91,9 +91,9 @@ function explainTarget(spec: ScalingSpec): string | undefined {
   if (spec.kind === 'Fixed' || spec.target === undefined) return undefined;
   const { targetWait = '', taskTime } = timesOf(spec.target);
   if (taskTime === undefined)
-    return 'it is not known how long tasks take: no task of this pool has ended yet, or its workers are of a release before targetWait and do not say it. Each task gets a slot, as with tasksPerSlot 1';
+    return 'the average task duration is unknown, because no task of this pool has ended yet, or its workers predate ' + 'targetWait and do not report it. The pool is sized for one slot per task, as with tasksPerSlot 1';
   const count = spec.tasksPerSlot === 1 ? '1 task' : `${spec.tasksPerSlot} tasks`;
-  return `a task takes ${taskTime} on average, so a slot begins ${count} within ${targetWait}`;
+  return `a task takes ${taskTime} on average, so each worker slot can start ${count} within the targetWait of ` + `${targetWait}`;
 }
 
 /** Rounds up, so that a measured time is never shown as zero. */

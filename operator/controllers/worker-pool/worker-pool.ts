@@ -250,8 +250,8 @@ function problemOf(seen: PoolObservation, applied: Result<Deployment, PoolProble
 function effectOfFullRedis(state: ConnectionState | undefined): string {
   const refusal = state?.state === 'Ready' ? state.refusal : undefined;
   if (refusal?.isFull !== true) return '';
-  if (refusal.hasReserve === true) return '. Pods still start and work off the backlog';
-  return '. Its reserve is used up too, so a finished task whose result is larger than its message waits with both. Nothing is lost: raise maxmemory, delete stored results or purge a queue';
+  if (refusal.hasReserve === true) return '. Pods can still start and process the backlog';
+  return '. The memory reserve above maxmemory is used up too, so a finished task whose result is larger than its ' + 'message waits in its worker until the result can be stored. Nothing is lost: raise maxmemory, delete stored ' + 'results or purge a queue';
 }
 
 /**

@@ -19,7 +19,7 @@ export async function readTemplate(
   const found = await readObject<WorkflowTemplate>(client, resources.workflowTemplates, { namespace, name }).catch(
     (error: unknown) => {
       if (!isKubeError(error, 'Forbidden')) throw error;
-      return `the operator may not read WorkflowTemplate ${name}; give it the role of this version's chart`;
+      return `the operator is not allowed to read WorkflowTemplate ${name}; grant it the RBAC role from this ` + `version's Helm chart`;
     },
   );
   if (found !== undefined) return typeof found === 'string' ? fail(found) : ok(found);

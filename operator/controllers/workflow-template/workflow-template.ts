@@ -40,7 +40,7 @@ export function createWorkflowTemplateController(deps: ControllerDeps): Controll
 function statusOf({ metadata: { generation }, spec, status }: WorkflowTemplate, nowMs: number) {
   const parsed = parseTemplate(spec);
   const verdict: Omit<Verdict, 'type'> = parsed.ok
-    ? { status: 'True', reason: 'Valid', message: 'Workflows can be made from it' }
+    ? { status: 'True', reason: 'Valid', message: 'the template is valid, and Workflows can be created from it' }
     : { status: 'False', reason: 'Invalid', message: truncateText(summariseProblems(parsed.error), maxMessageLength) };
   const names = parsed.ok
     ? parsed.value.parameters.map((each) => (each.default === undefined ? each.name : `[${each.name}]`))

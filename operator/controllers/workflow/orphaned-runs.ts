@@ -47,7 +47,7 @@ export class OrphanedRuns {
       await this.#endOrphans(engine, watched.ref);
     } catch (error) {
       watched.sweeps = 0;
-      this.#deps.log.warn({ err: error }, 'could not look for runs whose Workflows are gone; trying again');
+      this.#deps.log.warn({ err: error }, 'could not check Redis for runs whose Workflows no longer exist; trying again');
     }
   }
 
@@ -68,7 +68,7 @@ export class OrphanedRuns {
     const orphans = confirmed.filter(({ uid }) => engine.find(uid) === undefined);
     const queues = wireNamesOf(reflectors, ref);
     for (const run of orphans) await engine.endOrphan(run, queues);
-    if (orphans.length > 0) log.info({ runs: orphans.length }, 'took back what runs had left whose Workflows are gone');
+    if (orphans.length > 0) log.info({ runs: orphans.length }, 'stopped and cleaned up runs whose Workflows no longer exist');
   }
 }
 

@@ -45,7 +45,7 @@ async function annotate(workflow: Workflow | undefined, deps: ControllerDeps): P
     if (annotated !== undefined) reflectors.workflows.adopt(annotated);
   } catch (error) {
     if (!isKubeError(error) || error.retryable) throw error;
-    log.warn({ workflow: workflow.metadata.name, err: error }, 'could not note that a Workflow has run');
+    log.warn({ workflow: workflow.metadata.name, err: error }, 'could not annotate a Workflow as having run');
   }
   return undefined;
 }

@@ -22,7 +22,6 @@ export function runFromStatus(workflow: Workflow): RunInStatus | undefined {
  */
 export function dataLostFailure({ status }: Workflow): { readonly reason: 'DataLost'; readonly message: string } {
   const message =
-    `the Redis of connection ${status?.home?.connection ?? ''} lost the run, last seen at ${status?.progress ?? 'its beginning'}, ` +
-    'and status has no checkpoint of it; create the Workflow anew to run it again';
+    `the Redis of connection ${status?.home?.connection ?? ''} lost the state of the run (last known progress: ` + `${status?.progress ?? 'none'}), and the Workflow's status has no checkpoint to restore it from; recreate ` + 'the Workflow to run it again';
   return { reason: 'DataLost', message };
 }

@@ -33,16 +33,16 @@ const eventRules: readonly ((
 ) => WorkflowEvent | undefined)[] = [
   (previous, next) =>
     next.state === 'Suspended' && previous.state !== 'Suspended'
-      ? { type: 'Normal', reason: 'SuspendRequested', message: 'nothing more is sent until spec.suspend is false' }
+      ? { type: 'Normal', reason: 'SuspendRequested', message: 'the run is suspended; no more tasks are sent until spec.suspend is false' }
       : undefined,
   (previous, next, workflow) =>
     // Cancelling a suspended Workflow also ends the state `Suspended`, but does not resume it.
     previous.state === 'Suspended' && !settingsOf(workflow).suspended && !wasStopped(next)
-      ? { type: 'Normal', reason: 'Resumed', message: `goes on at ${next.progress ?? ''}` }
+      ? { type: 'Normal', reason: 'Resumed', message: `the run was resumed at progress ${next.progress ?? ''}` }
       : undefined,
   (previous, { retried = 0, round = 0 }) =>
     retried > (previous.retried ?? 0)
-      ? { type: 'Normal', reason: 'RetryRequested', message: `round ${round} runs again what failed or was cancelled` }
+      ? { type: 'Normal', reason: 'RetryRequested', message: `retrying the failed and cancelled tasks (round ${round})` }
       : undefined,
   ({ unservedQueue: previous }, { unservedQueue }) =>
     unservedQueue !== undefined && unservedQueue !== previous
@@ -67,7 +67,7 @@ const eventRules: readonly ((
   (previous, _next, workflow) => {
     const tool =
       previous.state === undefined && ttlMsOf(workflow) !== undefined ? gitopsOwnerOf(workflow.metadata) : undefined;
-    const message = `${tool} will make it again after spec.ttlAfterFinished has deleted it, and so it runs for ever: remove that field`;
+    const message = `${tool} will recreate this Workflow whenever spec.ttlAfterFinished deletes it, so it will run again and ` + 'again: remove that field';
     return tool === undefined ? undefined : { type: 'Warning', reason: 'RunsAgainAfterTtl', message };
   },
   // One event for all failed handlers. Status shows how many there are.
@@ -83,7 +83,7 @@ const eventRules: readonly ((
     const lost = lostTasks(next);
     const isNew = lost > 0 && lostTasks(previous) === 0 && next.finishedAt === undefined;
     return isNew
-      ? { type: 'Warning', reason: 'TasksLost', message: `tasks were lost with their workers: ${lost} so far` }
+      ? { type: 'Warning', reason: 'TasksLost', message: `tasks were lost because their workers died: ${lost} so far` }
       : undefined;
   },
 ];
@@ -93,11 +93,11 @@ function describeUnservedQueue(queue: string): string {
 }
 
 function describeStuckPool(pool: string): string {
-  return `tasks wait for WorkerPool ${pool}, which has no working pod: the condition Succeeded says why`;
+  return `tasks wait for WorkerPool ${pool}, which has no working pod; see the condition Succeeded for the cause`;
 }
 
 function describeUnresponsiveWorker({ path, pod, node, since }: NonNullable<WorkflowStatus['silentWorker']>): string {
-  return `${path} is with the worker in pod ${pod} on node ${node}, which has said nothing since ${since}: it runs again a minute after the node is lost, too`;
+  return `${path} is held by the worker in pod ${pod} on node ${node}, which has not responded since ${since}; if the ` + 'node stops responding too, the task runs again a minute later';
 }
 
 function wasStopped({ state }: WorkflowStatus): boolean {
@@ -133,8 +133,8 @@ export class WorkflowEvents {
   recordCancel(workflow: Workflow, { stage }: Pick<Evaluation, 'stage'>): void {
     const message =
       stage === 'Running'
-        ? 'what waits is withdrawn, and what runs is asked to stop'
-        : 'too late: its outcome stands already, and only its handlers are still to end';
+        ? 'the run is being cancelled: waiting tasks are removed from their queues, and running tasks are asked ' + 'to stop'
+        : 'cancel ignored: the outcome of the run is already decided, and only its handlers remain';
     this.#record(workflow, { type: 'Normal', reason: 'CancelRequested', message });
   }
 
@@ -152,7 +152,7 @@ export class WorkflowEvents {
     if (this.#reportedRefusedRetries.has(workflow)) return;
     this.#reportedRefusedRetries.add(workflow);
     const { retryFailed } = settingsOf(workflow);
-    const message = `spec.cancel is true, so retryFailed: ${retryFailed} begins no round; set cancel to false and retryFailed to ${retryFailed + 1} in one change`;
+    const message = `spec.cancel is true, so retryFailed: ${retryFailed} starts no retry; set cancel to false and retryFailed ` + `to ${retryFailed + 1} in one change`;
     this.#record(workflow, { type: 'Warning', reason: 'RetryRefused', message });
   }
 
@@ -178,7 +178,7 @@ export class WorkflowEvents {
  */
 function describeFailure({ failures = [], conditions, progress = '', ...status }: WorkflowStatus): string {
   const [first] = failures;
-  if (first === undefined) return conditions?.[0]?.message ?? `ended at ${progress}`;
+  if (first === undefined) return conditions?.[0]?.message ?? `the run ended at progress ${progress}`;
   const where = first.worker === undefined ? '' : ` on ${first.worker}`;
   return `${describeFailedElement(first)} failed with ${first.type}${where}${describeDeathCause(first)}${describeRound(status)}`;
 }
@@ -191,5 +191,5 @@ function describeDeathCause({ type, message = '' }: StepFailure): string {
 /** Names the round, so that the event differs from that of another round with the same failure. */
 function describeRound({ state, round = 0, retried = 0 }: WorkflowStatus): string {
   const inRound = round === 0 ? '' : ` in round ${round}`;
-  return state === 'Failed' ? `${inRound}; spec.retryFailed: ${retried + 1} runs again what failed` : inRound;
+  return state === 'Failed' ? `${inRound}; set spec.retryFailed to ${retried + 1} to retry the failed tasks` : inRound;
 }

@@ -98,15 +98,15 @@ export function runRouter({ routes, defaultQueue, home, connectionNamed }: RunRo
       return noRoute('ConnectionNotReady', `TaskQueue ${name} uses connection ${connectionName}, which is not ready`);
     }
     if (!readsResultsOf(home, connection)) {
-      const mismatch = `TaskQueue ${name} stores results elsewhere than the run's connection ${home.ref.name}`;
+      const mismatch = `TaskQueue ${name} uses a different result backend than the run's connection ${home.ref.name}`;
       return noRoute(
         'QueuesWithDifferentResults',
-        `${mismatch}: give both connections the same results, or the queue that connection`,
+        `${mismatch}: set the same results URL in both connections, or move the TaskQueue to the run's connection`,
       );
     }
     if (connection !== home && connection.brokerRunId !== home.resultsRunId) {
-      const broker = `the broker of TaskQueue ${name} is neither the Redis of the run nor the broker of its connection`;
-      return noRoute('QueuesWithDifferentResults', `${broker} ${home.ref.name}: let the queues share one connection`);
+      const broker = `the broker of TaskQueue ${name} is neither the Redis that stores the run nor the broker of the run's ` + 'connection';
+      return noRoute('QueuesWithDifferentResults', `${broker} ${home.ref.name}: use the same connection for all TaskQueues of the run`);
     }
     return routeTo(found, connection, home);
   };

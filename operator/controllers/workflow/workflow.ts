@@ -176,7 +176,7 @@ export class WorkflowController implements Controller {
       return await at.engine.begin(order);
     } catch (error) {
       if (!(error instanceof NotBegun)) throw error;
-      this.#deps.log.info({ workflow: key, why: error.message }, 'the run was not begun; trying again');
+      this.#deps.log.info({ workflow: key, why: error.message }, 'the run could not be started; trying again');
       return 'Later';
     }
   }

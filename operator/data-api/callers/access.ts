@@ -27,5 +27,5 @@ export async function requirePodLogs(
     return;
   const where = namespace === '' ? 'at the cluster scope' : `in the namespace "${namespace}"`;
   const refusal = `User "${caller.user}" cannot get resource "pods/log" in API group "" ${where}`;
-  throw new ApiFailure('Forbidden', `kept logs are forbidden like those of pods: ${refusal}`);
+  throw new ApiFailure('Forbidden', `reading stored task logs requires permission to read pod logs: ${refusal}`);
 }

@@ -14,7 +14,7 @@ export function authenticate({ socket, headersDistinct }: IncomingMessage, proxy
   const isFromProxy = proxy !== undefined && socket instanceof TLSSocket && hasProxyCertificate(socket, proxy);
   const caller = isFromProxy ? callerFromHeaders(headersDistinct, proxy.headers) : undefined;
   if (caller !== undefined) return caller;
-  throw new ApiFailure('Unauthorized', 'only the API server of the cluster may ask: use kubectl, or its address');
+  throw new ApiFailure('Unauthorized', "the data API only accepts requests that the cluster's API server proxies: use kubectl, or send the request " + "to the API server");
 }
 
 /** Whether the peer has presented the client certificate of the front proxy. */

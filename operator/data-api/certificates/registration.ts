@@ -46,8 +46,8 @@ export class ApiServiceRegistration {
     if (found === undefined && this.#isRegistered) {
       this.#isRegistered = false;
       this.#notBeforeMs = Date.now() + this.#backoffMs;
-      const why = `may the API server connect to the pods of the data API, at port ${port}? See dataApi.port and dataApi.hostNetwork of the chart`;
-      log.warn({ againInSeconds: this.#backoffMs / 1000 }, `the registration at the API server was removed: ${why}`);
+      const why = `check that the API server can connect to the pods of the data API on port ${port}; see dataApi.port and ` + 'dataApi.hostNetwork of the chart';
+      log.warn({ againInSeconds: this.#backoffMs / 1000 }, `the APIService of the data API was removed: ${why}`);
       this.#backoffMs = Math.min(this.#backoffMs * 2, MAX_BACKOFF_MS);
     }
     if (found === undefined && Date.now() < this.#notBeforeMs) return;

@@ -92,7 +92,7 @@ export class TlsManager {
       try {
         return await work();
       } catch (error) {
-        log.warn({ err: error }, 'the data API could not be introduced to the API server; trying again');
+        log.warn({ err: error }, "could not set up the data API's TLS certificates or its APIService; trying again");
         await sleepUnlessAborted(RETRY_DELAY_MS, signal);
       }
     }

@@ -96,7 +96,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     if (found?.shown === undefined) return undefined;
     const { shown, store } = found;
     const { name, uid } = shown.metadata;
-    if ((uidOfPatch(change) ?? uid) !== uid) throw new ApiFailure('Conflict', `${name} is another run by now`);
+    if ((uidOfPatch(change) ?? uid) !== uid) throw new ApiFailure('Conflict', `${name} now refers to a different run: the UID in the patch does not match`);
     const action = actionOfPatch(change, shown);
     if (!action.ok) throw new ApiFailure('Invalid', action.error);
     const isThere = isDryRun || action.value === undefined || (await store.ask(name, action.value));

@@ -12,19 +12,19 @@ export function requireSendAgain(change: unknown, { object, facts }: FoundDeadLe
     throw new ApiFailure('Invalid', `a dead letter cannot be changed, only sent again: ${command}`);
   }
   if (object.reason === 'Unreadable') {
-    throw new ApiFailure('Invalid', 'this entry holds no message, so there is nothing to send: delete it');
+    throw new ApiFailure('Invalid', 'this dead letter contains no readable message, so it cannot be sent again: delete it');
   }
   if (object.workflow !== undefined && object.workflow === facts.workflowUid) {
-    throw new ApiFailure('Invalid', 'its Workflow is gone, and nobody waits for its result: delete it');
+    throw new ApiFailure('Invalid', 'the Workflow of this dead letter no longer exists, so nothing would use its result: delete the dead letter');
   }
   if (object.workflow !== undefined) {
     const patch = `kubectl patch workflows.arpeggio.dev ${object.workflow} --type merge -p '{"spec":{"retryFailed":1}}'`;
-    const why = `it belongs to Workflow ${object.workflow}, which has recorded this attempt as failed and would not see another result`;
-    throw new ApiFailure('Invalid', `${why}: let the Workflow try again, with ${patch} or a higher number`);
+    const why = `this dead letter belongs to Workflow ${object.workflow}, which has recorded the attempt as failed and ` + 'would ignore a new result';
+    throw new ApiFailure('Invalid', `${why}: retry the Workflow instead, with ${patch} or a higher number`);
   }
   if (facts.expires !== undefined && msOf(facts.expires) <= Date.now()) {
-    const why = `it expired at ${facts.expires}, so no worker would run it`;
-    throw new ApiFailure('Invalid', `${why}: send a new task, and delete this one`);
+    const why = `the task expired at ${facts.expires}, so no worker would run it`;
+    throw new ApiFailure('Invalid', `${why}: send a new task, and delete this dead letter`);
   }
 }
 

@@ -126,7 +126,7 @@ export class RunGateway {
     const read = (await this.#readWorkerDriven(workflow)) ?? (await readSlots(place));
     if (read === undefined) return fail(missingStateMessage(workflow));
     if (read.head.planVersion !== planVersion)
-      return fail(`Workflow ${name}: another version of Arpeggio runs it, and this one cannot read its tasks`);
+      return fail(`Workflow ${name} is run by another version of Arpeggio, so this version cannot read its tasks`);
     const run = snapshotOf(workflow, plan.value, read);
     this.#snapshots.add(run);
     return ok({ run, place });
@@ -197,7 +197,7 @@ function notBegun({ status }: Workflow, nowMs: number): RunState {
 
 function missingStateMessage({ metadata: { name }, status }: Workflow): string {
   if (status?.finishedAt === undefined)
-    return `Workflow ${name}: its Redis has nothing of its run, which the operator is about to notice`;
-  const advice = `kubectl get pastworkflow ${name} -o yaml shows what is left`;
-  return `Workflow ${name} ended at ${status.finishedAt}, and Redis keeps the tasks of a run for seven days, or until its Workflow is deleted: ${advice}`;
+    return `Workflow ${name}: the state of its run is missing from Redis, and the operator has not detected that yet`;
+  const advice = `kubectl get pastworkflow ${name} -o yaml shows its history record`;
+  return `the tasks of Workflow ${name} are no longer available: it ended at ${status.finishedAt}, and Redis keeps ` + `the tasks of a run for seven days, or until its Workflow is deleted; ${advice}`;
 }

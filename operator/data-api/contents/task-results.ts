@@ -56,7 +56,7 @@ export class TaskResults implements ServedResource<TaskResult> {
         return [];
       });
       if (ids.length === MAX_RESULTS)
-        warnings.push(`connection ${location.connection} has more results; name the id of a task`);
+        warnings.push(`connection ${location.connection} has more results than can be listed; get a result by its task id`);
       items.push(...(await this.#show(await readStoredResults(location, ids, LIST_BYTES), location, LIST_CHARACTERS)));
     }
     const isWanted = ({ metadata, state, workflow = '' }: TaskResult): boolean =>
@@ -106,8 +106,8 @@ function locationOf({ namespace, connection }: OpenQueue): ResultLocation {
 
 function whyNotListed({ connection }: ResultLocation, error: unknown): string {
   if (!(error instanceof BrokerUnavailable)) throw error;
-  const why = error.isForbidden ? 'its account may not list keys (SCAN)' : error.message;
-  return `the results of connection ${connection} cannot be listed: ${why}; name the id of a task`;
+  const why = error.isForbidden ? 'its Redis user is not allowed to list keys (SCAN)' : error.message;
+  return `the results of connection ${connection} cannot be listed: ${why}; get a result by its task id`;
 }
 
 function latestFirst(one: TaskResult, other: TaskResult): number {

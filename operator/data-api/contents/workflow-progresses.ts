@@ -18,7 +18,7 @@ import type { ObjectRef, ServedResource } from './served-resource.ts';
 type WorkflowProgress = ApiObject<'WorkflowProgress'> & WorkflowProgressFields;
 
 const columns: readonly Column<WorkflowProgress>[] = [
-  { name: 'Progress', description: 'Ended tasks of all tasks.', cell: ({ done, total }) => `${done}/${total}` },
+  { name: 'Progress', description: 'Ended tasks out of all tasks.', cell: ({ done, total }) => `${done}/${total}` },
   { name: 'Running', type: 'integer', description: 'Queued or running tasks.', cell: ({ running }) => running },
   { name: 'Failed', type: 'integer', description: 'Failed tasks.', cell: ({ failed }) => failed },
 ];
@@ -42,7 +42,7 @@ export class WorkflowProgresses implements ServedResource<WorkflowProgress> {
 
   /** Not supported, because a list would read every state slot of every run. */
   list(): Promise<never> {
-    return Promise.reject(new ApiFailure('MethodNotAllowed', 'give the name of a run'));
+    return Promise.reject(new ApiFailure('MethodNotAllowed', 'workflowprogress cannot be listed; give the name of a run'));
   }
 
   async get({ namespace, name }: ObjectRef): Promise<WorkflowProgress | undefined> {

@@ -144,7 +144,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
     const listed = await this.#options.workflows.inNamespace(namespace);
     if (listed.others > 0)
       warnings.push(
-        `${listed.others} older live runs in namespace ${namespace} are left out; name one with -l workflow=NAME`,
+        `${listed.others} older unfinished runs in namespace ${namespace} are not shown; select one with -l ` + 'workflow=NAME',
       );
     return listed.workflows.filter(({ hasEnded }) => !isLive || !hasEnded).map(({ name }) => name);
   }

@@ -13,5 +13,5 @@ export function decodeToken(text: string): object {
 }
 
 export function invalidToken(): ApiFailure {
-  return new ApiFailure('BadRequest', 'continue is no text that this API returned');
+  return new ApiFailure('BadRequest', 'the continue token is invalid; use one that this API returned');
 }

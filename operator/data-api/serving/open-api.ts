@@ -73,7 +73,7 @@ function schemaOf(served: ServedResource): OpenApiSchema {
     properties: {
       apiVersion: text(`${dataApiGroupVersion}.`),
       kind: text(`${served.kind}.`),
-      metadata: { type: 'object', description: "The object's name, namespace and labels, as of every object." },
+      metadata: { type: 'object', description: 'Standard object metadata: name, namespace and labels.' },
       ...properties,
     },
     required,

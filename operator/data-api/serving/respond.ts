@@ -72,11 +72,11 @@ function failureOf(error: unknown): ApiFailure {
   if (error instanceof ApiFailure) return error;
   if (error instanceof BrokerUnavailable || error instanceof ResultStoreUnavailable)
     return new ApiFailure('ServiceUnavailable', error.message, { cause: error });
-  return new ApiFailure('InternalError', 'the data API failed; its log says why', { cause: error });
+  return new ApiFailure('InternalError', 'internal error in the data API; see its log for details', { cause: error });
 }
 
 async function bodyOf(request: IncomingMessage): Promise<string> {
-  const tooLong = (): Error => new ApiFailure('BadRequest', `the body has more than ${MAX_BODY_BYTES} bytes`);
+  const tooLong = (): Error => new ApiFailure('BadRequest', `the request body is larger than ${MAX_BODY_BYTES} bytes`);
   return (await readBody(request, MAX_BODY_BYTES, tooLong)).toString();
 }
 

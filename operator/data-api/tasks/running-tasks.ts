@@ -25,7 +25,7 @@ interface Found {
 
 const columns: readonly Column<RunningTask>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
-  { name: 'Pod', description: 'The pod that runs it.', cell: ({ pod }) => pod },
+  { name: 'Pod', description: 'The pod that is running the task.', cell: ({ pod }) => pod },
   { name: 'Args', description: 'The positional arguments.', cell: ({ args }) => args },
   { name: 'Kwargs', description: 'The keyword arguments.', cell: ({ kwargs }) => kwargs },
 ];
@@ -98,7 +98,7 @@ export class RunningTasks implements ServedResource<RunningTask> {
     if (taskQueue === undefined)
       throw new ApiFailure(
         'Invalid',
-        `its queue ${queue} has no TaskQueue, so its broker is not known; use Celery's inspect or revoke`,
+        `the task's queue ${queue} has no TaskQueue, so its broker is not known; use Celery's inspect or revoke`,
       );
     const opened = await door.open(taskQueue);
     if (!opened.ok) throw new ApiFailure('ServiceUnavailable', opened.error);

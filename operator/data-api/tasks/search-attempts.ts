@@ -58,7 +58,7 @@ export async function searchAttempts(
     ended = ended.concat(found);
     if (found.length < search.most && trimmedUntilMs >= search.sinceMs)
       warnings.push(
-        `attempts ${ringTexts[ring]} before ${formatTimeToSecond(trimmedUntilMs + 999)} are only counted, except the last few of each task`,
+        `attempts ${ringTexts[ring]} before ${formatTimeToSecond(trimmedUntilMs + 999)} can no longer be ` + 'listed, except the last few of each task; they are still included in the counts',
       );
   }
   if (warnings.length > 0) ended = ended.concat(await searchTaskSamples(kept, asked.valuesOf('task'), search));

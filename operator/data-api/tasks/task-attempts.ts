@@ -102,10 +102,10 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
     const queues = (await door.list(namespace)).filter(({ metadata }) => hasQueue(metadata.name));
     await door.visit(queues, warnings, async ({ contents: { waiting }, name, namespace: home }, { spec }) => {
       if (spec.etaWaitsIn === 'Worker')
-        warnings.push(`TaskQueue ${name} has etaWaitsIn: Worker, so its scheduled tasks are not known`);
+        warnings.push(`TaskQueue ${name} has etaWaitsIn: Worker, so its scheduled tasks are held by workers and cannot be ` + 'listed');
       const count = await waiting.countScheduled();
       if (count > maxScheduled)
-        warnings.push(`TaskQueue ${name}: only the next ${maxScheduled} of ${count} scheduled tasks were looked at`);
+        warnings.push(`TaskQueue ${name}: only the next ${maxScheduled} of ${count} scheduled tasks were searched`);
       if (count === 0) return false;
       const own = (await waiting.readScheduled(maxScheduled)).flatMap(
         (each) => showScheduledAttempt(each, name, home) ?? [],

@@ -50,7 +50,7 @@ export class TaskLogs implements ServedResource<TaskLog> {
     const { items, warnings, unreachable } = await this.#read(selection.namespace, ranges, pageSize + 1);
     if (items.length === 0 && ranges !== undefined && unreachable !== undefined)
       throw new ApiFailure('ServiceUnavailable', unreachable);
-    if (items.length > pageSize) warnings.push(`only ${pageSize} of the kept logs are shown; select by taskId`);
+    if (items.length > pageSize) warnings.push(`only ${pageSize} of the stored logs are shown; select by taskId`);
     return { items: items.slice(0, pageSize), warnings };
   }
 

@@ -84,7 +84,7 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
     const ordered = [...facts].sort(([one], [other]) => (one < other ? -1 : 1));
     const tooOld =
       nowMs - sinceMs > attemptRetention.ageMs
-        ? [`figures are kept for ${attemptRetention.ageMs / 3_600_000} hours`]
+        ? [`task statistics are kept for only ${attemptRetention.ageMs / 3_600_000} hours`]
         : [];
     return {
       ...{ ...visited, warnings: [...visited.warnings, ...tooOld] },
@@ -128,6 +128,6 @@ async function gather(
     await Promise.all(adding);
   }
   return known.includes(otherTasks)
-    ? [`task names beyond the first ${attemptRetention.names} count as ${otherTasks}`]
+    ? [`task names beyond the first ${attemptRetention.names} are grouped as ${otherTasks}`]
     : [];
 }

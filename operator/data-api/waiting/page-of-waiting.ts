@@ -180,4 +180,4 @@ class WaitingPage {
   }
 }
 
-const incompleteWarning = 'this answer is not complete; ask again with its metadata.continue';
+const incompleteWarning = 'this list is incomplete; repeat the request with the token in metadata.continue';

@@ -25,8 +25,8 @@ export async function searchGapsOf(searched: Searched, choice: WaitingFilter): P
   const hidden = await hiddenIn(searched.queue, waiting);
   if (choice.isSearch) return [...(waiting === 0 ? [] : hidden), ...unseenIn(searched, choice, scheduled)];
   if (hidden.length > 0 || waiting + scheduled <= MAX_LISTED_PER_QUEUE) return hidden;
-  const advice = '-l task=NAME and --field-selector taskId=ID search all of them';
-  return [`TaskQueue ${name}: these are the first ${MAX_LISTED_PER_QUEUE} of ${waiting + scheduled}; ${advice}`];
+  const advice = 'use -l task=NAME or --field-selector taskId=ID to search all of them';
+  return [`TaskQueue ${name}: showing the first ${MAX_LISTED_PER_QUEUE} of ${waiting + scheduled} tasks; ${advice}`];
 }
 
 /**
@@ -37,12 +37,12 @@ async function hiddenIn({ name, connection, contents }: OpenQueue, waiting: numb
   const { traits } = connection.broker;
   if (traits.canListWaiting) return [];
   const count = await contents.parked.count();
-  const shows = `${traits.name} shows nobody the messages that wait`;
+  const shows = `${traits.name} does not support listing waiting messages`;
   if (count === undefined) return [`TaskQueue ${name} cannot be searched: ${shows}; kubectl get backlogs counts them`];
   if (waiting <= count.parked) return [];
-  const why = count.isFull ? 'because its maxParked is reached' : 'and are not parked yet';
+  const why = count.isFull ? 'because the queue has reached maxParked, its limit on tasks in per-key queues in Redis' : 'and have not been moved to the per-key queues in Redis yet';
   return [
-    `TaskQueue ${name}: ${numberText(waiting - count.parked)} of its tasks stay in ${traits.name} ${why}; ${shows}`,
+    `TaskQueue ${name}: ${numberText(waiting - count.parked)} of its tasks are still in ${traits.name} ${why}; ` + `${shows}`,
   ];
 }
 
@@ -52,9 +52,9 @@ function unseenIn({ queue, taskQueue, search }: Searched, choice: WaitingFilter,
   const nameless = choice.needsNames ? search.names.countOf('') : 0;
   const gaps = [
     inOperator > 0 &&
-      `its last count has ${numberText(inOperator)} more tasks than the broker, such as those that Workflows hold back; kubectl get workflowtasks shows those, and kubectl arpeggio cancel ends their run`,
+      `${numberText(inOperator)} tasks in its latest count are not in the broker and were not searched, such ` + 'as Workflow tasks that the operator has not sent yet; kubectl get workflowtasks shows those, and ' + 'kubectl arpeggio cancel ends their run',
     ...elsewhere(taskQueue),
-    nameless > 0 && `${numberText(nameless)} messages do not say the name of their task`,
+    nameless > 0 && `${numberText(nameless)} messages have no readable task name`,
   ];
   return gaps.flatMap((gap) => (gap === false ? [] : [`TaskQueue ${queue.name}: ${gap}`]));
 }
@@ -63,13 +63,13 @@ function elsewhere({ spec, status: { inFlight, movedFrom = [] } = {} }: TaskQueu
   return [
     spec.etaWaitsIn === 'Worker' &&
       inFlight !== 0 &&
-      'its workers keep the tasks that wait for their eta; celery inspect scheduled shows them',
+      'tasks with an eta are held by its workers and were not searched; celery inspect scheduled shows them',
     movedFrom.some(({ waiting }) => waiting !== 0) &&
-      'tasks may wait in a former place of it; kubectl arpeggio why names that',
+      'tasks may still be waiting under its previous connection or queueName; kubectl arpeggio why shows where',
   ];
 }
 
 export function notDroppedText(count: number): string {
-  const why = 'a chord may wait for each, and only a worker can read its body, which is not JSON or very long';
-  return `${numberText(count)} of the tasks stayed: ${why}; revoke them with celery control revoke`;
+  const why = 'each may be part of a chord, and only a worker can check that, because the message body is not JSON or is ' + 'very long';
+  return `${numberText(count)} of the tasks were not dropped: ${why}; revoke them with celery control revoke`;
 }

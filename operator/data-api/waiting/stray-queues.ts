@@ -35,8 +35,8 @@ export async function findStrayQueues(
     const others = await gateway.listInSharingNamespaces(namespace);
     if (others === undefined || performance.now() > endsAtMs) {
       const why =
-        others === undefined ? 'the TaskQueues of a namespace in sharedConnections cannot be read' : 'time ran out';
-      warnings.push(`queues without a TaskQueue were not looked for in namespace ${namespace}: ${why}`);
+        others === undefined ? 'the TaskQueues of a namespace in sharedConnections cannot be read' : 'the search timed out';
+      warnings.push(`namespace ${namespace} was not checked for broker queues that have no TaskQueue: ${why}`);
     } else found.push(...(await straysIn(gateway, { namespace, own, others }, warnings)));
   }
   return found;
@@ -78,9 +78,9 @@ function warningsOf(
   { unseen, isScanDenied }: Omit<OtherQueues, 'queues'>,
 ): string[] {
   if (unseen === undefined) return [];
-  const warning = `connection ${ref.name} may have queues without a TaskQueue that were not seen: ${unseen}`;
+  const warning = `connection ${ref.name} could not be fully checked for broker queues that have no TaskQueue: ${unseen}`;
   if (isScanDenied !== true) return [warning];
   if (ignoresScanDenied === true) return [];
   const annotate = `kubectl annotate secret ${ref.name} -n ${ref.namespace} ${ignoreScanDeniedAnnotation}=true`;
-  return [`${warning}. Grant the account +scan, or turn this warning off: ${annotate} (which restarts its workers)`];
+  return [`${warning}. Grant the Redis user +scan, or turn this warning off: ${annotate} (which restarts the ` + `connection's workers)`];
 }

@@ -132,7 +132,7 @@ function priorityOf({ priority }: TaskStep, route: Route): number {
 
 function taskAt({ plan }: RunView, index: number): TaskStep {
   const step = stepAt(plan, index);
-  if (step.kind !== 'Task') throw new RangeError(`step ${index} is due and is no task`);
+  if (step.kind !== 'Task') throw new RangeError(`step ${index} is due but is not a task`);
   return step;
 }
 

@@ -123,5 +123,5 @@ function keysOfCall({ state }: RunView, call: Call, { policy, step }: Omit<Cache
 }
 
 function noOutcome(): never {
-  throw new RangeError('a task of finally has no cache');
+  throw new RangeError('a task in a finally handler cannot be cached');
 }

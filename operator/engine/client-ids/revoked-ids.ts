@@ -3,7 +3,7 @@
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
 
-export const revokedFailure = engineFailure('Cancelled', 'a Celery client revoked its id');
+export const revokedFailure = engineFailure('Cancelled', 'a Celery client revoked the task');
 
 /** The same limit as in Celery's workers. */
 const maxRevokes = 50_000;

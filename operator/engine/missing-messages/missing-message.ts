@@ -27,20 +27,20 @@ export function reportMissingMessage({ outstanding, fate, nodename, partId }: Mi
 
 function failureOfPart(fate: MissingMessage['fate'], partId: string): Failure {
   return fate === 'Lost'
-    ? engineFailure('WorkerLost', 'a task of its replacement vanished without a result', `: ${partId}`)
-    : engineFailure('NoResult', 'a task of its replacement has ended, and nothing follows it', `: ${partId}`);
+    ? engineFailure('WorkerLost', 'the task replaced itself, and a task in the replacement disappeared without a result', `: ${partId}`)
+    : engineFailure('NoResult', 'the task replaced itself, and a task in the replacement ended without a final result or a next task', `: ${partId}`);
 }
 
 function failureOf(fate: MissingMessage['fate'], nodename: string | undefined): Failure {
-  const worker = nodename === undefined ? 'its worker' : `worker ${nodename}`;
+  const worker = nodename === undefined ? 'the worker' : `worker ${nodename}`;
   if (fate === 'Lost') {
     const detail =
       nodename === undefined
-        ? 'its message vanished without a result'
-        : `${worker}, which had it, is gone; ${unknownCause}`;
+        ? "the task's message disappeared without a result"
+        : `${worker} disappeared while it held the task; ${unknownCause}`;
     return engineFailure('WorkerLost', detail);
   }
   const causes =
-    'it raised Ignore or Reject, its result is ignored (task_ignore_result) or stored elsewhere (result_backend, or its global_keyprefix), or its message is unreadable';
-  return engineFailure('NoResult', `${worker} is done with it and stored no result: ${causes}`);
+    'the task raised Ignore or Reject, its result is ignored (task_ignore_result) or stored elsewhere ' + '(result_backend, or its global_keyprefix), or its message is unreadable';
+  return engineFailure('NoResult', `${worker} finished with the task but stored no result. Possible causes: ${causes}`);
 }

@@ -101,7 +101,7 @@ export class Sweep {
       // When a namespace moves to another operator, its connection is closed during the sweep. That operator sweeps
       // again.
       if (!this.#isClosed)
-        this.#ports.log.warn({ error: errorText(error) }, 'could not look for results; trying again');
+        this.#ports.log.warn({ error: errorText(error) }, 'could not poll for task results; trying again');
     } finally {
       this.#isRunning = false;
     }
@@ -184,7 +184,7 @@ export class Sweep {
     if (!this.#inboxBudget.isFull) return;
     const { promise, resolve, reject } = Promise.withResolvers<undefined>();
     const cancelTimeout = this.#ports.clock.after(budgetTimeoutMs, () => {
-      reject(new Error(`the results heard already wait to be decided on since ${budgetTimeoutMs / 1000} s`));
+      reject(new Error(`the buffer of received task results has been full for ${budgetTimeoutMs / 1000} s, because runs have ` + 'not processed them'));
     });
     this.#inboxBudget.onceFree(() => {
       cancelTimeout();

@@ -15,7 +15,7 @@ const defects = [TypeError, RangeError, ReferenceError, SyntaxError];
 export function runErrorOf(error: unknown): RunError {
   const text = errorText(error);
   if (defects.some((defect) => error instanceof defect)) {
-    return { reason: 'OperatorError', message: `the operator failed and tries again: ${text}` };
+    return { reason: 'OperatorError', message: `the operator hit an internal error and will retry: ${text}` };
   }
-  return { reason: 'ConnectionNotReady', message: `the run goes on when its Redis answers: ${text}` };
+  return { reason: 'ConnectionNotReady', message: `the Redis that stores the run is unavailable, and the run continues when it recovers: ${text}` };
 }

@@ -32,5 +32,5 @@ export async function findOrCreateRun(
     if (!isLeading()) break;
     await shards.take(shard);
   }
-  throw new NotBegun(`Workflow ${order.uid}: another operator leads`);
+  throw new NotBegun(`Workflow ${order.uid}: another operator is the leader`);
 }

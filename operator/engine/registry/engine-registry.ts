@@ -54,7 +54,7 @@ export class EngineRegistry {
   /** Returns the engine of a connection. The first call starts opening it. */
   get(connection: OpenConnection): RegisteredEngine {
     const entry = this.#engines.get(connection) ?? this.#open(connection);
-    return entry.isOpen ? { engine: entry.engine } : { waiting: 'the runs of the connection are being taken over' };
+    return entry.isOpen ? { engine: entry.engine } : { waiting: 'the operator is still loading the runs of the connection' };
   }
 
   /** Closes the engines of all other connections. */
@@ -170,7 +170,7 @@ export class EngineRegistry {
         for (const listener of this.#listeners) listener(connection, engine);
       },
       (error: unknown) => {
-        this.#options.log.warn({ ...connection.ref, err: error }, 'the runs of a connection could not be taken over');
+        this.#options.log.warn({ ...connection.ref, err: error }, 'could not load the runs of a connection');
         engine.close();
         timers.after(reopenDelayMs, () => this.#engines.delete(connection));
       },

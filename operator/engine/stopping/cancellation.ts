@@ -67,7 +67,7 @@ export class Cancellation {
     const members = outstandingOf(this.#driver).filter((each) => isCancelledOrAborted(plan, state, each));
     if (members.length === 0) return undefined;
     const withdrawn = await withdraw(await this.#mayWait(members), this.#ports);
-    for (const each of withdrawn) this.#end(each, 'Cancelled', 'its message was taken back from the queue');
+    for (const each of withdrawn) this.#end(each, 'Cancelled', "the task's message was removed from the queue");
     const removed = new Set(withdrawn);
     return this.#stop(members.filter((each) => !removed.has(each)));
   }
@@ -81,7 +81,7 @@ export class Cancellation {
     const remainingGraceMs = ({ messageId }: Outstanding): number =>
       (revokedAtMs.get(messageId) ?? nowMs) + stopGraceMs - nowMs;
     for (const each of running.filter((task) => remainingGraceMs(task) <= 0)) {
-      this.#end(each, 'Unstoppable', `it was asked to stop and had not ${limits.stopGraceSeconds} s later`);
+      this.#end(each, 'Unstoppable', `the task was asked to stop, but had not stopped ${limits.stopGraceSeconds} s later`);
     }
     const inGrace = running.filter((each) => remainingGraceMs(each) > 0);
     if (inGrace.length === 0) return undefined;
@@ -109,7 +109,7 @@ export class Cancellation {
       const message = errorText(error);
       this.#ports.log.warn(
         { workflow: this.#driver.run.key.uid, error: message },
-        'could not ask what runs to stop; asking again',
+        'could not revoke running tasks; trying again',
       );
     }
   }

@@ -30,7 +30,7 @@ export class OverdueReasons {
     const queue = route === undefined ? '' : ` (queue ${route.queue})`;
     const obstacle = sent === undefined ? this.#heldBy(step, slot) : this.#keptInOutboxBy(sent);
     if (limit !== undefined && obstacle !== undefined)
-      return `${stepAt(plan, step).path}: it was not sent ${limit}: ${obstacle}${queue}`;
+      return `${stepAt(plan, step).path}: the task was not sent ${limit}: ${obstacle}${queue}`;
     return `${message}${hintOf(route)}${queue}`;
   }
 
@@ -44,22 +44,22 @@ export class OverdueReasons {
     const unrouted = this.#run.whyNoRoute(slot);
     if (unrouted !== undefined) return unrouted;
     const sender = cache?.waitsFor.get(step);
-    if (sender !== undefined) return `it waited for the cache, because Workflow ${sender} had sent an equal call`;
+    if (sender !== undefined) return `it was waiting for the cached result of an equal call that Workflow ${sender} had sent`;
     const { maxParallel } = settings;
     if (maxParallel === undefined || stepAt(plan, step).role !== 'Member') return undefined;
     this.#inFlight ??= membersInFlight(this.#run.view);
     return this.#inFlight < maxParallel
       ? undefined
-      : `spec.maxParallel let ${pluralize(maxParallel, 'task')} run at once`;
+      : `spec.maxParallel limited the run to ${pluralize(maxParallel, 'task')} at a time`;
   }
 
   #keptInOutboxBy({ messageId }: Outstanding): string | undefined {
     if (!this.#run.outbox.holds(messageId)) return undefined;
-    return this.#run.settings.suspended ? suspended : 'the broker did not take its message';
+    return this.#run.settings.suspended ? suspended : 'the broker did not accept its message';
   }
 }
 
 function hintOf(route: Route | undefined): string {
   if (route?.isPaused === true) return ': its TaskQueue was paused';
-  return route?.hasKeyRules === true ? ': it may have waited for its key or for an equal call' : '';
+  return route?.hasKeyRules === true ? ': it may have been delayed by a per-key limit (perKey) or by deduplication (unique)' : '';
 }

@@ -73,7 +73,7 @@ export class Suspension {
       return true;
     } catch (error) {
       const fields = { workflow: this.#driver.run.key.uid, error: errorText(error) };
-      log.warn(fields, 'could not hold back or release the parked steps; trying again');
+      log.warn(fields, "could not suspend or resume the run's tasks in per-key queues; trying again");
       return false;
     }
   }

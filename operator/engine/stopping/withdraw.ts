@@ -46,7 +46,7 @@ export async function tryWithdraw(
     } catch (error) {
       unanswered.push(...sent);
       const message = errorText(error);
-      log.warn({ queue, error: message }, 'could not take back what waits; its results will be ignored');
+      log.warn({ queue, error: message }, 'could not remove waiting tasks from their queue; their results will be ignored');
     }
   }
   return { withdrawn, unanswered };
@@ -97,7 +97,7 @@ export async function stopStored(
       for (const id of await ports.broker.withdraw(queue, ids)) ids.delete(id);
     } catch (error) {
       didRespond = false;
-      ports.log.warn({ queue, error: errorText(error) }, 'could not take back what waits; its results will be ignored');
+      ports.log.warn({ queue, error: errorText(error) }, 'could not remove waiting tasks from their queue; their results will be ignored');
     }
   }
   const isRevoked = await revoke(ids, ports);
@@ -123,7 +123,7 @@ async function revoke(ids: ReadonlySet<string>, { broker, log }: BrokerPorts): P
     await broker.revoke(ids);
     return true;
   } catch (error) {
-    log.warn({ error: errorText(error) }, 'could not ask what runs to stop; its results will be ignored');
+    log.warn({ error: errorText(error) }, 'could not revoke running tasks; their results will be ignored');
     return false;
   }
 }

@@ -57,7 +57,7 @@ export class CostWriter {
         if (!(await this.#writeStatus(run, costs.get(run.run) ?? run.cost, readAtMs)))
           runCosts.markOutdated(namespace, run);
     } catch (error) {
-      log.debug({ namespace, err: error }, 'the cost of runs could not be shown; trying again');
+      log.debug({ namespace, err: error }, 'could not write status.cost of runs; trying again');
       for (const run of remaining) runCosts.markOutdated(namespace, run);
     }
     this.#writing.delete(namespace);

@@ -193,7 +193,7 @@ export class CanvasRunRegistry {
     const name = isStoredCanvasRun(workflow) ? workflow.objectless.connection : promotionOriginOf(workflow)?.connection;
     if (name === undefined || connectionTagIn(runUidOf(workflow)) === undefined) return undefined;
     const { store } = this.#connect({ namespace, name }).shelf;
-    if (store === undefined) throw new Error(`connection ${name}, which keeps the canvas, is not open`);
+    if (store === undefined) throw new Error(`connection ${name}, which stores the canvas, is not open`);
     return store.apart(runUidOf(workflow));
   }
 
@@ -253,7 +253,7 @@ export class CanvasRunRegistry {
         run?.metadata.uid !== read.metadata.uid || connectionRuns.handOvers.isFrozen(run) ? undefined : change(run);
       return next && { is: 'Change', run: next };
     });
-    if (isMade !== true) throw new KubeError('Conflict', `the run ${keyOf(read)} has changed meanwhile`);
+    if (isMade !== true) throw new KubeError('Conflict', `the run ${keyOf(read)} was modified concurrently`);
   }
 
   /** Whether another leader may have created this Workflow for a CanvasRun, and not yet transferred the run to it. */

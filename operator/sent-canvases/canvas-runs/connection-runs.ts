@@ -147,7 +147,7 @@ export class ConnectionRuns {
       if (store !== undefined) await this.#reconcile(store);
       this.#isFailing = false;
     } catch (error) {
-      const message = 'could not look after the runs without an object; trying again';
+      const message = 'could not reconcile the CanvasRuns of a connection; trying again';
       if (!this.#isFailing) log.warn({ ...this.ref, error: errorText(error) }, message);
       this.#isFailing = true;
     }

@@ -107,7 +107,7 @@ export class LiveCanvasRuns {
 
   async #write(batch: readonly PendingUpdate[]): Promise<void> {
     const { store } = this;
-    if (store === undefined) throw new Error('the connection that keeps the run is not open');
+    if (store === undefined) throw new Error('the connection that stores the run is not open');
     for (let tries = 0; tries < maxAttempts; tries += 1) {
       if ((tries > 0 || this.#revision === undefined) && !(await this.#merge(store))) continue;
       const decided = this.#decide(batch);
@@ -119,7 +119,7 @@ export class LiveCanvasRuns {
       batch.forEach(({ done }, at) => done.resolve(decided[at] !== undefined && made.has(decided[at])));
       return;
     }
-    throw new Error('another operator changes the runs without an object');
+    throw new Error('the CanvasRuns could not be updated, because another operator keeps modifying them');
   }
 
   #decide(batch: readonly PendingUpdate[]): readonly (CanvasRunWrite | undefined)[] {
@@ -145,7 +145,7 @@ export class LiveCanvasRuns {
 
   /** Gives memory and Redis the runs that each lacks. Returns false if the store has changed again in the meantime. */
   async #merge(store: CanvasRunStore): Promise<boolean> {
-    if (this.#revision !== undefined && !this.#options.isLeading()) throw new Error('another operator may lead');
+    if (this.#revision !== undefined && !this.#options.isLeading()) throw new Error('this operator may no longer be the leader');
     const { revision, runs } = await store.load();
     const stored = new Map(runs.map((run) => [run.metadata.name, run]));
     this.#revision = revision;

@@ -110,7 +110,7 @@ export class Promotions {
       this.#frozen.delete(uid);
       this.#options.log.warn(
         { workflow: keyOf(run), error: errorText(error) },
-        'a run has no Workflow yet; trying again',
+        'could not create a Workflow object for a CanvasRun; trying again',
       );
     }
     this.#working -= 1;
@@ -142,7 +142,7 @@ export class Promotions {
       if (!isFinal) this.#refusedAtMs = timers.nowMs();
       log.warn(
         { workflow: keyOf(run), why: creation.why },
-        'the API server refuses the Workflow; its run stays without one',
+        'the API server rejected the Workflow object for a CanvasRun; the run remains a CanvasRun',
       );
       await this.#liveRuns.change(name, (now) => now && { is: 'Change', run: withRefusal(now, creation.why) });
       return;

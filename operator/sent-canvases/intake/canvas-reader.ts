@@ -58,7 +58,7 @@ function readInThread(text: string, facts: CanvasParseContext): Promise<ParsedCa
       else reject(error);
     });
     thread.on('exit', (code) => {
-      if (reading === undefined) reject(new Error(`the thread that reads a canvas ended with code ${code}`));
+      if (reading === undefined) reject(new Error(`the thread that parses a canvas exited with code ${code}`));
       else resolve(reading);
     });
   });

@@ -45,7 +45,7 @@ export class RevokedCanvases {
       const ids = all.filter((id) => decodeTaskId(id) === undefined);
       if (ids.length === 0) return;
       this.#remember(ids);
-      this.#withdraw(ports, new Set(ids)).catch(warn('a revoked canvas may still wait in its queue'));
+      this.#withdraw(ports, new Set(ids)).catch(warn('could not remove a revoked canvas from its queue; it may still be waiting there'));
       this.#listener(ref.namespace, ids);
     };
     const onEarlierRevokes = (ids: readonly string[]): void =>
@@ -55,8 +55,8 @@ export class RevokedCanvases {
       .then(
         // Celery's workers remember what was revoked while no operator was subscribed.
         () =>
-          ports.canvases.revokedBefore(onEarlierRevokes).catch(warn('canvases that were revoked before may still run')),
-        warn('Celery clients cannot revoke canvases, because the account may not hear remote control'),
+          ports.canvases.revokedBefore(onEarlierRevokes).catch(warn('could not query workers for earlier revokes; canvases that were revoked earlier may still run')),
+        warn("Celery clients cannot revoke canvases, because the broker user is not allowed to subscribe to " + "Celery's remote control commands"),
       );
   }
 

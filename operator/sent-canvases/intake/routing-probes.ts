@@ -85,7 +85,7 @@ function costOf({ pool, hasReadyPod, stuck }: UnreportedPool): number {
 /** An unschedulable pod is no obstacle, because a cluster autoscaler may be adding a node. */
 function obstacleOf({ pool, stuck, hasReadyPod }: UnreportedPool): string | undefined {
   if (hasReadyPod) return undefined;
-  if (!canHavePods(pool)) return 'may have no pod';
+  if (!canHavePods(pool)) return 'is paused or limited to 0 pods';
   return stuck?.condition === 'Ready' && stuck.isStarting !== true ? `cannot run a pod (${stuck.reason})` : undefined;
 }
 

@@ -217,7 +217,7 @@ function warnOfRefusal(
   if (!recordIfNew(noted, `${keyOf(queue)} refusal `, why)) return;
   deps.events.recordEvent({
     ...{ resource: resources.taskQueues, regarding: queue, type: 'Warning', action: 'Create' },
-    ...{ reason: 'CanvasRefused', message: `a canvas does not run: ${why}` },
+    ...{ reason: 'CanvasRefused', message: `a canvas was refused and will not run: ${why}` },
   });
 }
 
@@ -252,9 +252,9 @@ async function createWorkflow(
 async function checkExistingWorkflow(id: string, { queue, deps }: QueueContext): Promise<CanvasRejection | undefined> {
   const name = { namespace: queue.metadata.namespace, name: workflowNameOf(id) };
   const found = await readObject<Workflow>(deps.client, resources.workflows, name);
-  if (found === undefined) throw new Error(`Workflow ${name.name} was there and is gone; trying again`);
+  if (found === undefined) throw new Error(`Workflow ${name.name} already existed but has since been deleted; trying again`);
   if (sentCanvasOf(found)?.taskId !== id)
-    return canvasFailure(`somebody else made a Workflow named ${name.name}; delete it and send the canvas again`);
+    return canvasFailure(`a Workflow named ${name.name} already exists and was not created for this canvas; delete it and send the ` + 'canvas again');
   deps.reflectors.workflows.expected.add(found);
   return undefined;
 }
@@ -270,7 +270,7 @@ function isPermanentRejection({ code, message, isNamespaceGoing }: KubeError): b
 
 function rejectionOf({ message }: KubeError): CanvasRejection {
   if (/too large|larger than max/.test(message)) return objectTooLargeFailure;
-  return canvasFailure(`the API server refuses the Workflow: ${message}`);
+  return canvasFailure(`the API server rejected the Workflow: ${message}`);
 }
 
 interface Unreadable {
