@@ -112,7 +112,7 @@ function connectionOf(env: Environment): Connection {
   const parsed = parseConnection(data);
   if (parsed.ok) return parsed.value;
   throw new ConfigError(
-    `invalid connection settings (${folder ?? 'ARPEGGIO_BROKER_URL, ARPEGGIO_RESULTS_URL'}): ` + `${parsed.error.message}`,
+    `invalid connection settings (${folder ?? 'ARPEGGIO_BROKER_URL, ARPEGGIO_RESULTS_URL'}): ` + parsed.error.message,
   );
 }
 

@@ -1,5 +1,6 @@
 // Converts a Workflow's spec into a tree for display, with a label and details for each element. The CLI and the
 // dashboard draw it, with or without the states of a run.
+import type { ScalarOption } from '../resources/task-fields.ts';
 import type { Element, MapSpec } from '#core/resources/element.ts';
 import { isNamedResult } from '#core/resources/named-result.ts';
 import { retryDefaults } from '#core/resources/retry-defaults.ts';
@@ -137,16 +138,7 @@ function taskGraphElement(task: Signature, position: TreePosition): GraphElement
   return { ...position, kind: 'task', label: task.task, details: taskDetails(task), children: [] };
 }
 
-const displayedOptions = [
-  'queue',
-  'priority',
-  'countdown',
-  'eta',
-  'expires',
-  'timeLimit',
-  'softTimeLimit',
-  'waitLimit',
-] as const;
+const displayedOptions = Object.keys({ queue: true, priority: true, countdown: true, eta: true, expires: true, timeLimit: true, softTimeLimit: true, waitLimit: true } satisfies Record<ScalarOption, true>) as readonly ScalarOption[];
 
 function taskDetails(task: Partial<StepSignature>): readonly string[] {
   const { retry, cache } = task;

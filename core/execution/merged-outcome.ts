@@ -85,7 +85,7 @@ function unshareableReason(outcome: EndOutcome): string | undefined {
 }
 
 function unshared(into: string, reason: string): MergedOutcome {
-  const text = `this duplicate call was merged into the task ${into}, whose outcome cannot be shared: ${reason}. ` + `${unsharedAdvice}`;
+  const text = `this duplicate call was merged into the task ${into}, whose outcome cannot be shared: ${reason}. ` + unsharedAdvice;
   const resultText = encodeException(notShared(text));
   return { into, status: 'FAILURE', resultText, traceback: null, isUnshared: true };
 }

@@ -2,6 +2,7 @@
 // group, chord and map". The operator repeats these checks, and makes further ones.
 import type { ValidationRule } from './crd/open-api-schema.ts';
 import { elementKinds } from './element.ts';
+import { itemTaskFields, taskFields } from './task-fields.ts';
 
 const count = (keys: readonly string[]): string => keys.map((key) => `(has(self.${key}) ? 1 : 0)`).join(' + ');
 const any = (keys: readonly string[]): string => keys.map((key) => `has(self.${key})`).join(' || ');
@@ -11,22 +12,7 @@ export function exactlyOneRule(kinds: readonly string[]): ValidationRule {
 }
 
 /** The fields of a task that CEL can read. It cannot read `args`. */
-const visibleTaskFields = [
-  'kwargs',
-  'immutable',
-  'queue',
-  'priority',
-  'countdown',
-  'eta',
-  'expires',
-  'retry',
-  'timeLimit',
-  'softTimeLimit',
-  'waitLimit',
-  'cache',
-  'stream',
-  'binary',
-];
+const visibleTaskFields = Object.keys({ ...taskFields, ...itemTaskFields }).filter((key) => key !== 'args');
 
 const oneStartRule: ValidationRule = {
   rule: '!(has(self.countdown) && has(self.eta))',

@@ -1,5 +1,6 @@
 // The schemas of the fields of a task call in a Workflow's spec: arguments, queue, priority, delays, retries and time
-// limits. Elements, maps and handlers each combine a subset of them.
+// limits. Elements, maps and handlers each combine a subset of them. This is the table of task options: the CRD, its
+// validation rules, the types and the reference page derive from it.
 import { z } from 'zod';
 import { instant, objectName, positiveDuration, limitedDuration, durationOrInstant } from './scalar-schemas.ts';
 import { retrySchema } from './retry.ts';
@@ -67,6 +68,9 @@ const executionFields = {
       'The longest wait for a worker. It counts from the moment when the attempt is due. After it, the attempt fails with WaitLimitExceeded.',
     ),
 } as const;
+
+/** The options with a single value. The compiler makes each table that is keyed by them list a new one. */
+export type ScalarOption = Exclude<keyof typeof executionFields, 'retry'>;
 
 /**
  * Only regular steps have `cache`. Handlers and `finally` are called for their side effects, so they are never cached.

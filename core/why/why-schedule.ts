@@ -143,7 +143,7 @@ function failing({ metadata, status = {} }: ObservedSchedule, { runs }: WhyConte
 function missed({ metadata, status: { skips = [], lastRun } = {} }: ObservedSchedule): readonly Trouble[] {
   const [skip] = skips;
   if ((skip?.reason !== 'Missed' && skip?.reason !== 'TooLate') || skip.lastTime < (lastRun?.time ?? '')) return [];
-  const sentence = `CronWorkflow ${metadata.name} skipped the run scheduled for ${skip.lastTime}. ` + `${skipReasons[skip.reason as SkipReason]}`;
+  const sentence = `CronWorkflow ${metadata.name} skipped the run scheduled for ${skip.lastTime}. ` + skipReasons[skip.reason as SkipReason];
   return [troubleOf({ cause: 'TimesSkipped', sentence, command: describeCommand('cronworkflows', metadata) })];
 }
 

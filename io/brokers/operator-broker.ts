@@ -1,19 +1,16 @@
 // The interface through which the operator uses the broker of a connection: it declares queues, publishes, reads depths
 // and requeues the messages of dead workers. `open.ts` chooses the Redis or the RabbitMQ implementation.
-import type { ContainerEnd } from '#core/deaths/container-end.ts';
-import type { StoredBeatState } from '#core/resources/beat-status.ts';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import type { ServerFailure } from '../server-failure.ts';
 import type { Broker } from './broker.ts';
 import type { BrokerDepths, DepthsRequest } from './broker-depths.ts';
+import type { BrokerRecords } from './broker-records.ts';
 import type { CanvasBroker } from './canvas-broker.ts';
 import type { KeyQueuesReading } from './keyed-queues/key-queues.ts';
 import type { OutboxEntry } from './outbox-entry.ts';
 import type { OtherQueues, QueueContents } from './queue-contents.ts';
 import type { OperatorSchedule } from './schedule.ts';
-import type { StoreTaskLocations } from './task-locations.ts';
-import type { Drop } from './waiting-search.ts';
 
 export interface QueueDeclaration {
   readonly queue: string;
@@ -72,10 +69,11 @@ export type ReadQueueFacts = (queues: readonly string[]) => Promise<ReadonlyMap<
  */
 export interface OperatorBroker extends Pick<
   Broker,
-  'find' | 'withdraw' | 'revoke' | 'ask' | 'retire' | 'requeueFromUnresponsive' | 'rest' | 'resume' | 'setRules'
+  'find' | 'withdraw' | 'revoke' | 'ask' | 'retire' | 'requeueFromUnresponsive'
 > {
   readonly traits: BrokerTraits;
   readonly schedule: OperatorSchedule;
+  readonly records: BrokerRecords;
   /** Publishes messages from the outbox of a run. */
   publish(entries: readonly OutboxEntry[]): Promise<void>;
   readDepths(request: DepthsRequest): Promise<BrokerDepths>;
@@ -84,8 +82,6 @@ export interface OperatorBroker extends Pick<
    * Absent if this is no cheaper than reading the depths.
    */
   hasMessages?(queues: readonly string[]): Promise<boolean>;
-  /** The Redis keys that store a queue's messages, for measuring their memory. */
-  messageKeysOf(queue: string): Readonly<Record<'waiting' | 'scheduled' | 'dead', readonly string[]>>;
   /**
    * Parks one batch of a queue's messages in its per-key queues, or returns one to the queue if its key rules were
    * removed. For a keyed queue that a WorkerPool serves, it is called about every second, and again immediately while
@@ -101,17 +97,6 @@ export interface OperatorBroker extends Pick<
    * Returns a function that unsubscribes.
    */
   subscribeToShutdowns(listener: ShutdownListener): () => void;
-  /** Whether a worker, named `<pod UID>.<n>`, has renewed its lease recently. */
-  hasLease(incarnation: string): Promise<boolean>;
-  /** Records why workers of this pod died. A worker reads the cause when it fails a task for killing its workers. */
-  recordContainerEnds(podUid: string, ends: readonly ContainerEnd[]): Promise<void>;
-  /** The ids of the tasks that workers of this pod have claimed, at most 1,000. */
-  heldIds(podUid: string): Promise<readonly string[]>;
-  /** The text of the message with this id, if a worker of this pod has claimed it. */
-  heldMessage(podUid: string, id: string): Promise<string | undefined>;
-  /** Reads the state of a pool's Celery beat. `app` is the pool's `celery.app`. */
-  readBeat(app: string): Promise<StoredBeatState>;
-  readonly storeTaskLocations: StoreTaskLocations;
   /** Opens access to the canvases that Celery clients send. The caller must close it. */
   openCanvases(): CanvasBroker;
   /**
@@ -129,10 +114,6 @@ export interface OperatorBroker extends Pick<
    * scanned.
    */
   otherQueues?(known: ReadonlySet<string>): Promise<OtherQueues>;
-  /**
-   * Returns some unfinished drops (deletions of waiting tasks), of any queue, that started at least `forSeconds` ago.
-   */
-  unfinishedDrops(forSeconds: number): Promise<readonly Drop[]>;
   /** Moves messages to the lists that the queue's Celery workers read. Resolves to their number. */
   readdress(queue: string): Promise<number>;
   /** The lists to which the run store pushes messages directly. It does so only if its Redis is also this broker. */

@@ -49,17 +49,17 @@ function messageGroups(broker: OperatorBroker, { waiting, schedule, dead }: Dept
   return [
     ...longestQueues(waiting).map(([queue, count]) => ({
       what: `${pluralize(count, 'waiting task')} in queue ${queue}`,
-      keys: broker.messageKeysOf(queue).waiting,
+      keys: broker.records.messageKeysOf(queue).waiting,
       remedy: 'pause the senders until workers have drained the backlog',
     })),
     ...longestQueues(schedule?.counts).map(([queue, count]) => ({
       what: `${pluralize(count, 'task')} with an eta in queue ${queue}`,
-      keys: broker.messageKeysOf(queue).scheduled,
+      keys: broker.records.messageKeysOf(queue).scheduled,
       remedy: 'drop the scheduled tasks that are no longer needed',
     })),
     ...longestQueues(dead).map(([queue, count]) => ({
       what: `${pluralize(count, 'dead letter')} of queue ${queue}`,
-      keys: broker.messageKeysOf(queue).dead,
+      keys: broker.records.messageKeysOf(queue).dead,
       remedy: 'drop the dead letters',
     })),
   ];

@@ -101,14 +101,14 @@ async function examine(
   watch.lostSinceMs = isNodeLost(pod) ? (watch.lostSinceMs ?? timers.nowMs()) : undefined;
   const atMs = requeueTimeOf(watch);
   if (atMs !== undefined && atMs <= timers.nowMs()) {
-    await broker.recordContainerEnds(uid, containerEndsOf(pod, true));
+    await broker.records.recordContainerEnds(uid, containerEndsOf(pod, true));
     const messages = await broker.requeueFromUnresponsive(uid);
     log.warn({ ...who, messages }, 'requeued the tasks of a worker whose node was lost');
     return false;
   }
   // Older launchers stop renewing the lease while they finish their tasks. The kubelet kills a terminating pod in any
   // case.
-  const taskIds = atMs === undefined && deletionTimestamp !== undefined ? [] : await broker.heldIds(uid);
+  const taskIds = atMs === undefined && deletionTimestamp !== undefined ? [] : await broker.records.heldIds(uid);
   takeOverRuns(taskIds, who.namespace, objectless);
   const [before, clockAtMs] = [watch.shown, atMs === undefined ? undefined : sinceClockMs + atMs - sinceMs];
   watch.shown = { pod: who.pod, node: who.node, sinceMs: sinceClockMs, givenUpAtMs: clockAtMs, taskIds };

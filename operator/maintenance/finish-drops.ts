@@ -14,7 +14,7 @@ export const finishDrops: Job = ({ reflectors }) => ({
     everyMs: 30_000,
     failure: { message: 'the results of dropped tasks could not be stored; trying again' },
     run: async () => {
-      for (const drop of await connection.broker.unfinishedDrops(ABANDONED_AFTER_SECONDS)) {
+      for (const drop of await connection.broker.records.unfinishedDrops(ABANDONED_AFTER_SECONDS)) {
         const taskQueue = queues().find((queue) => wireNameOf(queue) === drop.queue);
         const withOwnResults = queuesWithOwnResults(reflectors.workerPools.group(connection.ref.namespace));
         await revokeDropped(drop, { connection, taskQueue, withOwnResults });

@@ -45,7 +45,7 @@ export const maintainKeyedQueues: Job = (deps) => ({
           hasOrphanedRules(queue, reading, scope, deps),
         );
         const none = new Map(orphaned.map((queue) => [queue, undefined]));
-        if (none.size > 0) void scope.attempt(failures.dropRules, () => scope.connection.broker.setRules(none));
+        if (none.size > 0) void scope.attempt(failures.dropRules, () => scope.connection.broker.records.setRules(none));
       },
     };
   },

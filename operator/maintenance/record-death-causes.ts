@@ -24,7 +24,7 @@ export const recordDeathCauses: Job = (deps, scopesIn) => {
         for (const podUid of pods) {
           if (scope.hasEnded()) return;
           pods.delete(podUid);
-          await broker.recordContainerEnds(podUid, ended.of(podUid)).catch((error: unknown) => {
+          await broker.records.recordContainerEnds(podUid, ended.of(podUid)).catch((error: unknown) => {
             pods.add(podUid);
             throw error;
           });

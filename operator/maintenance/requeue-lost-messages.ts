@@ -80,7 +80,7 @@ function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, dep
     const upTo = pod === undefined || isEndedPod(pod) ? undefined : Number(incarnation.slice(uid.length + 1));
     // A worker that renews its lease is alive even if its pod cannot be seen, for example outside the cluster.
     void scope.attempt({ message: 'the lease of a worker could not be read' }, async () => {
-      if (!(await scope.connection.broker.hasLease(incarnation))) await retire({ uid, end, upTo }, scope, deps);
+      if (!(await scope.connection.broker.records.hasLease(incarnation))) await retire({ uid, end, upTo }, scope, deps);
     });
   };
   return {

@@ -44,7 +44,7 @@ async function stop({ ref, broker }: OpenConnection, podUids: readonly string[],
     return;
   }
   const stopIn = async (podUid: string): Promise<void> => {
-    const held = await broker.heldIds(podUid);
+    const held = await broker.records.heldIds(podUid);
     const unwanted = await unwantedOf(namespace, held, deps);
     if (unwanted.size > 0) await broker.revoke(unwanted);
     else if (held.length > 0) await broker.requeueFromUnresponsive(podUid);

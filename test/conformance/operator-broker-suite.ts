@@ -165,25 +165,25 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
   test('keeps rules and resting pods, and knows leases', async () => {
     const { broker, client, keys, queue } = await queueOf();
     const read = () => broker.readDepths({ queues: [queue], podUids: ['pod'] });
-    await broker.setRules(new Map([[queue, { maxInFlight: 2 }]]));
-    await broker.rest(['pod'], 600_000);
+    await broker.records.setRules(new Map([[queue, { maxInFlight: 2 }]]));
+    await broker.records.rest(['pod'], 600_000);
     const { rules, resting } = await read();
     expect([rules.get(queue)?.text, [...resting.keys()]]).toEqual(['0 2 0', ['pod']]);
-    await broker.resume(['pod']);
+    await broker.records.resume(['pod']);
     expect((await read()).resting.size).toBe(0);
     await client.set(keys.lease('alive.1'), '{}');
-    expect([await broker.hasLease('alive.1'), await broker.hasLease('alive.2')]).toEqual([true, false]);
+    expect([await broker.records.hasLease('alive.1'), await broker.records.hasLease('alive.2')]).toEqual([true, false]);
   });
 
   test('keeps why each worker of a pod died, for a while after the pod', async () => {
     const { broker, client, keys } = await open();
     const causes = new DeathCauses(client, keys);
     for (const n of [1, 2, 3]) await causes.began(`dying.${n}`, n * 10_000);
-    await broker.recordContainerEnds('dying', [{ fromMs: 19_000, untilMs: 25_000, cause: 'exit code 1' }]);
+    await broker.records.recordContainerEnds('dying', [{ fromMs: 19_000, untilMs: 25_000, cause: 'exit code 1' }]);
     await broker.retire('dying');
     const read = () => Promise.all([1, 2, 3, 4].map((n) => causes.read(`dying.${n}`)));
     expect(await read()).toEqual(['Awaited', { cause: 'exit code 1' }, 'Awaited', undefined]);
-    await broker.recordContainerEnds('dying', [{ fromMs: 29_000, untilMs: undefined, cause: 'its pod was deleted' }]);
+    await broker.records.recordContainerEnds('dying', [{ fromMs: 29_000, untilMs: undefined, cause: 'its pod was deleted' }]);
     expect((await read()).slice(1, 3)).toEqual([{ cause: 'exit code 1' }, { cause: 'its pod was deleted' }]);
     expect(await client.ttl(keys.workerStarts('dying'))).toBeGreaterThan(86_400);
   });

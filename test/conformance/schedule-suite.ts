@@ -153,7 +153,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisOfFile, ur
 
   test('uses up neither the rate limit nor a place of its queue', async () => {
     const { queue, broker, later, send, claim } = await lab();
-    await broker.setRules(new Map([[queue, { isPaused: false, maxInFlight: 1, everyMs: HOUR }]]));
+    await broker.records.setRules(new Map([[queue, { isPaused: false, maxInFlight: 1, everyMs: HOUR }]]));
     await later('one');
     await later('two');
     await send('now');
@@ -166,7 +166,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisOfFile, ur
     const { waiting } = broker.contentsOf(queue);
     expect(placesOf(await searchAll(waiting))).toEqual(['1 a', '2 b', '3 c']);
     expect(placesOf(await searchAll(waiting, { matches: ({ id }) => id === 'b', drops: true }))).toEqual(['2 b']);
-    for (const drop of await broker.unfinishedDrops(0)) await drop.forget();
+    for (const drop of await broker.records.unfinishedDrops(0)) await drop.forget();
     const [first, second] = await Promise.all(['w@1', 'w@2'].map((worker) => schedule.listFor(worker, [queue])));
     expect([first?.map(messageId), second]).toEqual([['a', 'c'], []]);
     await waiting.purge();

@@ -81,10 +81,10 @@ test('the messages of a pod that is gone are at the front of their queue again, 
   await pod.stop(0);
   expect((await read('pod-a')).taken).toEqual([{ podUid: 'pod-a', incarnation: 1, queue: 'celery', count: 1 }]);
   expect(await broker.find('celery', new Set(['one']))).toEqual(new Set(['one']));
-  expect(await broker.heldIds('pod-a')).toEqual(['one']);
-  const held = { text: (await broker.heldMessage('pod-a', 'one')) ?? '', isCut: false };
+  expect(await broker.records.heldIds('pod-a')).toEqual(['one']);
+  const held = { text: (await broker.records.heldMessage('pod-a', 'one')) ?? '', isCut: false };
   expect(messageFactsOf(held, { maxCharacters: 99 })).toMatchObject({ task: 'wait', id: 'one', kwargs: '{}' });
-  expect(await broker.heldMessage('pod-b', 'one')).toBeUndefined();
+  expect(await broker.records.heldMessage('pod-b', 'one')).toBeUndefined();
   expect(await broker.retire('pod-a', 'Stopped')).toBe(1);
   const [next, first] = await client.lrange('celery', 0, -1);
   expect(next).toBe('the next');
@@ -246,14 +246,14 @@ test('a resting worker finishes its task and takes no other, until it may again'
   await start('pod-a', { concurrency: 2 });
   await send('wait', 'one');
   await until(async () => expect(await begun()).toEqual(['one']));
-  await broker.rest(['pod-a'], 60_000);
+  await broker.records.rest(['pod-a'], 60_000);
   await until(async () => expect((await read('pod-a')).resting.has('pod-a')).toBe(true));
   await send('wait', 'two');
   await client.set('open:one', '1');
   await until(async () => expect((await read('pod-a')).taken).toEqual([]));
   await after(1_500);
   expect(await begun()).toEqual(['one']);
-  await broker.resume(['pod-a']);
+  await broker.records.resume(['pod-a']);
   await until(async () => expect(await begun()).toEqual(['one', 'two']));
 });
 

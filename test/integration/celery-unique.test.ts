@@ -114,7 +114,7 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
 
   beforeAll(async () => {
     client = server.client({ db });
-    await openBroker().setRules(rules);
+    await openBroker().records.setRules(rules);
     await client.set('slots', kind.pods.length * kind.options.concurrency);
     const env = { ARPEGGIO_VALUES_PATH: volume, ...kind.options.env };
     await Promise.all(

@@ -110,7 +110,7 @@ describe.each(kinds)('merged calls on $name', (kind) => {
       stops.push(() => broker.close());
       for (const queue of ['celery', 'other', 'ts']) await broker.prepare({ queue, type: 'classic' });
     }
-    await books.setRules(rules);
+    await books.records.setRules(rules);
     const env = { ARPEGGIO_TEST_GATES: gates, LINES: new BrokerKeys(prefix).keyQueues('').slice(0, -1) };
     const options = { app, redisUrl, env, ...(kind.isRabbit ? { amqpUrl: rabbit.url } : {}), ...kind.options };
     const pod = await startLaunched({ ...options, podUid: 'celery', queues: ['celery', 'other'], concurrency: 6 });

@@ -23,7 +23,7 @@ test('on RabbitMQ a mutex outlasts its worker, equal calls are merged, and a par
   onTestFinished(() => broker.close());
   await broker.prepare({ queue, type: 'quorum' });
   const byKey = { key: ['args', 0], maxInFlight: 1, unique: { add: {} }, parkedBytes: 1e9 };
-  await broker.setRules(new Map([[queue, { byKey }]]));
+  await broker.records.setRules(new Map([[queue, { byKey }]]));
   const start = async (podUid: string) => {
     const worker = await startWorker({ url: rabbit.url, tasks, podUid, env: { ARPEGGIO_RESULTS_URL: redis.url() } });
     onTestFinished(async () => {
@@ -38,7 +38,7 @@ test('on RabbitMQ a mutex outlasts its worker, equal calls are merged, and a par
   };
   const ends = (id: string, how: string) =>
     until(async () => expect(await client.get(`celery-task-meta-${id}`)).toContain(how));
-  const holds = (podUid: string) => until(async () => expect(await broker.heldIds(podUid)).toEqual(['first']));
+  const holds = (podUid: string) => until(async () => expect(await broker.records.heldIds(podUid)).toEqual(['first']));
 
   // The operator does not park, so the workers do.
   const [gate, dying] = [newGate(), await start('dying')];

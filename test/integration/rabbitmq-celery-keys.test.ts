@@ -297,13 +297,13 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
 
     test('a resting worker parks and takes nothing, and then does not run what was cancelled', async ({ expect }) => {
       const { row, send, haveBegun, areParked } = rowOn('main', 'rest', expect);
-      await operator.rest(['pod-main'], 600_000);
+      await operator.records.rest(['pod-main'], 600_000);
       await send('a1 a2');
       await areParked(2);
       const read = () => operator.readDepths({ queues: [], podUids: ['pod-main'] });
       await until(async () => expect((await read()).resting.has('pod-main')).toBe(true));
       await client.zadd(keys.marked, Date.now() + 600_000, `${row}:a1`);
-      await operator.resume(['pod-main']);
+      await operator.records.resume(['pod-main']);
       await haveBegun('a2');
     });
 

@@ -101,10 +101,10 @@ test('the task of a gone pod runs in another one, once the operator has closed t
   await start('pod-b');
   await pod.stop(0);
   expect((await read('pod-a', 'pod-b')).taken).toEqual([{ podUid: 'pod-a', incarnation: 1, queue, count: 1 }]);
-  expect(await broker.heldIds('pod-a')).toEqual(['one']);
-  const held = { text: (await broker.heldMessage('pod-a', 'one')) ?? '', isCut: false };
+  expect(await broker.records.heldIds('pod-a')).toEqual(['one']);
+  const held = { text: (await broker.records.heldMessage('pod-a', 'one')) ?? '', isCut: false };
   expect(messageFactsOf(held, { maxCharacters: 99 })).toMatchObject({ task: 'wait', id: 'one', kwargs: '{}' });
-  expect(await broker.heldMessage('pod-b', 'one')).toBeUndefined();
+  expect(await broker.records.heldMessage('pod-b', 'one')).toBeUndefined();
   expect(await broker.retire('pod-a', 'Stopped')).toBe(1);
   await until(async () => expect(await begun()).toEqual(['one', 'one']));
   expect((await read()).taken).toEqual([{ podUid: 'pod-b', incarnation: 1, queue, count: 1 }]);
@@ -123,7 +123,7 @@ test('a task that kills its container runs alone, and ends after three deaths; i
       expect(isOver, `start ${n}: ${pod.output()}`).toBe(true);
     });
     if (pod.child.signalCode !== null) {
-      await broker.recordContainerEnds('pod-a', [{ fromMs, untilMs: Date.now(), cause: 'exit code 1' }]);
+      await broker.records.recordContainerEnds('pod-a', [{ fromMs, untilMs: Date.now(), cause: 'exit code 1' }]);
       await broker.retire('pod-a', 'Died', Number(await client.get(keys.incarnationCounter('pod-a'))));
     }
     expect(n).toBeLessThan(7);
@@ -144,13 +144,13 @@ test('a resting worker finishes its task and takes no other, until it may again'
   await start('pod-a', { concurrency: 2 });
   await send(['wait', 'one']);
   await until(async () => expect(await begun()).toEqual(['one']));
-  await broker.rest(['pod-a'], 60_000);
+  await broker.records.rest(['pod-a'], 60_000);
   await until(async () => expect((await read('pod-a')).resting.has('pod-a')).toBe(true));
   await send(['wait', 'two']);
   await client.set('open:one', '1');
   await until(async () => expect((await read('pod-a')).taken).toEqual([]));
   expect(await begun()).toEqual(['one']);
-  await broker.resume(['pod-a']);
+  await broker.records.resume(['pod-a']);
   await until(async () => expect(await begun()).toEqual(['one', 'two']));
 });
 
@@ -195,7 +195,7 @@ test.each<readonly [CeleryRelease, LaunchOptions['pool']]>([
   await until(async () => expect((await read('pod-a')).taken).toMatchObject([{ queue, count: 1 }]));
   const worker = pods.at(-1)?.child;
   worker?.kill('SIGSTOP');
-  await broker.rest(['pod-a'], 600_000);
+  await broker.records.rest(['pod-a'], 600_000);
   await until(async () => expect(await client.del(keys.lease('pod-a.1'))).toBe(0));
   const { resting } = await read('pod-a').finally(() => worker?.kill('SIGCONT'));
   expect([...resting.keys()]).toEqual([]);
@@ -217,7 +217,7 @@ test.each<CeleryRelease>(['5.7.0', '5.2.7'])(
     await client.set('open', '1');
     await until(async () => expect((await read()).taken).toEqual([]));
     await client.del('open');
-    await broker.rest(['pod-a'], 600_000);
+    await broker.records.rest(['pod-a'], 600_000);
     await until(async () => expect((await read('pod-a')).leases[0]?.isResting).toBe(true));
     await send(['wait', 'long']);
     await until(async () =>
@@ -322,7 +322,7 @@ test('a copy that arrives while its task ends in a thread does not run', async (
 test('after a fail-over the books say what a pod really has, and a queue with one place goes on', async () => {
   const { client, keys, queue, broker, start, send, begun } = lab();
   const book = keys.unackedSet('here:ml:cpu:pod-a.1').unacked;
-  await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
+  await broker.records.setRules(new Map([[queue, { maxInFlight: 1 }]]));
   await start('pod-a', { pool: 'threads', concurrency: 2 });
   await send(['wait', 'one'], ['wait', 'two'], ['wait', 'three']);
   await until(async () => expect(await begun()).toEqual(['one']));

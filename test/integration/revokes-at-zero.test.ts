@@ -91,7 +91,7 @@ test.each([
     [limited, trafficRulesOf({ rateLimit: '1/h' })],
     [keyed, trafficRulesOf({ perKey: { key: 'args[1]', rateLimit: '1/h' }, unique: [...unique] })],
   ] as const;
-  await broker.setRules(new Map(rules));
+  await broker.records.setRules(new Map(rules));
   await observe();
 
   await runPython({ app, redisUrl: redis.url() }, client(url, keys.revoked, queues));

@@ -52,7 +52,7 @@ async function lab(
   const broker = operatorBrokerOnRabbit({ transport: ofOperator, books, client, prefix, settleMs: 0 });
   ends.push(() => broker.close());
   const byKey = { key: ['kwargs', 'tenant'], unique: {}, parkedBytes: 1e9, ...rules };
-  const setRule = (isSet: boolean) => broker.setRules(new Map([[queue, isSet ? { byKey } : undefined]]));
+  const setRule = (isSet: boolean) => broker.records.setRules(new Map([[queue, isSet ? { byKey } : undefined]]));
   await transport.prepare({ queue, ...wish });
   await setRule(true);
   const textOf = (id: string, more: object = {}): string => {

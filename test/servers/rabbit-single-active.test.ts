@@ -74,7 +74,7 @@ async function lab(type: 'classic' | 'quorum', byApp = false) {
     keys: new BrokerKeys(prefix),
     send: (ids: string, to = queue) =>
       transport.publish(ids.split(' ').map((id) => ({ queue: to, priority: 0, text: textOf(id, to) }))),
-    setRules: () => broker.setRules(new Map([[queue, { byKey: { key: ['args', 0], unique: {}, parkedBytes: 1e9 } }]])),
+    setRules: () => broker.records.setRules(new Map([[queue, { byKey: { key: ['args', 0], unique: {}, parkedBytes: 1e9 } }]])),
     worker: async (podUid: string, queues = [queue], address = rabbit.address): Promise<RabbitConsumer> => {
       const own = redis.client();
       const worker = await openRabbitConsumer({
@@ -208,7 +208,7 @@ test.each(['drains', 'is cordoned', 'no longer serves the queue'])(
     await send('a b');
     const running = await take(leaving, 1);
     if (how === 'drains') leaving.drain?.();
-    else if (how === 'is cordoned') await broker.rest(['leaving'], 600_000);
+    else if (how === 'is cordoned') await broker.records.rest(['leaving'], 600_000);
     else leaving.takeFrom([plain]);
     await expectRenewal(client, keys.activeWorker(queue), leaving);
     await finish(leaving, running);

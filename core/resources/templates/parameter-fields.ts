@@ -1,5 +1,6 @@
 // Lists the fields of a WorkflowTemplate whose value may be a parameter, each with its type and a sample value for
 // validation.
+import type { ScalarOption } from '../task-fields.ts';
 import type { ParameterType } from './parameters.ts';
 
 export interface ParameterField {
@@ -34,5 +35,5 @@ export const parameterFields: ReadonlyMap<string, ParameterField> = new Map(
     ...{ maxParallel: integer, showResult: boolean },
     ...{ batch: integer, maxFailures: { ...integer, orType: 'string' } },
     ...{ ttl: longest, version: text('1'), noCache: boolean },
-  } satisfies Record<string, ParameterField>),
+  } satisfies Record<string, ParameterField> & Record<ScalarOption, ParameterField>),
 );

@@ -74,7 +74,8 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
   return {
     traits,
     schedule: scheduleOnRabbit({ transport, queues, client, prefix, resultPrefix, lists }),
-    ...delegateToRedis(books),
+    records: books.records,
+    addressOf: books.addressOf,
     publish: async (entries) => {
       const [stored, sent] = [entries.filter((entry) => 'list' in entry.destination), entries.flatMap(outgoing)];
       if (stored.length > 0) await books.publish(stored);
@@ -103,42 +104,6 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
       await Promise.all([workers.close(), parking.close()]);
       await transport.close();
     },
-  };
-}
-
-type RedisOnlyMethods = Pick<
-  OperatorBroker,
-  | 'rest'
-  | 'resume'
-  | 'setRules'
-  | 'hasLease'
-  | 'recordContainerEnds'
-  | 'heldIds'
-  | 'heldMessage'
-  | 'readBeat'
-  | 'storeTaskLocations'
-  | 'addressOf'
-  | 'unfinishedDrops'
-  | 'messageKeysOf'
->;
-
-/**
- * The methods that need only Redis. Each is listed, so that a new method of the interface is not delegated unnoticed.
- */
-function delegateToRedis(books: RedisOnlyMethods): RedisOnlyMethods {
-  return {
-    rest: (podUids, forMs) => books.rest(podUids, forMs),
-    resume: (podUids) => books.resume(podUids),
-    setRules: (rules) => books.setRules(rules),
-    hasLease: (incarnation) => books.hasLease(incarnation),
-    recordContainerEnds: (podUid, ends) => books.recordContainerEnds(podUid, ends),
-    heldIds: (podUid) => books.heldIds(podUid),
-    heldMessage: (podUid, id) => books.heldMessage(podUid, id),
-    readBeat: (app) => books.readBeat(app),
-    storeTaskLocations: books.storeTaskLocations,
-    addressOf: books.addressOf,
-    unfinishedDrops: (forSeconds) => books.unfinishedDrops(forSeconds),
-    messageKeysOf: (queue) => books.messageKeysOf(queue),
   };
 }
 

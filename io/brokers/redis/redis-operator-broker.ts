@@ -4,6 +4,7 @@ import type { Redis } from 'ioredis';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import { BrokerKeys } from '../broker-keys.ts';
+import type { BrokerRecords } from '../broker-records.ts';
 import { ownsUnackedSet } from '../unacked-set.ts';
 import { RedisKeyQueues } from '../keyed-queues/redis-key-queues.ts';
 import type { BrokerTraits, OperatorBroker } from '../operator-broker.ts';
@@ -58,37 +59,29 @@ export const redisTraits: BrokerTraits = {
 
 export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): OperatorBroker {
   const { client, db, prefix, told, openSubscriber, settleMs } = options;
-  const [keys, lists] = [new BrokerKeys(prefix), new QueueLists({ client, prefix, told })];
+  const lists = new QueueLists({ client, prefix, told });
   const broker = new RedisBroker({ client, prefix, lists, ...(settleMs === undefined ? {} : { settleMs }) });
   const addressOf = addressesOf({ db, prefix, lists });
   const schedule = new RedisSchedule({ client, prefix, lists });
   return {
     traits: redisTraits,
     schedule: scheduleOnRedis(schedule, lists, options),
+    records: recordsOnRedis(options, broker, lists),
     find: (queue, ids) => broker.find(queue, ids),
     withdraw: (queue, ids) => broker.withdraw(queue, ids),
     revoke: (ids) => broker.revoke(ids),
     ask: (ids) => broker.ask(ids),
     retire: (podUid, end, upTo) => broker.retire(podUid, end, upTo),
     requeueFromUnresponsive: (podUid) => broker.requeueFromUnresponsive(podUid),
-    rest: (podUids, forMs) => broker.rest(podUids, forMs),
-    resume: (podUids) => broker.resume(podUids),
-    setRules: (rules) => broker.setRules(rules),
     publish: (entries) => broker.push(entries.map((entry) => pushedMessage(entry, addressOf))),
     ...depthReaders(options, lists, schedule),
     setAside: (queue, ids, forMs) => new RedisKeyQueues({ client, prefix, lists }).setAside(queue, ids, forMs),
     maintainKeyQueues: (queue) => new RedisKeyQueues({ client, prefix, lists }).maintain(queue, SOON_MS),
     subscribeToShutdowns: ({ left, missed, refused = () => undefined }) =>
       subscribeToShutdownNotices({ openSubscriber, db, prefix, left, missed, refused }),
-    hasLease: async (incarnation) => (await withBrokerErrors(client.exists(keys.lease(incarnation)))) === 1,
-    recordContainerEnds: (podUid, ends) => new DeathCauses(client, keys).recordEnds(podUid, ends),
-    ...inFlightReaders(options),
-    readBeat: (app) => readBeat(client, keys, app),
-    storeTaskLocations: (answers) => storeTaskLocations(client, prefix, answers),
     // A Redis list exists as soon as it has a message.
     prepare: undefined,
     readQueueFacts: undefined,
-    unfinishedDrops: (forSeconds) => findUnfinishedDrops({ client, prefix }, forSeconds),
     ...queueReaders({ client, prefix, told }),
     readdress: (queue) => readdress(client, lists, queue),
     openCanvases: () => new RedisCanvases({ client, openSubscriber, db, prefix, told }),
@@ -98,17 +91,39 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
   };
 }
 
+function recordsOnRedis({ client, prefix }: RedisOperatorBrokerOptions, broker: RedisBroker, lists: QueueLists): BrokerRecords {
+  const keys = new BrokerKeys(prefix);
+  return {
+    rest: (podUids, forMs) => broker.rest(podUids, forMs),
+    resume: (podUids) => broker.resume(podUids),
+    setRules: (rules) => broker.setRules(rules),
+    hasLease: async (incarnation) => (await withBrokerErrors(client.exists(keys.lease(incarnation)))) === 1,
+    recordContainerEnds: (podUid, ends) => new DeathCauses(client, keys).recordEnds(podUid, ends),
+    heldIds: (podUid) => heldIds(client, prefix, podUid),
+    heldMessage: (podUid, id) => heldMessage(client, prefix, podUid, id),
+    readBeat: (app) => readBeat(client, keys, app),
+    storeTaskLocations: (answers) => storeTaskLocations(client, prefix, answers),
+    unfinishedDrops: (forSeconds) => findUnfinishedDrops({ client, prefix }, forSeconds),
+    messageKeysOf: (queue) => ({
+      waiting: waitingKeys(keys, queue, lists.listsOf(queue)),
+      scheduled: [`${keys.schedule}entries:${queue}`, `${keys.schedule}due:${queue}`],
+      dead: [keys.deadLetters(queue)],
+    }),
+  };
+}
+
+/** The keys of a queue's waiting messages: its lists, and the texts of its parked messages. */
+function waitingKeys(keys: BrokerKeys, queue: string, lists: readonly string[]): readonly string[] {
+  return [...lists, `${keys.keyQueues(queue)}texts`];
+}
+
 function depthReaders(
   { client, prefix, cluster }: RedisOperatorBrokerOptions,
   lists: QueueLists,
   schedule: RedisSchedule,
-): Pick<OperatorBroker, 'readDepths' | 'hasMessages' | 'messageKeysOf'> {
+): Pick<OperatorBroker, 'readDepths' | 'hasMessages'> {
   const keys = new BrokerKeys(prefix);
   const inFlightCounter = new CeleryInFlightCounter(client, keys);
-  const waitingKeys = (queue: string, separators?: ReadonlySet<string>): readonly string[] => [
-    ...lists.listsOf(queue, separators),
-    `${keys.keyQueues(queue)}texts`,
-  ];
   let unackedSetKeys: readonly string[] = [];
   return {
     readDepths: async ({ queues, podUids }) => {
@@ -124,14 +139,9 @@ function depthReaders(
     },
     hasMessages: async (queues) => {
       const separators = lists.separators(queues);
-      const waiting = queues.flatMap((queue) => waitingKeys(queue, separators));
+      const waiting = queues.flatMap((queue) => waitingKeys(keys, queue, lists.listsOf(queue, separators)));
       return (await withBrokerErrors(client.exists([keys.unacked, ...unackedSetKeys, ...waiting]))) > 0;
     },
-    messageKeysOf: (queue) => ({
-      waiting: waitingKeys(queue),
-      scheduled: [`${keys.schedule}entries:${queue}`, `${keys.schedule}due:${queue}`],
-      dead: [keys.deadLetters(queue)],
-    }),
   };
 }
 
@@ -144,16 +154,6 @@ function queueReaders(options: QueueListsOptions): Pick<OperatorBroker, 'content
   return {
     contentsOf: (queue) => contentsOnRedis(options, queue),
     otherQueues: (known) => otherQueuesOnRedis(options, known),
-  };
-}
-
-function inFlightReaders({
-  client,
-  prefix,
-}: RedisOperatorBrokerOptions): Pick<OperatorBroker, 'heldIds' | 'heldMessage'> {
-  return {
-    heldIds: (podUid) => heldIds(client, prefix, podUid),
-    heldMessage: (podUid, id) => heldMessage(client, prefix, podUid, id),
   };
 }
 

@@ -62,7 +62,7 @@ async function fetchCredentials(source: IdentitySource): Promise<ExpiringCredent
     new RegExp(`(?:<${name}>|"${name}"\\s*:\\s*")([^<"]+)`, 'i').exec(text)?.[1]?.replaceAll('\\/', '/');
   if (!response.ok)
     throw new Error(
-      `it responded with ${field('Code') ?? response.status}; ` + `${adviceForIssuerError(response.status, field('Code'))}`,
+      `it responded with ${field('Code') ?? response.status}; ` + adviceForIssuerError(response.status, field('Code')),
     );
   const [accessKey, secretKey] = [field('AccessKeyId'), field('SecretAccessKey')];
   const [sessionToken, expiresAtMs] = [field('SessionToken') ?? field('Token'), Date.parse(field('Expiration') ?? '')];

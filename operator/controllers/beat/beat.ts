@@ -203,5 +203,5 @@ function conditionsOf({ conditions = [] }: WorkerPoolStatus) {
 
 /** Ignores errors, because the pool's `Ready` condition reports problems with the connection. */
 async function readBeatState(state: ConnectionState | undefined, app: string): Promise<StoredBeatState | undefined> {
-  return state?.state === 'Ready' ? state.connection.broker.readBeat(app).catch(() => undefined) : undefined;
+  return state?.state === 'Ready' ? state.connection.broker.records.readBeat(app).catch(() => undefined) : undefined;
 }

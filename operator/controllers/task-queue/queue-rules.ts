@@ -33,7 +33,7 @@ export async function storeRules(queue: TaskQueue, deps: RulesDeps): Promise<Con
     changes.delete(wireNameOf(queue));
   if (changes.size === 0) return undefined;
   try {
-    await state.connection.broker.setRules(changes);
+    await state.connection.broker.records.setRules(changes);
     return 'Stored';
   } catch (error) {
     const message = `the settings of queue ${wireNameOf(queue)} that workers enforce, such as paused and maxInFlight, could ` + `not be stored in Redis: ${errorText(error)}`;
@@ -55,7 +55,7 @@ export async function dropRules(
   if (state.state !== 'Ready' || trafficRulesOf(deleted.spec) === undefined) return;
   if (reflectors.taskQueues.group(queueNameGroup(name)).length > 0) return;
   // If it fails, the rules stay until a TaskQueue of this connection is reconciled.
-  await state.connection.broker.setRules(new Map([[name, undefined]])).catch(() => undefined);
+  await state.connection.broker.records.setRules(new Map([[name, undefined]])).catch(() => undefined);
 }
 
 /** Returns the rules that differ from the stored ones. Undefined as a value means that the rules must be removed. */

@@ -70,12 +70,12 @@ export class PoolScaleIn {
     for (const { uid } of toUncordon) this.#uncordoned.add(uid);
     try {
       if (toCordon.length > 0) {
-        await broker.rest(
+        await broker.records.rest(
           toCordon.map(({ uid }) => uid),
           cordonTtlMs,
         );
       }
-      if (toUncordon.length > 0) await broker.resume(toUncordon.map(({ uid }) => uid));
+      if (toUncordon.length > 0) await broker.records.resume(toUncordon.map(({ uid }) => uid));
     } catch (error) {
       this.#deps.log.debug({ ...ref, err: error }, 'could not tell workers to stop or resume consuming tasks for a scale-in');
     }

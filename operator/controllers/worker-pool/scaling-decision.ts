@@ -93,7 +93,7 @@ function explainTarget(spec: ScalingSpec): string | undefined {
   if (taskTime === undefined)
     return 'the average task duration is unknown, because no task of this pool has ended yet, or its workers predate ' + 'targetWait and do not report it. The pool is sized for one slot per task, as with tasksPerSlot 1';
   const count = spec.tasksPerSlot === 1 ? '1 task' : `${spec.tasksPerSlot} tasks`;
-  return `a task takes ${taskTime} on average, so each worker slot can start ${count} within the targetWait of ` + `${targetWait}`;
+  return `a task takes ${taskTime} on average, so each worker slot can start ${count} within the targetWait of ` + targetWait;
 }
 
 /** Rounds up, so that a measured time is never shown as zero. */

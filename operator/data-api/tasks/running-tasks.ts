@@ -58,7 +58,7 @@ export class RunningTasks implements ServedResource<RunningTask> {
     const found = await this.#find(ref);
     if (found === undefined) return undefined;
     const { attempt, worker } = found;
-    const text = await (await this.#brokerOf(ref.namespace, found)).heldMessage(worker.podUid, attempt.id);
+    const text = await (await this.#brokerOf(ref.namespace, found)).records.heldMessage(worker.podUid, attempt.id);
     const facts = text === undefined ? undefined : messageFactsOf({ text, isCut: false }, argumentsInDetail);
     return {
       ...taskObject('RunningTask', ref.namespace, ref.name),

@@ -42,7 +42,7 @@ async function hiddenIn({ name, connection, contents }: OpenQueue, waiting: numb
   if (waiting <= count.parked) return [];
   const why = count.isFull ? 'because the queue has reached maxParked, its limit on tasks in per-key queues in Redis' : 'and have not been moved to the per-key queues in Redis yet';
   return [
-    `TaskQueue ${name}: ${numberText(waiting - count.parked)} of its tasks are still in ${traits.name} ${why}; ` + `${shows}`,
+    `TaskQueue ${name}: ${numberText(waiting - count.parked)} of its tasks are still in ${traits.name} ${why}; ` + shows,
   ];
 }
 

@@ -34,7 +34,7 @@ export class CanvasIntake {
   readonly #deps: ControllerDeps;
   readonly #loads: CanvasRunCounts;
   readonly #wake: (key: string) => void;
-  readonly #memory = { made: new Set<string>(), tried: new Set<string>(), noted: new Set<string>() };
+  readonly #memory = { storedNames: new Set<string>(), createAttempts: new Set<string>(), recordedWarnings: new Set<string>() };
   readonly #childSearches = new Map<string, ChildCanvasSearch>();
   readonly #reachedLimits = new Map<string, CanvasLimitReason>();
   readonly #blockedUntilMs = new Map<string, number>();
@@ -87,7 +87,7 @@ export class CanvasIntake {
     const [key, batchSize] = [keyOf(queue), maxBatchSize(queue, capacity)];
     const waiting = await ports.canvases.oldest(wireNameOf(queue), batchSize);
     const taken = await this.#take(waiting, pass, capacity);
-    if (taken.includes('NoRoom')) {
+    if (taken.includes('EngineFull')) {
       if (capacity.bound !== undefined) this.#reachedLimits.set(key, capacity.bound);
       this.#blockedUntilMs.set(key, this.#deps.timers.nowMs() + blockedForMs);
       return { requeueAfterMs: 0 };
@@ -96,7 +96,7 @@ export class CanvasIntake {
     if (waiting.length < batchSize || !isStillLimited(this.#reachedLimits.get(key), capacity))
       this.#reachedLimits.delete(key);
     if (waiting.length === 0) return this.#awaitMessage(pass, capacity);
-    if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
+    if (taken.includes('Deferred')) return { requeueAfterMs: pollIntervalMs };
     return { requeueAfterMs: createsWorkflows(queue, capacity) ? 0 : delayAfterBatchMs(waiting.length) };
   }
 
@@ -113,8 +113,8 @@ export class CanvasIntake {
     const { queue, inner } = pass;
     const found = await inner.next(queue, maxBatchSize(queue, capacity));
     const taken = await this.#take(await Promise.all(found.map((each) => each.open())), pass, capacity);
-    if (taken.includes('NoRoom')) return { requeueAfterMs: blockedForMs };
-    if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
+    if (taken.includes('EngineFull')) return { requeueAfterMs: blockedForMs };
+    if (taken.includes('Deferred')) return { requeueAfterMs: pollIntervalMs };
     const requeueAfterMs = found.length > 0 ? 0 : inner.pauseMs;
     return requeueAfterMs === undefined ? this.#pollIfNotEmpty(pass) : { requeueAfterMs };
   }
@@ -126,17 +126,17 @@ export class CanvasIntake {
   ): Promise<readonly TakeOutcome[]> {
     if (waiting.length === 0) return [];
     const { queue, ports, inner } = pass;
-    const left = { places: Math.min(capacity.places, waiting.length), isEngineFull: capacity.engineRuns <= 0 };
-    const { places } = left;
+    const remaining = { workflows: Math.min(capacity.places, waiting.length), isEngineFull: capacity.engineRuns <= 0 };
+    const quota = remaining.workflows;
     const withForget = (message: WaitingMessage): WaitingMessage => ({
       ...message,
       remove: () => message.remove().then(() => inner.forget(message.text)),
       deadLetter: (why) => message.deadLetter(why).then(() => inner.forget(message.text)),
     });
     try {
-      return await takeCanvases(queue, waiting.map(withForget), { ...ports, ...this.#memory, left, deps: this.#deps });
+      return await takeCanvases(queue, waiting.map(withForget), { ...ports, ...this.#memory, remaining, deps: this.#deps });
     } finally {
-      if (left.places < places) this.#loads.recount(keyOf(queue));
+      if (remaining.workflows < quota) this.#loads.recount(keyOf(queue));
     }
   }
 

@@ -1,7 +1,7 @@
 // Turns a batch of messages from a canvas queue into runs. Each canvas is stored as a Workflow object or as a CanvasRun
 // in Redis, or is rejected with a result for its client. A message is removed only after its run is stored, and the
 // run's name derives from the message id, so a crash neither loses nor duplicates a canvas.
-import { setImmediate as turnOfOthers } from 'node:timers/promises';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { truncateText } from '#core/base/truncate.ts';
 import { limits } from '#core/base/limits.ts';
 import { plainLine } from '#core/base/plain-text.ts';
@@ -12,6 +12,7 @@ import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
+import { chooseStorage, usesWorkflowQuota } from '#core/sent-canvases/choose-storage.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -35,11 +36,13 @@ import { parentRunsOf } from './parent-runs.ts';
 import { withTemplate } from './with-template.ts';
 
 /**
- * What happened to a message. `Workflow` means that its run is stored, with or without a Workflow object. With `Waits`
- * it stays in its queue until more workers have reported their task options, or until the next call. With `NoRoom` it
- * stays until the engine has capacity.
+ * What happened to a message:
+ * - `Stored`: its run is stored, as a Workflow or as a CanvasRun.
+ * - `Rejected`: it does not run, and its client has a result that says why.
+ * - `Deferred`: it stays in its queue until more workers have reported their task options, or until the next call.
+ * - `EngineFull`: it stays in its queue until the engine has capacity.
  */
-export type TakeOutcome = 'Workflow' | 'Ended' | 'Waits' | 'NoRoom';
+export type TakeOutcome = 'Stored' | 'Rejected' | 'Deferred' | 'EngineFull';
 
 export interface IntakeContext extends CanvasPorts {
   readonly deps: ControllerDeps;
@@ -47,19 +50,19 @@ export interface IntakeContext extends CanvasPorts {
    * Names of stored runs whose message is still in the queue because the broker failed. They are not created again,
    * even if somebody has deleted them since.
    */
-  readonly made: Set<string>;
+  readonly storedNames: Set<string>;
   /**
    * Names of Workflows whose create request may have succeeded without a response. Their canvases must not start as
    * CanvasRuns instead.
    */
-  readonly tried: Set<string>;
+  readonly createAttempts: Set<string>;
   /** The warnings that have already been recorded as Events of TaskQueues, for canvases without a Workflow. */
-  readonly noted: Set<string>;
+  readonly recordedWarnings: Set<string>;
   /**
-   * The remaining capacity. `places` is the queue's quota of Workflows, and is decremented. At zero, a run that is
+   * The remaining capacity. `workflows` is the queue's quota of Workflows, and is decremented. At zero, a run that is
    * promised a Workflow starts as a CanvasRun. While the engine is full, only small canvases are taken.
    */
-  readonly left: { places: number; readonly isEngineFull: boolean };
+  readonly remaining: { workflows: number; readonly isEngineFull: boolean };
 }
 
 /** A message longer than this may be slow to parse, so the event loop gets to run other work first. */
@@ -74,21 +77,21 @@ const maxReasonLength = 900;
 export async function takeCanvases(
   queue: TaskQueue,
   waiting: readonly WaitingMessage[],
-  { deps, made, tried, noted, left, ...ports }: IntakeContext,
+  { deps, storedNames, createAttempts, recordedWarnings, remaining, ...ports }: IntakeContext,
 ): Promise<readonly TakeOutcome[]> {
-  const readings = await readBatch(waiting, { queue, deps, ports }, left.isEngineFull);
+  const readings = await readBatch(waiting, { queue, deps, ports }, remaining.isEngineFull);
   const take = async (reading: ParsedCanvas | undefined, message: WaitingMessage): Promise<TakeOutcome> => {
-    if (reading === undefined) return 'Waits';
+    if (reading === undefined) return 'Deferred';
     if (reading.is === 'Unreadable') return refuseUnreadable(ports, { waiting: message, error: reading.error });
     const name = `${queue.metadata.namespace}/${workflowNameOf(reading.id)}`;
-    const context = { queue, deps, tried, noted, left, text: message.text };
-    const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await storeIfNew(reading, context);
-    if (end === 'NoRoom') return end;
-    if (end === undefined) made.add(name);
+    const context = { queue, deps, createAttempts, recordedWarnings, remaining, text: message.text };
+    const end = reading.is === 'End' ? reading.end : storedNames.has(name) ? undefined : await storeIfNew(reading, context);
+    if (end === 'EngineFull') return end;
+    if (end === undefined) storedNames.add(name);
     else await reportRejection(reading.id, end, context, ports);
     await message.remove();
-    for (const names of [made, tried]) names.delete(name);
-    return end === undefined ? 'Workflow' : 'Ended';
+    for (const names of [storedNames, createAttempts]) names.delete(name);
+    return end === undefined ? 'Stored' : 'Rejected';
   };
   const taking = waiting.map((message, at) => take(readings[at], message));
   // After a failure the next pass reads the same messages, so this pass must have finished completely.
@@ -116,7 +119,7 @@ async function readBatch(
   const readings: (ParsedCanvas | undefined)[] = [];
   let largeBytes = 0;
   for (const message of waiting) {
-    if (message.text.length > yieldAboveLength) await turnOfOthers();
+    if (message.text.length > yieldAboveLength) await yieldToEventLoop();
     const reading = await readWithRoutes(message, context);
     readings.push(reading);
     if (reading?.is !== 'Workflow') continue;
@@ -134,39 +137,49 @@ interface QueueContext {
   readonly deps: ControllerDeps;
 }
 
-type StoreContext = QueueContext & Pick<IntakeContext, 'tried' | 'noted' | 'left'> & { readonly text: string };
+type StoreContext = QueueContext & Pick<IntakeContext, 'createAttempts' | 'recordedWarnings' | 'remaining'> & { readonly text: string };
 
-/** Undefined if the run is stored. Otherwise the rejection of the canvas, or `NoRoom` if the engine is full. */
-type StoreResult = CanvasRejection | 'NoRoom' | undefined;
+/** Undefined if the run is stored. Otherwise the rejection of the canvas, or `EngineFull` if the engine is full. */
+type StoreResult = CanvasRejection | 'EngineFull' | undefined;
 
 async function storeIfNew(reading: Accepted, context: StoreContext): Promise<StoreResult> {
   if (context.deps.objectless.has(keyOf(reading.wanted))) return undefined;
   return reading.call === undefined ? storeRun(reading, context) : storeFromTemplate(reading, reading.call, context);
 }
 
-/** Stores the run as a Workflow object, or in Redis as a CanvasRun. */
-async function storeRun(read: Accepted, context: StoreContext): Promise<StoreResult> {
-  const { queue, deps, left, text } = context;
-  const isPromised = isPromisedWorkflow(read, queue);
-  const isWanted = isPromised && takeWorkflowQuota(keyOf(read.wanted), context);
-  const reading = markIfChildCanvas(read, isWanted, context);
+/** Stores the run where `chooseStorage` says. */
+async function storeRun(parsed: Accepted, context: StoreContext): Promise<StoreResult> {
+  const { queue, deps, remaining, createAttempts, text } = context;
+  const storage = chooseStorage({
+    workflowAfter: queue.spec.canvases?.workflowAfter,
+    isTooLarge: parsed.isTooLarge === true,
+    isOffloaded: parsed.apart !== undefined,
+    usesTemplate: parsed.call !== undefined,
+    hasWorkflowQuota: remaining.workflows > 0 || createAttempts.has(keyOf(parsed.wanted)),
+  });
+  const hasWorkflowAtStart = usesWorkflowQuota(storage);
+  if (hasWorkflowAtStart) remaining.workflows -= 1;
+  const reading = markIfChildCanvas(parsed, hasWorkflowAtStart, context);
   const { wanted, notes, apart, small } = reading;
   // A message may be read again after its run has already started and ended as a CanvasRun.
-  if (isWanted && apart === undefined)
+  if (storage === 'Workflow')
     return (await deps.objectless.hasRunNamed(queue, wanted.metadata.name))
       ? undefined
       : createWorkflow(reading, context);
   if (hasWorkflow(keyOf(wanted), deps)) return checkExistingWorkflow(reading.id, context);
-  const run = { wanted, notes, apart, bytes: text.length, small, isWanted, isOwed: isPromised && !isWanted };
-  if (!(await deps.objectless.add(queue, { ...run, isEngineFull: left.isEngineFull }))) return 'NoRoom';
-  if (!isWanted) warnOnce(notes, context);
+  const isAdded = await deps.objectless.add(queue, {
+    wanted,
+    notes,
+    apart,
+    bytes: text.length,
+    small,
+    isWanted: storage === 'PromotedAtStart',
+    isOwed: storage === 'AwaitingQuota',
+    isEngineFull: remaining.isEngineFull,
+  });
+  if (!isAdded) return 'EngineFull';
+  if (!hasWorkflowAtStart) warnOnce(notes, context);
   return undefined;
-}
-
-function takeWorkflowQuota(key: string, { left, tried }: StoreContext): boolean {
-  if (left.places <= 0 && !tried.has(key)) return false;
-  left.places -= 1;
-  return true;
 }
 
 function hasWorkflow(key: string, { reflectors: { workflows } }: ControllerDeps): boolean {
@@ -177,14 +190,10 @@ function hasWorkflow(key: string, { reflectors: { workflows } }: ControllerDeps)
  * Marks a canvas that a task of a live run has sent. Small canvases never wait in their queue, so their parents are not
  * looked up.
  */
-function markIfChildCanvas(reading: Accepted, isWanted: boolean, { queue, deps, text }: StoreContext): Accepted {
-  const isPlain = reading.small !== undefined && !isWanted;
+function markIfChildCanvas(reading: Accepted, hasWorkflowAtStart: boolean, { queue, deps, text }: StoreContext): Accepted {
+  const isPlain = reading.small !== undefined && !hasWorkflowAtStart;
   if (isPlain || parentRunsOf(text, queue.metadata.namespace, deps).length === 0) return reading;
   return { ...reading, wanted: asChildCanvas(reading.wanted) };
-}
-
-function isPromisedWorkflow({ call, isTooLarge = false }: Accepted, { spec }: TaskQueue): boolean {
-  return spec.canvases?.workflowAfter === undefined || isTooLarge || call !== undefined;
 }
 
 /** If the template fails, an earlier pass may still have created the Workflow, before the template changed. */
@@ -197,9 +206,9 @@ async function storeFromTemplate(reading: Accepted, call: TemplateCall, context:
   return earlier === undefined ? wanted : checkExistingWorkflow(reading.id, context);
 }
 
-function warnOnce(notes: readonly string[], { queue, deps, noted }: QueueContext & Pick<IntakeContext, 'noted'>): void {
+function warnOnce(notes: readonly string[], { queue, deps, recordedWarnings }: QueueContext & Pick<IntakeContext, 'recordedWarnings'>): void {
   if (notes.length === 0) return;
-  const newWarnings = notes.filter((note) => recordIfNew(noted, `${keyOf(queue)} note `, note));
+  const newWarnings = notes.filter((note) => recordIfNew(recordedWarnings, `${keyOf(queue)} note `, note));
   recordCanvasWarnings({ resource: resources.taskQueues, regarding: queue }, newWarnings, deps);
 }
 
@@ -210,11 +219,11 @@ function warnOnce(notes: readonly string[], { queue, deps, noted }: QueueContext
 function warnOfRefusal(
   id: string,
   { exception }: CanvasRejection,
-  { queue, deps, noted }: QueueContext & Pick<IntakeContext, 'noted'>,
+  { queue, deps, recordedWarnings }: QueueContext & Pick<IntakeContext, 'recordedWarnings'>,
 ): void {
   const why = truncateText(plainLine(exceptionRepr(exception)), maxReasonLength);
   deps.log.warn({ taskQueue: keyOf(queue), taskId: truncateText(id, maxReasonLength), why }, 'a canvas was refused');
-  if (!recordIfNew(noted, `${keyOf(queue)} refusal `, why)) return;
+  if (!recordIfNew(recordedWarnings, `${keyOf(queue)} refusal `, why)) return;
   deps.events.recordEvent({
     ...{ resource: resources.taskQueues, regarding: queue, type: 'Warning', action: 'Create' },
     ...{ reason: 'CanvasRefused', message: `a canvas was refused and will not run: ${why}` },
@@ -222,20 +231,20 @@ function warnOfRefusal(
 }
 
 /** Records the text and returns true, unless it was seen before or there are too many of its kind. */
-function recordIfNew(noted: Set<string>, kind: string, text: string): boolean {
-  if (noted.has(kind + text) || [...noted].filter((each) => each.startsWith(kind)).length >= maxWarningsPerKind)
+function recordIfNew(recordedWarnings: Set<string>, kind: string, text: string): boolean {
+  if (recordedWarnings.has(kind + text) || [...recordedWarnings].filter((each) => each.startsWith(kind)).length >= maxWarningsPerKind)
     return false;
-  noted.add(kind + text);
+  recordedWarnings.add(kind + text);
   return true;
 }
 
 /** Creates the Workflow unless an earlier pass has done so. Resolves to the rejection if it cannot be created. */
 async function createWorkflow(
   { id, wanted, notes }: Accepted,
-  { queue, deps, tried }: StoreContext,
+  { queue, deps, createAttempts }: StoreContext,
 ): Promise<CanvasRejection | undefined> {
   const { client, reflectors } = deps;
-  tried.add(keyOf(wanted));
+  createAttempts.add(keyOf(wanted));
   try {
     const created = await createObject<Workflow>(client, resources.workflows, wanted);
     reflectors.workflows.expected.add(created);
@@ -283,7 +292,7 @@ async function refuseUnreadable(ports: CanvasPorts, { waiting, error }: Unreadab
   const id = idIn(waiting.text);
   if (id !== undefined) await storeRejection(id, canvasFailure(error.message), ports);
   await waiting.deadLetter({ reason: error.code, message: error.message });
-  return 'Ended';
+  return 'Rejected';
 }
 
 function idIn(text: string): string | undefined {

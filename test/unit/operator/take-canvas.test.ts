@@ -16,7 +16,7 @@ const mib = 2 ** 20;
 
 /** Takes messages that read as given, and returns what became of them. */
 async function taking(readings: readonly ParsedCanvas[]) {
-  const [events, logged, left]: [object[], object[], ParsedCanvas[]] = [[], [], [...readings]];
+  const [events, logged, remaining]: [object[], object[], ParsedCanvas[]] = [[], [], [...readings]];
   const deps = {
     events: { recordEvent: (event: object) => events.push(event) },
     log: { warn: (fields: object) => logged.push(fields) },
@@ -28,14 +28,14 @@ async function taking(readings: readonly ParsedCanvas[]) {
   const intake = {
     ...{
       deps,
-      left: { places: 100, isEngineFull: false },
-      made: new Set(),
-      tried: new Set(),
-      noted: new Set(),
+      remaining: { workflows: 100, isEngineFull: false },
+      storedNames: new Set(),
+      createAttempts: new Set(),
+      recordedWarnings: new Set(),
       results: new MemoryResultStore(),
     },
     reader: { forget: () => undefined },
-    taskOptions: { readWith: () => Promise.resolve({ reading: { reading: left.shift(), undeclared: [] } }) },
+    taskOptions: { readWith: () => Promise.resolve({ reading: { reading: remaining.shift(), undeclared: [] } }) },
   } as unknown as IntakeContext;
   const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), deadLetter: () => Promise.resolve() };
   const taken = await takeCanvases(
@@ -55,12 +55,12 @@ function sized(bytes: number): Workflow {
 test('a refused canvas is logged each time, and shown once as an Event', async () => {
   const refused = readCanvas(runMessage(sig('a', [], { options: { countdown: 'soon' } })), canvasFacts);
   const { taken, events, logged } = await taking([refused, refused]);
-  expect(taken).toEqual(['Ended', 'Ended']);
+  expect(taken).toEqual(['Rejected', 'Rejected']);
   expect(logged).toMatchObject([{ taskId: 'sent' }, { taskId: 'sent' }]);
   expect(events).toMatchObject([{ reason: 'CanvasRefused', message: expect.stringContaining('countdown') as string }]);
 });
 
-test('a canvas whose Workflow may have been made does not begin without it when the places are gone', async () => {
+test('a canvas whose Workflow may have been created does not start without it when the quota is used up', async () => {
   const [created, added]: [unknown[], unknown[]] = [[], []];
   const call = (request: unknown) => Promise.reject(new Error(`no answer to call ${created.push(request)}`));
   const deps = {
@@ -75,14 +75,14 @@ test('a canvas whose Workflow may have been made does not begin without it when 
   };
   const reading = readCanvas(runMessage(sig('a')), canvasFacts);
   const intake = {
-    ...{ deps, made: new Set(), tried: new Set(), noted: new Set(), reader: { forget: () => undefined } },
+    ...{ deps, storedNames: new Set(), createAttempts: new Set(), recordedWarnings: new Set(), reader: { forget: () => undefined } },
     taskOptions: { readWith: () => Promise.resolve({ reading: { reading, undeclared: [] } }) },
   };
   const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), deadLetter: () => Promise.resolve() };
-  for (const places of [1, 0]) {
+  for (const workflows of [1, 0]) {
     const pass = takeCanvases(queue, [message], {
       ...intake,
-      left: { places, isEngineFull: false },
+      remaining: { workflows, isEngineFull: false },
     } as unknown as IntakeContext);
     await expect(pass).rejects.toThrow('no answer');
   }
@@ -98,7 +98,7 @@ test('a short message counts as large if its canvas is', () => {
 
 test('only a few large canvases are taken at once', async () => {
   const large: ParsedCanvas = { is: 'Workflow', id: 'sent', wanted: sized(30 * mib), notes: [], tasks: [] };
-  expect((await taking([large, large, large])).taken).toEqual(['Workflow', 'Workflow', 'Waits']);
+  expect((await taking([large, large, large])).taken).toEqual(['Stored', 'Stored', 'Deferred']);
 });
 
 test.each([

@@ -15,13 +15,17 @@ export interface RedisOpenerOptions {
   readonly broker: FakeRedis;
   readonly linkTo: (server: FakeRedis) => Link;
   /** What the broker of a connection can do. */
-  readonly brokerOver: () => Partial<OperatorBroker>;
+  readonly brokerOver: () => SimulatedBroker;
 }
+
+/** The methods of a broker that one world needs. */
+export type SimulatedBroker = Partial<Omit<OperatorBroker, 'records'>> & {
+  readonly records?: Partial<OperatorBroker['records']>;
+};
 
 const everyRedis: Partial<OperatorBroker> = {
   traits: redisTraits,
   findFailure: () => Promise.resolve(undefined),
-  unfinishedDrops: () => Promise.resolve([]),
   close: () => Promise.resolve(),
 };
 
@@ -36,16 +40,18 @@ export class RedisOpener {
 
   /** As `openConnection`; the databases are never anybody else's. */
   readonly open: typeof openConnection = async (ref, { settings, version, cluster }) => {
-    const { home, broker, brokerOver } = this.#options;
+    const { home, broker: server, brokerOver } = this.#options;
     try {
-      const [results, queues] = await Promise.all([this.#connect(home), this.#connect(broker)]);
+      const [results, queues] = await Promise.all([this.#connect(home), this.#connect(server)]);
       const servers = { brokerRunId: queues.runId, rulesLocation: queues.runId, resultsRunId: results.runId };
+      const broker = brokerOver();
+      const records = { unfinishedDrops: () => Promise.resolve([]), ...broker.records };
       const connection = {
         ref,
         settings,
         version,
         namespaceUid: cluster,
-        broker: { ...everyRedis, ...brokerOver() },
+        broker: { ...everyRedis, ...broker, records },
         brokerClient: queues,
         results: Object.defineProperties(results, Object.getOwnPropertyDescriptors(home.record.client())),
       };

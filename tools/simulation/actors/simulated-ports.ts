@@ -1,5 +1,4 @@
 import { defined } from '#core/base/defined.ts';
-import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import { RunEngine } from '#operator/engine/run-engine.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
@@ -16,7 +15,7 @@ import {
   linkedRunStore,
 } from '../servers/redis-ports.ts';
 import type { OperatorSurroundings } from './operator-surroundings.ts';
-import { RedisOpener } from './redis-opener.ts';
+import { RedisOpener, type SimulatedBroker } from './redis-opener.ts';
 
 /** How the terms of one operator process reach the simulated Redis. */
 export class SimulatedPorts {
@@ -57,7 +56,7 @@ export class SimulatedPorts {
     };
   }
 
-  #broker(): Partial<OperatorBroker> {
+  #broker(): SimulatedBroker {
     const { pool, broker, revoke, sentTasks } = this.#around;
     const link = this.#linkTo(broker, failures.broker);
     return {

@@ -5,19 +5,9 @@ import type { Link } from '../kernel/link.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 
 /** What an operator that scales a pool does with its broker, beside reading depths. */
-export type PoolBroker = Pick<
-  OperatorBroker,
-  | 'hasLease'
-  | 'retire'
-  | 'rest'
-  | 'resume'
-  | 'storeTaskLocations'
-  | 'setRules'
-  | 'heldIds'
-  | 'requeueFromUnresponsive'
-  | 'recordContainerEnds'
-  | 'maintainKeyQueues'
->;
+export type PoolBroker = Pick<OperatorBroker, 'retire' | 'requeueFromUnresponsive' | 'maintainKeyQueues'> & {
+  readonly records: Omit<OperatorBroker['records'], 'heldMessage' | 'readBeat' | 'unfinishedDrops' | 'messageKeysOf'>;
+};
 
 /** What an operator needs that scales a pool. */
 export interface PoolPorts {

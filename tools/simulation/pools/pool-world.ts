@@ -218,12 +218,11 @@ export class PoolWorld implements PoolPorts {
   brokerOver(toBroker: Link): PoolBroker {
     const { broker } = this.#world;
     return {
+      records: {
       hasLease: (incarnation) =>
         toBroker.call('look for a lease', () =>
           [this.cluster, this.#beside].some((each) => each?.hasLease(incarnation) === true),
         ),
-      retire: (podUid, end, upTo) =>
-        toBroker.call('retire', () => broker.change(({ broker: queues }) => queues.retire(podUid, end, upTo))),
       // No decision depends on the cause of a death.
       recordContainerEnds: () => Promise.resolve(),
       heldIds: (podUid) =>
@@ -233,20 +232,23 @@ export class PoolWorld implements PoolPorts {
             .filter(({ tag }) => parseTag(tag)?.podUid === podUid)
             .flatMap(({ text }) => messageId(text) ?? []),
         ),
-      requeueFromUnresponsive: (podUid) =>
-        toBroker.call('take back', () => broker.change(({ broker: queues }) => queues.requeueFromUnresponsive(podUid))),
       rest: (podUids, forMs) =>
         toBroker.call('rest', () => broker.change(({ broker: queues }) => queues.rest(podUids, forMs))),
       resume: (podUids) => toBroker.call('resume', () => broker.change(({ broker: queues }) => queues.resume(podUids))),
       setRules: (rules) =>
         toBroker.call('set rules', () => broker.change(({ broker: queues }) => queues.setRules(rules))),
+      storeTaskLocations: (answers) =>
+        toBroker.call('answer', () => broker.change(({ inquiries }) => inquiries.answer(answers))),
+      },
+      retire: (podUid, end, upTo) =>
+        toBroker.call('retire', () => broker.change(({ broker: queues }) => queues.retire(podUid, end, upTo))),
+      requeueFromUnresponsive: (podUid) =>
+        toBroker.call('take back', () => broker.change(({ broker: queues }) => queues.requeueFromUnresponsive(podUid))),
       maintainKeyQueues: (queue) =>
         toBroker.call('tend lines', () => {
           const lines = broker.change(({ broker: queues }) => queues.tend(queue));
           return { ...lines?.reading(SOON_MS), hasWorkLeft: false };
         }),
-      storeTaskLocations: (answers) =>
-        toBroker.call('answer', () => broker.change(({ inquiries }) => inquiries.answer(answers))),
     };
   }
 

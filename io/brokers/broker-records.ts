@@ -1,0 +1,28 @@
+// The records that the operator and the workers share in Redis, whichever broker carries the messages: traffic rules,
+// cordons, leases and messages in flight. On RabbitMQ they are in the Redis of the results.
+import type { ContainerEnd } from '#core/deaths/container-end.ts';
+import type { StoredBeatState } from '#core/resources/beat-status.ts';
+import type { Broker } from './broker.ts';
+import type { StoreTaskLocations } from './task-locations.ts';
+import type { Drop } from './waiting-search.ts';
+
+/** Methods throw `BrokerUnavailable` and nothing else. */
+export interface BrokerRecords extends Pick<Broker, 'rest' | 'resume' | 'setRules'> {
+  /** Whether a worker, named `<pod UID>.<n>`, has renewed its lease recently. */
+  hasLease(incarnation: string): Promise<boolean>;
+  /** Records why workers of this pod died. A worker reads the cause when it fails a task for killing its workers. */
+  recordContainerEnds(podUid: string, ends: readonly ContainerEnd[]): Promise<void>;
+  /** The ids of the tasks that workers of this pod have claimed, at most 1,000. */
+  heldIds(podUid: string): Promise<readonly string[]>;
+  /** The text of the message with this id, if a worker of this pod has claimed it. */
+  heldMessage(podUid: string, id: string): Promise<string | undefined>;
+  /** Reads the state of a pool's Celery beat. `app` is the pool's `celery.app`. */
+  readBeat(app: string): Promise<StoredBeatState>;
+  readonly storeTaskLocations: StoreTaskLocations;
+  /**
+   * Returns some unfinished drops (deletions of waiting tasks), of any queue, that started at least `forSeconds` ago.
+   */
+  unfinishedDrops(forSeconds: number): Promise<readonly Drop[]>;
+  /** The Redis keys that store a queue's messages, for measuring their memory. */
+  messageKeysOf(queue: string): Readonly<Record<'waiting' | 'scheduled' | 'dead', readonly string[]>>;
+}

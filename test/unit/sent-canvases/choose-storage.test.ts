@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { chooseStorage, usesWorkflowQuota } from '#core/sent-canvases/choose-storage.ts';
+
+const plain = { workflowAfter: undefined, isTooLarge: false, isOffloaded: false, usesTemplate: false, hasWorkflowQuota: true };
+
+test.each([
+  [{}, 'Workflow', true],
+  [{ isOffloaded: true }, 'PromotedAtStart', true],
+  [{ hasWorkflowQuota: false }, 'AwaitingQuota', false],
+  [{ workflowAfter: '10s' }, 'CanvasRun', false],
+  [{ workflowAfter: '10s', isOffloaded: true }, 'CanvasRun', false],
+  [{ workflowAfter: '10s', hasWorkflowQuota: false }, 'CanvasRun', false],
+  [{ workflowAfter: '10s', usesTemplate: true }, 'Workflow', true],
+  [{ workflowAfter: '10s', isTooLarge: true, isOffloaded: true }, 'PromotedAtStart', true],
+] as const)('a canvas with %j is stored as %s', (facts, storage, usesQuota) => {
+  expect(chooseStorage({ ...plain, ...facts })).toBe(storage);
+  expect(usesWorkflowQuota(storage)).toBe(usesQuota);
+});
